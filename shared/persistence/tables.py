@@ -60,6 +60,7 @@ tenants = Table(
     timestamp_column("created_at", now=True),
     Column("selling", JSONB, nullable=False, server_default=text("'{}'")),
     Column("tax", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("payment_settings", JSONB, nullable=False, server_default=text("'{}'")),
     Column("service", JSONB, nullable=False, server_default=text("'{}'")),
     Column("agent_rights", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     Column("follow_up_rules", JSONB, nullable=False, server_default=text("'{}'")),

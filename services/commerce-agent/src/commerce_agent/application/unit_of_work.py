@@ -19,6 +19,7 @@ from commerce_agent.application.ports.message_store import MessageStore
 from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
 from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
 from commerce_agent.application.ports.participants import Participants
+from commerce_agent.application.ports.payment_proofs import PaymentProofStore
 from commerce_agent.application.ports.payment_record import PaymentAuditLog
 from commerce_agent.application.ports.reconciliations import ReconciliationStore
 from commerce_agent.application.ports.send_store import SendStore
@@ -72,6 +73,7 @@ class UnitOfWork(Protocol):
     orders: OrderRepository
     vouchers: VoucherRepository
     payments: PaymentRepository
+    payment_proofs: PaymentProofStore
     evidence: PaymentAuditLog
     reconciliations: ReconciliationStore
     customers: CustomerRepository

@@ -14,6 +14,7 @@ from commerce_agent.application.ports.shop_agent import (
 from commerce_agent.domain.services.intents.cancellation import accepts_cancelling, asks_to_cancel
 from commerce_agent.domain.services.intents.consent import is_quote, refers_to_order
 from commerce_agent.domain.services.intents.order_confirmation import agrees
+from commerce_agent.domain.services.intents.payment_words import names_other_method, without_method
 from commerce_agent.domain.services.intents.shop_questions import (
     RECAP_SIGN,
     after_recap,
@@ -32,6 +33,9 @@ def confirmed_recap(
     if asked is None or not replies_to_recap(asked, heard):
         return None
     text = unquoted_customer_text(heard)
+    if names_other_method(text, asked.payment_method):
+        return None
+    text = without_method(text, asked.payment_method)
     is_yes = agrees(text, asked.question.recap.code, asked.delivery, asked.address)
     return asked.question if is_yes else None
 

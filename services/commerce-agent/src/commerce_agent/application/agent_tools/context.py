@@ -1,7 +1,7 @@
 """The context passed to every tool call, and the types that tools return."""
 
 from collections.abc import Awaitable, Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Protocol, TypeAlias, TypeVar
 
@@ -21,6 +21,7 @@ from commerce_agent.domain.value_objects.block import Block, Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.facts import NO_FACTS, Fact, TurnFacts
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from shared.kernel.ids import ConversationId, TenantId
 
 T = TypeVar("T")
@@ -56,6 +57,7 @@ class AgentContext:
     """The messages behind ``said``."""
     history: tuple[HistoryMessage, ...] = ()
     """The messages before them, the shop's included."""
+    payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -39,6 +39,7 @@ def order_fact(order: Order) -> OrderFact:
         ),
         amounts=tuple(_amounts(order)),
         tracking=order.tracking,
+        unpaid_progress=order.unpaid_progress,
     )
 
 

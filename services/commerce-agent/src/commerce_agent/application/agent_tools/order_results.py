@@ -90,17 +90,24 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         {
             "order": order_data(context, order),
             "asks": True,
+            **_payment_data(shown),
             **({"confirmed": False, "repriced": repriced} if repriced else {}),
         },
         [order],
         Block(
             name=BASKET_BLOCK,
-            text=recap_text(order, shown.repriced, context.language),
+            text=recap_text(order, shown.repriced, context.language, shown.payment),
             question=Question(order_id=order.id, recap=shown.recap),
         ),
         state=ConversationState.CHECKOUT,
         more=[Fact(FactKind.AMOUNT, str(price.amount)) for price in old_prices],
     )
+
+
+def _payment_data(shown: OrderPreview) -> dict[str, Any]:
+    """Tell the model why the wanted payment method was replaced. The block tells the customer."""
+    refused = shown.payment.refused if shown.payment else None
+    return {"payment_refused": ": ".join(refused)} if refused else {}
 
 
 def recap_after_refusal(
@@ -246,6 +253,12 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         card["replaces"] = order.replaces_number
     if order.number:
         card |= {"number": order.number, "status": order.status.value}
+    if order.payment_method is not None:
+        card["payment"] = order.payment_method.value
+    if order.awaits_cash:
+        card |= {"paid": False, "fulfilment": order.fulfilment_status.value}
+    if order.proof_at is not None:
+        card["proof"] = "waiting for staff"
     if order.tracking:
         card["tracking"] = order.tracking
     card["subtotal"] = format_money(order.subtotal, context.language)

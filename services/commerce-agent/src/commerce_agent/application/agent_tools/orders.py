@@ -31,6 +31,7 @@ from commerce_agent.domain.entities.order import (
     RecapOutdated,
 )
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -50,6 +51,14 @@ class CancellationNotRequested(Conflict):
         "Not cancelled: the customer has not clearly asked for it. End your reply with one "
         'yes-or-no question, such as "Mau saya batalkan pesanannya?" or "Shall I cancel the '
         'order?", and call cancel_order again after their yes.'
+    )
+
+
+class OnlyStaffCancel(Conflict):
+    code = "only_staff_cancel"
+    message = (
+        "Not cancelled: staff are preparing this order or checking its payment, so only they can"
+        " cancel it. Call hand_over_to_human."
     )
 
 
@@ -149,6 +158,7 @@ class OrderTools:
         address: str | None = None,
         note: str | None = None,
         voucher: str | None = None,
+        payment: str | None = None,
     ) -> ToolOutcome | None:
         """Show the recap and ask the customer to confirm it.
 
@@ -156,6 +166,11 @@ class OrderTools:
         are saved even if `OrderService.show` fails.
         """
         draft = await self._draft(context)
+        if payment:
+            method = resolve_method(payment, context.payment_settings)
+            await self.orders.set_payment_method(
+                context.tenant_id, draft.id, method, fence=context.effect()
+            )
         destination = await self.destinations.find(
             context, draft.delivery, method=delivery, address=address
         )
@@ -231,6 +246,8 @@ class OrderTools:
         )
         if not await self.consent.wants_cancelled(context, target):
             raise CancellationNotRequested
+        if target.proof_at is not None or target.unpaid_progress is not None:
+            raise OnlyStaffCancel
         await self.orders.cancel(
             context.tenant_id,
             target.id,

@@ -21,12 +21,17 @@ from commerce_agent.application.services.payments.payment_service import (
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
+from commerce_agent.domain.services.customer_texts.payment_instructions import (
+    PaymentInstructions,
+    payment_instructions,
+)
 from commerce_agent.domain.services.customer_texts.payments import (
     is_being_confirmed,
     payment_text,
     unapplied_money,
 )
 from commerce_agent.domain.services.guardrails.reply_check import link_fact
+from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -63,7 +68,7 @@ class PaymentTools:
     async def initiate_payment(
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
-        """Return the live payment link of a placed order. Without an account, notify staff.
+        """Say how to pay a placed order by its method. For a link without an account, notify staff.
 
         Raises:
             NoOrder, UnknownOrder, NothingToPay, PaymentTooLate: there is nothing to pay.
@@ -73,6 +78,10 @@ class PaymentTools:
         target = await self.orders.find(
             context, order, OrderStatus.CONFIRMED, OrderStatus.DRAFT, None
         )
+        if target.proof_at is not None:  # the account number would invite a second payment
+            return await self.check_payment_status(context, order=order)
+        if (instructions := _instructions(context, target)) is not None:
+            return _direct_payment(context, target, instructions)
         try:
             payment = await self.payments.start(
                 context.tenant_id, target.id, effect=context.effect()
@@ -94,7 +103,7 @@ class PaymentTools:
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
         """Report the status that the provider confirms. Raises `NoOrder`, `UnknownOrder`."""
-        target = await self.orders.find(
+        target = await self._order_of_new_proof(context) or await self.orders.find(
             context, order, OrderStatus.CONFIRMED, OrderStatus.PAID, None
         )
         status = await self.payments.status(context.tenant_id, target.id, effect=context.effect())
@@ -105,6 +114,8 @@ class PaymentTools:
         is_unconfirmed = is_being_confirmed(current, status.payments)
         if payment is not None and is_open and not is_paid and not is_unconfirmed:
             text = f"{text}\n\n{_pay_text(context, current, payment)}"
+        elif not is_unconfirmed and (instructions := _instructions(context, current)):
+            text = f"{text}\n\n{instructions.text}"
         outcome = _outcome(
             context,
             current,
@@ -120,6 +131,33 @@ class PaymentTools:
             more=tuple(_money_facts(status.payments)),
         )
         return replace(outcome, facts=(STAFF_NOTIFIED,)) if is_unconfirmed else outcome
+
+    async def _order_of_new_proof(self, context: AgentContext) -> Order | None:
+        """Return the order for which a pending message was filed as proof, if there is one."""
+        if all(each.content_type != PAYMENT_PROOF for each in context.heard):
+            return None
+        waiting = [each for each in await self.orders.placed(context) if each.proof_at]
+        return max(waiting, key=lambda each: each.proof_at or context.now, default=None)
+
+
+def _instructions(context: AgentContext, order: Order) -> PaymentInstructions | None:
+    settings, language = context.payment_settings, context.language
+    return payment_instructions(
+        order, settings, language, timezone=context.timezone, now=context.now
+    )
+
+
+def _direct_payment(
+    context: AgentContext, order: Order, instructions: PaymentInstructions
+) -> ToolOutcome:
+    outcome = _outcome(
+        context,
+        order,
+        {"payment": order.payment_method, "amount": format_money(order.total, context.language)},
+        Block(name=f"payment {order.number}", text=instructions.text),
+        state=ConversationState.PAYMENT,
+    )
+    return replace(outcome, images=(instructions.image,) if instructions.image else ())
 
 
 def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:

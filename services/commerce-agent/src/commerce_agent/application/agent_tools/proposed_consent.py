@@ -25,6 +25,7 @@ from commerce_agent.domain.services.intents.consent import (
     unquoted_remarks,
 )
 from commerce_agent.domain.services.intents.order_confirmation import agrees, requests_cancellation
+from commerce_agent.domain.services.intents.payment_words import names_other_method
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from shared.kernel.errors import Conflict
 
@@ -79,6 +80,12 @@ class ProposedConsent:
             )
         if agrees_to_cancel(context.history, context.heard):
             raise NotAgreed("Not placed: this yes answers the question about cancelling.")
+        if names_other_method(text, asked.payment_method):
+            raise NotAgreed(
+                "Not placed: the customer names another way to pay than the recap. Call "
+                "quote_total with their words as payment.",
+                reason=Objection.CHANGE.value,
+            )
         objection = find_objection(text, terms)
         if objection is None and await self._changes_order(context, terms):
             objection = Objection.CHANGE

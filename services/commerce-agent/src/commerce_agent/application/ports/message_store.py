@@ -94,6 +94,9 @@ class PendingAttachment:
     filename: str | None
     is_customer_voice_note: bool = False
     """False if the customer is blocked."""
+    proof_from: CustomerId | None = None
+    """The customer who sent it, if it is a photo or a document and they are not blocked."""
+    caption: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -27,6 +27,8 @@ from commerce_agent.domain.value_objects.ids import (
     TurnId,
     VariantId,
 )
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from shared.kernel.cart import Cart
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
@@ -78,6 +80,7 @@ class ShopInfo:
     """For fees that depend on the basket. General terms are among the policies."""
     checking_model: str | None = None
     """The configuration of the model that checks the claims that code cannot."""
+    payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -119,6 +122,7 @@ class PendingRecap:
     superseded_at: datetime | None = None
     """The time of the shop's next statement or question. A later yes must quote or name the recap.
     """
+    payment_method: PaymentMethod | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

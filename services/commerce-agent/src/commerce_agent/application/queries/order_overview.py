@@ -8,8 +8,10 @@ from typing import Any, Final, Protocol
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import ConversationId, TenantId
 from shared.kernel.money import Money
@@ -35,6 +37,12 @@ class OrderFilter:
     """Part of the order's number, or of the customer's name or phone number."""
     customer_id: CustomerId | None = None
     include_tests: bool = True
+    fulfilment_status: FulfilmentStatus | None = None
+    payment_method: PaymentMethod | None = None
+    awaits_cash: bool = False
+    """Only cash and COD orders that are not paid yet."""
+    cash_in_statuses: bool = False
+    """Let ``statuses`` also match the fulfilment of unpaid cash and COD orders."""
 
     def __post_init__(self) -> None:
         if self.first_day and self.last_day and self.first_day > self.last_day:

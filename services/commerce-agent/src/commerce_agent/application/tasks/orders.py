@@ -1,6 +1,7 @@
 """Queue tasks for orders: reservation expiry, follow-up and customer notifications."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Final, Protocol
 from uuid import UUID
@@ -8,6 +9,7 @@ from uuid import UUID
 from commerce_agent.domain.events.order_events import (
     OrderExpired,
     OrderPaid,
+    OrderProofRejected,
     OrderShipped,
 )
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
@@ -55,6 +57,9 @@ def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
     """Yield the customer notification tasks that a domain event triggers."""
     if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
         yield notification_task(NotificationKind(event.name), event.order_id)
+    elif isinstance(event, OrderProofRejected):  # an order can have several
+        task = notification_task(NotificationKind.PROOF_REJECTED, event.order_id)
+        yield replace(task, key=f"{task.key} {event.occurred_at.isoformat()}")
     elif isinstance(event, PaymentRefunded):
         yield _payment_notification_task(NotificationKind.REFUNDED, event)
     elif isinstance(event, PaymentReceived) and not event.applied:

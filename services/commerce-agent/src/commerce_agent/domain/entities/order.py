@@ -25,6 +25,7 @@ from commerce_agent.domain.entities.order_line import (
     new_line,
     with_price,
 )
+from commerce_agent.domain.entities.payment_proof import NoProofWaiting
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
@@ -35,6 +36,8 @@ from commerce_agent.domain.events.order_events import (
     OrderLineSet,
     OrderPaid,
     OrderPrepared,
+    OrderProofReceived,
+    OrderProofRejected,
     OrderRefunded,
     OrderReopened,
     OrderRepriced,
@@ -48,6 +51,7 @@ from commerce_agent.domain.services.pricing import (
     NO_TERMS,
     Bill,
     Charge,
+    ChargeKind,
     PriceTerms,
     ShippingRule,
     discounts,
@@ -203,6 +207,23 @@ class Order(Aggregate):
     def awaits_cash(self) -> bool:
         """True for a cash or COD order that is placed and not paid yet."""
         return self.is_paid_at_hand_over and self.status is OrderStatus.CONFIRMED
+
+    @property
+    def unpaid_progress(self) -> OrderStatus | None:
+        """The status that an unpaid cash or COD order, once begun, would have if it were paid."""
+        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        return OrderStatus(self.fulfilment_status.value) if self.awaits_cash and is_begun else None
+
+    @property
+    def accepts_proof(self) -> bool:
+        """True for an unpaid transfer or QRIS order. An expired one may have been paid late."""
+        is_unpaid = self.status in (OrderStatus.CONFIRMED, OrderStatus.EXPIRED)
+        needs_proof = self.payment_method is not None and self.payment_method.needs_proof
+        return needs_proof and is_unpaid and self.called_off is None
+
+    @property
+    def has_unique_amount(self) -> bool:
+        return any(each.kind is ChargeKind.UNIQUE_AMOUNT for each in self.charges)
 
     def is_overdue(self, at: datetime) -> bool:
         """Check whether the stock reservation has expired without payment."""
@@ -442,6 +463,7 @@ class Order(Aggregate):
                 amount=self.total.amount,
                 currency=self.currency,
                 expires_at=self.expires_at,
+                payment_method=self.payment_method,
             )
         )
 
@@ -457,6 +479,26 @@ class Order(Aggregate):
             )
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
+
+    def receive_proof(self, *, at: datetime) -> None:
+        """Wait for staff to check a payment proof. Raises `IllegalOrderTransition`."""
+        if not self.accepts_proof:
+            raise IllegalOrderTransition("the order is not waiting for a transfer or QRIS payment")
+        self.proof_at = self.proof_at or at
+        if self.holds_stock:
+            self.expires_at = None
+        self._record(OrderProofReceived(**self._event_fields(at), number=self.number or ""))
+
+    def reject_proof(self, *, actor: str, hold: timedelta, at: datetime) -> None:
+        """Wait for payment again, with a new reservation time. Raises `NoProofWaiting`."""
+        if self.proof_at is None:
+            raise NoProofWaiting
+        self.proof_at = None
+        if self.holds_stock and self.expires_at is None:
+            self.expires_at = at + hold
+        self._record(
+            OrderProofRejected(**self._event_fields(at), number=self.number or "", actor=actor)
+        )
 
     def expire(self, *, at: datetime) -> None:
         """Expire an unpaid order. Raises `IllegalOrderTransition`, also before ``expires_at``."""

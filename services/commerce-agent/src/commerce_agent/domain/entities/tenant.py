@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
@@ -23,6 +23,8 @@ from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.currency import currency as read_currency
 from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES, FollowUpRules
 from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules, initials
 from commerce_agent.domain.value_objects.service_rules import ServiceRules
@@ -146,6 +148,7 @@ class Tenant(Aggregate):
     """What members with the role ``agent`` may do beyond their daily work."""
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
     follow_ups: FollowUpRules = field(default_factory=lambda: DEFAULT_RULES)
+    payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
 
     @classmethod
     def create(
@@ -239,6 +242,17 @@ class Tenant(Aggregate):
         if rules != self.delivery:
             self.delivery = rules
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("delivery",)))
+
+    def set_payment_settings(self, settings: PaymentSettings, *, at: datetime) -> None:
+        """Replace the payment methods. Confirmed orders keep theirs."""
+        if settings != self.payment_settings:
+            self.payment_settings = settings
+            fields = ("payment_settings",)
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+
+    def hold(self, method: PaymentMethod | None) -> timedelta:
+        """Return how long an unpaid order with this payment method reserves its stock."""
+        return self.payment_settings.hold(method, self.selling.hold)
 
     def set_service_rules(self, rules: ServiceRules, *, at: datetime) -> None:
         """Replace the customer service rules. Running SLA timers keep their due times."""

@@ -46,6 +46,7 @@ class OrderConfirmed(OrderEvent):
     amount: int
     currency: str
     expires_at: datetime
+    payment_method: str | None = None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -143,3 +144,20 @@ class OrderReturned(OrderEvent):
     name: ClassVar[str] = "order.returned"
 
     number: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderProofReceived(OrderEvent):
+    """The customer sent a payment proof, which staff have to check."""
+
+    name: ClassVar[str] = "order.proof_received"
+
+    number: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderProofRejected(OrderEvent):
+    name: ClassVar[str] = "order.proof_rejected"
+
+    number: str
+    actor: str

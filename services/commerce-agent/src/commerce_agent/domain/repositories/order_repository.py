@@ -1,5 +1,6 @@
 """Repository interface for orders."""
 
+from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.order import Order
@@ -29,6 +30,20 @@ class OrderRepository(Protocol):
 
     async def count_holds(self, customer_id: CustomerId) -> int:
         """Count the customer's confirmed, unpaid orders, which reserve stock."""
+        ...
+
+    async def transfer_totals(
+        self, amounts: range, *, besides: OrderId, since: datetime | None = None
+    ) -> set[int]:
+        """Return those of the amounts that confirmed transfer and QRIS orders have as their total.
+
+        With ``since``, younger baskets and expired orders count too. Callers are serialized until
+        they commit, so two cannot take the same free amount.
+        """
+        ...
+
+    async def awaiting_proof(self, customer_id: CustomerId, *, since: datetime) -> list[Order]:
+        """Return the customer's orders that accept a proof, unless expired before ``since``."""
         ...
 
     async def next_number(self, month: str) -> int:

@@ -13,6 +13,8 @@ _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
         AlertKind.ASSIGNED: ("Chat {name} ditugaskan ke Anda", "Buka chat untuk membalas."),
         AlertKind.MENTIONED: ("{actor} menyebut Anda", "Ada catatan untuk Anda di chat {name}."),
         AlertKind.ORDER_PAID: ("Pesanan {name} sudah dibayar", "{amount}, siap diproses."),
+        AlertKind.PAYMENT_PROOF: ("Cek pembayaran {name}", "Bukti bayar {amount} baru masuk."),
+        AlertKind.CASH_ORDER: ("Pesanan baru {name}", "{amount}, dibayar tunai saat diterima."),
         AlertKind.DISCONNECTED: (
             "WhatsApp {name} terputus",
             "Pelanggan tidak dibalas sampai nomor dihubungkan lagi.",
@@ -25,6 +27,8 @@ _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
         AlertKind.ASSIGNED: ("The chat with {name} is assigned to you", "Open it to reply."),
         AlertKind.MENTIONED: ("{actor} mentioned you", "See the note in the chat with {name}."),
         AlertKind.ORDER_PAID: ("Order {name} is paid", "{amount}, ready to prepare."),
+        AlertKind.PAYMENT_PROOF: ("Check the payment of {name}", "A proof of {amount} came in."),
+        AlertKind.CASH_ORDER: ("New order {name}", "{amount}, paid in cash at hand-over."),
         AlertKind.DISCONNECTED: (
             "WhatsApp {name} is disconnected",
             "Customers get no replies until you reconnect the number.",

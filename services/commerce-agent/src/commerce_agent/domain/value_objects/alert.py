@@ -28,6 +28,9 @@ class AlertKind(StrEnum):
     MENTIONED = "mentioned"
     ORDER_PAID = "order_paid"
     DISCONNECTED = "disconnected"
+    PAYMENT_PROOF = "payment_proof"
+    CASH_ORDER = "cash_order"
+    """A cash or COD order was placed. No payment announces it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -91,6 +91,8 @@ class OrderFact:
     lines: tuple[LineFact, ...] = ()
     amounts: tuple[AmountFact, ...] = ()
     tracking: str = ""
+    unpaid_progress: OrderStatus | None = None
+    """Where the goods of an unpaid cash or COD order are: processing, shipped or delivered."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -49,6 +49,11 @@ class PaymentMethod(StrEnum):
         return self in (PaymentMethod.CASH, PaymentMethod.COD)
 
     @property
+    def needs_provider(self) -> bool:
+        """True if a payment provider collects the money."""
+        return self.manual_method is None
+
+    @property
     def manual_method(self) -> ManualMethod | None:
         """The method under which staff record the money, or ``None`` if a provider collects it."""
         if self.is_paid_at_hand_over:

@@ -179,7 +179,7 @@ async def _write(
     match alert.kind:
         case None:
             name, url = "", "/console/settings/alerts"
-        case AlertKind.ORDER_PAID:
+        case AlertKind.ORDER_PAID | AlertKind.PAYMENT_PROOF | AlertKind.CASH_ORDER:
             order = (await tx.connection.execute(_ORDER, subject)).one_or_none()
             name, url = order.number if order else None, f"/console/orders/{alert.subject_id}"
             if order:

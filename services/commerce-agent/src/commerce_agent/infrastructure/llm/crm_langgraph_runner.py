@@ -51,6 +51,7 @@ from commerce_agent.infrastructure.llm.model_errors import agent_error
 from commerce_agent.infrastructure.llm.model_usage import with_usage
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
+from commerce_agent.infrastructure.llm.proof_steps import is_answered_by_block, proof_step
 from commerce_agent.infrastructure.llm.safety_steps import safety_step
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
@@ -206,9 +207,7 @@ class _TurnLoop:
                 await self._journal.spoken(request)
             elif last is not None and (pending := last.pending()):
                 await self._run_tool(*pending[0])
-            elif step := safety_step(self._turn, self._journal.steps) or cart_step(
-                self._journal.steps
-            ):
+            elif (step := self._step_by_code()) is not None:
                 await self._journal.spoken(step)
             elif last is not None and last.is_waiting_draft:
                 if (draft := await self._validate_draft(last.spoken)) is not None:
@@ -224,6 +223,8 @@ class _TurnLoop:
                     return draft
             elif last is None and self._has_only_unheard_messages():
                 return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
+            elif last is not None and is_answered_by_block(self._journal.steps):
+                return Draft(text="", blocks=self._blocks(), prompt_version=PROMPT_VERSION)
             elif self._is_over_limit():
                 return self._fallback_draft(FallbackReason.CAPS)
             else:
@@ -236,6 +237,11 @@ class _TurnLoop:
         except _NoCompletion as error:
             return self._fallback_draft(error.fault)
         return None
+
+    def _step_by_code(self) -> ModelResponseStep | None:
+        """Return the tool call that a safety question, a cart or a payment proof calls for."""
+        steps = self._journal.steps
+        return safety_step(self._turn, steps) or cart_step(steps) or proof_step(steps)
 
     def _staff_request(self) -> ModelResponseStep | None:
         """Return a synthetic hand-over step if the customer asked for staff or used a set word."""
@@ -416,7 +422,11 @@ class _TurnLoop:
         """Build a fallback draft: the mandatory blocks if there are any, otherwise an apology."""
         owed = tuple(block for block in self._blocks() if block.is_owed)
         text = "" if owed else fallback_reply(fault, self._language)
-        return Draft(text=text, blocks=owed, fault=fault, prompt_version=PROMPT_VERSION)
+        results = view.tool_result_steps(self._journal.steps)
+        qr_codes = view.images([each for each in results if each.request.name == PAY])
+        return Draft(
+            text=text, blocks=owed, images=qr_codes, fault=fault, prompt_version=PROMPT_VERSION
+        )
 
 
 def _data_url(image: bytes) -> str | None:

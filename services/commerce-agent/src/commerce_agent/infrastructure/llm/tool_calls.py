@@ -170,6 +170,7 @@ class ToolCalls:
             asked=turn.asked,
             heard=heard,
             history=turn.history,
+            payment_settings=turn.shop.payment_settings,
         )
 
 

@@ -13,6 +13,7 @@ from commerce_agent.application.ports.message_store import MessageStore
 from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
 from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
 from commerce_agent.application.ports.participants import Participants
+from commerce_agent.application.ports.payment_proofs import PaymentProofStore
 from commerce_agent.application.ports.payment_record import PaymentAuditLog
 from commerce_agent.application.ports.reconciliations import ReconciliationStore
 from commerce_agent.application.ports.send_store import SendStore
@@ -117,6 +118,7 @@ from commerce_agent.infrastructure.persistence.orders.repository import SqlOrder
 from commerce_agent.infrastructure.persistence.payments.account_repository import (
     SqlPaymentAccountRepository,
 )
+from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentProofStore
 from commerce_agent.infrastructure.persistence.payments.reconciliations import SqlReconciliations
 from commerce_agent.infrastructure.persistence.payments.repository import (
     SqlPaymentAuditLog,
@@ -171,6 +173,7 @@ class SqlUnitOfWork:
     vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
     orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
     payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
+    payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
     evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
     reconciliations: LazyStore[ReconciliationStore] = tenant_store(SqlReconciliations)
     customers: LazyStore[CustomerRepository] = tenant_store(SqlCustomerRepository)

@@ -7,9 +7,11 @@ from uuid import UUID
 
 from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.channel_files import ChannelFiles, FileGone
+from commerce_agent.application.services.payments.proofs import take_proof
 from commerce_agent.application.tasks.attachments import removal_task, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
+from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
@@ -95,7 +97,10 @@ class AttachmentDownloader:
             if claim.age < _RETRY_WINDOW:
                 raise
             metadata = {"problem": away.code}
+        may_be_proof = "path" in metadata and not tenant.payment_settings.is_link_only
         async with self.uow(claim.tenant_id) as uow:
+            if may_be_proof and await _is_taken_as_proof(uow, message_id, data, metadata):
+                metadata[PAYMENT_PROOF] = True
             if not await _record_download(uow, message_id, metadata):
                 if "path" in metadata:
                     await uow.tx.enqueue(removal_task(metadata["path"]))
@@ -119,6 +124,15 @@ class AttachmentDownloader:
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
         """Mark the download as failed, so that staff see it. The caller commits."""
         await _record_download(uow, MessageId(UUID(claim.key)), {"problem": code})
+
+
+async def _is_taken_as_proof(
+    uow: UnitOfWork, message_id: MessageId, data: bytes, metadata: dict[str, Any]
+) -> bool:
+    found = await uow.messages.file_of(message_id)  # it may have been revoked during the download
+    return found is not None and await take_proof(
+        uow, message_id, found, data=data, path=metadata["path"], mimetype=metadata["mimetype"]
+    )
 
 
 def _has_sound(metadata: dict[str, Any]) -> bool:

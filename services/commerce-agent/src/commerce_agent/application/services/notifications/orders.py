@@ -28,6 +28,7 @@ from commerce_agent.domain.services.customer_texts.receipts import receipt_of
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.money import Money
@@ -90,8 +91,7 @@ class OrderNotifier:
             if later is not None:
                 await uow.tx.enqueue(notification_task(occasion, order.id, at=later))
                 return
-        if occasion is NotificationKind.SHIPPED and _is_pick_up(order):
-            occasion = NotificationKind.READY
+        occasion = _variant_for(order, occasion)
         language = language_of(customer.language, tenant.language)
         custom = await uow.notices.find(occasion, language)
         if custom is not None and not custom.is_sent:
@@ -99,7 +99,8 @@ class OrderNotifier:
         text = render_notification(
             custom.text if custom else DEFAULT_TEMPLATES[occasion][language],
             _template_values(tenant, customer, order, payments, language, at)
-            | {"amount": format_money(_payload_amount(claim) or order.total, language)},
+            | {"amount": format_money(_payload_amount(claim) or order.total, language)}
+            | {"reason": await _rejection_reason(uow, order, occasion)},
             language,
         )
         reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, payments)))
@@ -107,10 +108,30 @@ class OrderNotifier:
             await notify(uow, conversation, text, author=AUTHOR, reply_id=reply_id)
 
 
+def _variant_for(order: Order, occasion: NotificationKind) -> NotificationKind:
+    """Choose the wording that fits how the order is delivered and paid."""
+    if occasion is NotificationKind.SHIPPED and _is_pick_up(order):
+        return NotificationKind.READY
+    if occasion is NotificationKind.EXPIRED and order.is_paid_at_hand_over:
+        return NotificationKind.LAPSED
+    has_left = order.is_paid_at_hand_over and order.fulfilment_status.is_dispatched
+    return (
+        NotificationKind.HANDED_OVER if occasion is NotificationKind.PAID and has_left else occasion
+    )
+
+
+async def _rejection_reason(uow: UnitOfWork, order: Order, occasion: NotificationKind) -> str:
+    if occasion is not NotificationKind.PROOF_REJECTED:
+        return ""
+    proofs = await uow.payment_proofs.of_order(order.id)
+    return proofs[-1].reason if proofs else ""
+
+
 def _repeat_suffix(occasion: NotificationKind, payments: Sequence[Payment]) -> str:
     """Tell the notification of a reopened order's payment from that of the reversed one."""
     reversals = sum(1 for each in payments if each.reversed_by)
-    return f" {reversals}" if reversals and occasion is NotificationKind.PAID else ""
+    is_payment = occasion in (NotificationKind.PAID, NotificationKind.HANDED_OVER)
+    return f" {reversals}" if reversals and is_payment else ""
 
 
 def _payload_amount(claim: Claim) -> Money | None:
@@ -131,6 +152,10 @@ def _is_still_true(
         return order.status is OrderStatus.EXPIRED
     if occasion is NotificationKind.PAID:
         return not order.status.holds_stock  # a recorded payment may have been reversed since
+    if occasion is NotificationKind.PROOF_REJECTED:
+        return order.accepts_proof and order.proof_at is None
+    if occasion is NotificationKind.SHIPPED and order.is_paid_at_hand_over:
+        return order.fulfilment_status is FulfilmentStatus.SHIPPED  # not if it was handed over
     if occasion is NotificationKind.UNMATCHED:
         return any(each.balance.unapplied for each in payments)
     return True
@@ -150,7 +175,7 @@ def _template_values(
 ) -> dict[str, str | None]:
     link = next((each.url for each in reversed(payments) if each.status.is_open), None)
     until = None
-    if order.expires_at is not None:
+    if order.expires_at is not None and not (order.accepts_proof and order.expires_at <= at):
         until = clock_text(order.expires_at, timezone=tenant.timezone, now=at)
     return {
         "name": customer.name,
@@ -163,4 +188,5 @@ def _template_values(
         "held_until": until,
         "payment_link": link,
         "receipt": receipt_of(order, payments, language, timezone=tenant.timezone),
+        "cash_due": format_money(order.total, language) if order.awaits_cash else None,
     }

@@ -1,7 +1,7 @@
 """The order life cycle: basket, confirmation, cancellation and fulfilment."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 from typing import Final
@@ -22,6 +22,10 @@ from commerce_agent.application.services.orders.filling import (
 )
 from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
+from commerce_agent.application.services.payments.method_choice import (
+    payment_offer,
+    require_current_payment_terms,
+)
 from commerce_agent.application.services.payments.outcomes import complete_sale
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.shipping.order_terms import require_current_delivery
@@ -29,9 +33,11 @@ from commerce_agent.application.tasks.orders import expiry_task, follow_up_task,
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.option_choice import OptionRequest, requests_for
+from commerce_agent.domain.services.payment_choice import PaymentOffer
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -42,6 +48,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from shared.kernel.cart import Cart
 from shared.kernel.errors import Conflict
@@ -65,6 +72,7 @@ class OrderPreview:
     order: Order
     recap: Recap
     repriced: tuple[PriceChange, ...] = field(default=())
+    payment: PaymentOffer | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -272,6 +280,24 @@ class OrderService:
             await uow.commit()
         return order
 
+    async def set_payment_method(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        method: PaymentMethod,
+        *,
+        fence: EffectKey | None = None,
+    ) -> Order:
+        """Note how the customer wants to pay. The next recap says if that is not possible.
+
+        Raises `OrderNotFound`, `OrderNotOpen`.
+        """
+        async with self.uow(tenant_id, fence) as uow:
+            order = await uow.orders.get(order_id)
+            order.set_payment_method(method)
+            await uow.commit()
+        return order
+
     async def show(
         self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[OrderPreview] | None = None
     ) -> OrderPreview:
@@ -286,8 +312,10 @@ class OrderService:
             order = await uow.orders.get(order_id)
             at = await uow.now()
             changes = await reprice(uow, order, at=at)
+            wanted = order.payment_method
             recap = await show_order(uow, order, at=at)
-            preview = OrderPreview(order=order, recap=recap, repriced=changes)
+            payment = await payment_offer(uow, order, wanted)
+            preview = OrderPreview(order=order, recap=recap, repriced=changes, payment=payment)
             await uow.commit(journal_step_for(effect, preview))
         return preview
 
@@ -459,15 +487,15 @@ async def confirm_order(
         and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds
     ):
         raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
+    await require_current_payment_terms(uow, order)
+    hold = tenant.hold(order.payment_method)
     number = tenant.order_number(await uow.orders.next_number(tenant.month(at)), at=at)
     if replaced is not None:
         await uow.stock.lock(replaced, order)
         wish = CancellationRequest(actor=PLATFORM, reason=f"Replaced by {number}", at=at)
         await cancel_order(uow, replaced, wish, at=at)
         await uow.flush()  # what it held, such as a voucher use, is free for the replacement
-    order.confirm(
-        agreed, number=number, hold=tenant.selling.hold, at=at, in_chat=in_chat, note=note
-    )
+    order.confirm(agreed, number=number, hold=hold, at=at, in_chat=in_chat, note=note)
     await uow.stock.reserve(order)
     await take_voucher_use(uow, order, at=at)
     if order.charges and not order.total.amount:  # discounts leave nothing to pay
@@ -475,8 +503,8 @@ async def confirm_order(
         await complete_sale(uow, order, at=at)
         return
     await uow.tx.enqueue(expiry_task(order))
-    remind_at = tenant.selling.reminder_at(at + tenant.selling.hold)
-    if remind_at is not None:
+    remind_at = replace(tenant.selling, hold=hold).reminder_at(at + hold)
+    if remind_at is not None and not order.is_paid_at_hand_over:
         await uow.tx.enqueue(notification_task(NotificationKind.REMINDER, order.id, at=remind_at))
 
 
@@ -506,6 +534,8 @@ async def cancel_order(
     refunded. Raises `IllegalOrderTransition`, `BadText`.
     """
     held = order.holds_stock
+    if order.proof_at is not None:
+        await uow.payment_proofs.decide(order.id, ProofStatus.CLOSED, at=at, actor=wish.actor)
     order.cancel(actor=wish.actor, reason=wish.reason, at=at)
     if held:
         await uow.stock.release(order)

@@ -8,6 +8,7 @@ from commerce_agent.application.services.discounts.voucher_uses import apply_vou
 from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.orders.order_service import confirm_order
 from commerce_agent.application.services.orders.recaps import show_order
+from commerce_agent.application.services.payments.method_choice import require_method
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.order_errors import OrderNotFound
@@ -16,6 +17,7 @@ from commerce_agent.domain.services.staff_adjustments import give_discount, set_
 from commerce_agent.domain.value_objects.adjustments import StaffDiscount, StaffShippingFee
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from shared.kernel.ids import TenantId
 
 __all__ = ["NewOrder", "OrderItem", "StaffOrderService"]
@@ -37,6 +39,8 @@ class NewOrder:
     """Empty for no voucher; ``None`` keeps that of the basket or the replaced order."""
     discount: StaffDiscount | None = None
     shipping_fee: StaffShippingFee | None = None
+    payment_method: PaymentMethod | None = None
+    """Without one, the order has no payment fee and must be paid before it is prepared."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +133,10 @@ async def _fill(uow: UnitOfWork, order: Order, new: NewOrder, basket: Order | No
     order.set_delivery(new.delivery)
     order.set_note(new.note)
     await _adjust(uow, order, new)
-    await show_order(uow, order, at=at)
+    order.set_payment_method(new.payment_method)
+    await show_order(uow, order, at=at, proposes_payment=False)
+    if new.payment_method is not None:
+        await require_method(uow, order, new.payment_method)
 
 
 async def _adjust(uow: UnitOfWork, order: Order, new: NewOrder) -> None:

@@ -23,6 +23,7 @@ from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
+from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -94,42 +95,23 @@ class ManualPaymentService:
         note = optional_line(note, field="note")
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
+            attempts = await uow.payments.of_order(order_id)
             _require_payable(order)
             _validate_amount(order, amount, allow_overpayment=allow_overpayment)
-            if order.status is OrderStatus.EXPIRED:
-                await uow.stock.reserve(order)
-                await retake_voucher_use(uow, order)
-            at = await uow.now()
-            attempts = await uow.payments.of_order(order_id)
-            payment = Payment.record(
-                tenant_id=tenant_id,
-                order_id=order_id,
-                is_production=not order.is_test,
-                reference=new_reference(order.number or "", len(attempts) + 1, self.rng),
-                amount=order.total,
-                received=amount,
-                method=method,
-                actor=actor,
-                note=note,
-                at=at,
-            )
-            uow.payments.add(payment)
-            await uow.flush()  # the evidence refers to the payment's row
-            await _receive(uow, payment, order.total, applied=True, at=at)
-            await complete_sale(uow, order, at=at)
-            if amount != order.total:
-                surplus = Money(amount.amount - order.total.amount, order.currency)
-                await _receive(uow, payment, surplus, applied=False, at=at)
-                await escalate_to_staff(
-                    uow, order, payment, PaymentIssue.SURPLUS, received=amount, refund=surplus
-                )
-            await resolve_missing_account(uow, order, at=at)
+            payment = await self._book(uow, order, method, amount, actor=actor, note=note)
             await uow.commit()
         for link in (each for each in attempts if each.status.is_open):
             # If the provider does not answer now, the check that `complete_sale` queued retries.
             with suppress(PaymentConflict):
                 await self.checks.is_answered(tenant_id, link.id)
         return payment
+
+    async def book_total(self, uow: UnitOfWork, order: Order, *, actor: str) -> Payment:
+        """Record the total by the order's own method. The caller commits. Raises as `record`."""
+        _require_payable(order)
+        method = order.payment_method and order.payment_method.manual_method
+        assert method is not None
+        return await self._book(uow, order, method, order.total, actor=actor)
 
     async def reverse(
         self, tenant_id: TenantId, order_id: OrderId, *, reason: str, actor: str
@@ -157,7 +139,7 @@ class ManualPaymentService:
             await uow.flush()  # the database reopens an order only after the reversal
             if order.can_reopen:
                 tenant = await uow.tenants.get(tenant_id)
-                order.reopen(hold=tenant.selling.hold, at=at)
+                order.reopen(hold=tenant.hold(order.payment_method), at=at)
                 if order.holds_stock:
                     await uow.stock.put_back(order)
                     await uow.stock.reserve(order)
@@ -166,6 +148,48 @@ class ManualPaymentService:
                 order.reverse(at=at)
             await resolve_ticket(uow, payment, PaymentIssue.SURPLUS, at=at)
             await uow.commit()
+        return payment
+
+    async def _book(
+        self,
+        uow: UnitOfWork,
+        order: Order,
+        method: ManualMethod,
+        amount: Money,
+        *,
+        actor: str,
+        note: str = "",
+    ) -> Payment:
+        if order.status is OrderStatus.EXPIRED:
+            await uow.stock.reserve(order)
+            await retake_voucher_use(uow, order)
+        at = await uow.now()
+        attempts = await uow.payments.of_order(order.id)
+        payment = Payment.record(
+            tenant_id=order.tenant_id,
+            order_id=order.id,
+            is_production=not order.is_test,
+            reference=new_reference(order.number or "", len(attempts) + 1, self.rng),
+            amount=order.total,
+            received=amount,
+            method=method,
+            actor=actor,
+            note=note,
+            at=at,
+        )
+        uow.payments.add(payment)
+        await uow.flush()  # the evidence refers to the payment's row
+        await _receive(uow, payment, order.total, applied=True, at=at)
+        if order.proof_at is not None:
+            await uow.payment_proofs.decide(order.id, ProofStatus.APPROVED, at=at, actor=actor)
+        await complete_sale(uow, order, at=at)
+        if amount != order.total:
+            surplus = Money(amount.amount - order.total.amount, order.currency)
+            await _receive(uow, payment, surplus, applied=False, at=at)
+            await escalate_to_staff(
+                uow, order, payment, PaymentIssue.SURPLUS, received=amount, refund=surplus
+            )
+        await resolve_missing_account(uow, order, at=at)
         return payment
 
 

@@ -17,6 +17,7 @@ from commerce_agent.application.tasks.payments import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.payment_rules import PaymentIssue, find_payment_issue
 from commerce_agent.domain.services.refund_shares import record_refund
@@ -207,6 +208,8 @@ class PaymentOutcome:
 
 async def complete_sale(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Mark the order paid, deduct its stock, and queue checks that close its open payment pages."""
+    if order.proof_at is not None:
+        await uow.payment_proofs.decide(order.id, ProofStatus.CLOSED, at=at)
     order.pay(at=at)
     if not order.fulfilment_status.is_dispatched:  # a COD order's stock left with the parcel
         await uow.stock.consume(order)

@@ -305,11 +305,13 @@ async def _closing_time(uow: UnitOfWork, order: Order, at: datetime, *, is_first
     Raises:
         PaymentTooLate: the reservation ends too soon.
     """
+    if order.expires_at is None:  # it is being prepared for COD, or its proof is being checked
+        hold = (await uow.tenants.get(order.tenant_id)).selling.hold
+        return at + max(hold, _MIN_TIME_TO_PAY)
     min_expiry = at + _MIN_TIME_TO_PAY + _EXPIRY_MARGIN
-    if order.expires_at is None or order.expires_at < min_expiry:
+    if order.expires_at < min_expiry:
         if not is_first:
             raise PaymentTooLate
         order.hold_until(min_expiry, at=at)
         await uow.tx.enqueue(expiry_task(order))
-    assert order.expires_at is not None
     return order.expires_at - _EXPIRY_MARGIN

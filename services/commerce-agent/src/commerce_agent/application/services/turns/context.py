@@ -23,8 +23,14 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
+from commerce_agent.domain.services.customer_texts.payment_methods import payment_terms
 from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
-from commerce_agent.domain.services.text.message_text import text_for_agent, transcript_of
+from commerce_agent.domain.services.text.message_text import (
+    PAYMENT_PROOF,
+    is_payment_proof,
+    text_for_agent,
+    transcript_of,
+)
 from commerce_agent.domain.services.turn_rules import MAX_DISCARDS
 from commerce_agent.domain.value_objects.ids import MessageId, TurnId
 from shared.kernel.cart import Cart
@@ -144,11 +150,12 @@ def _numbered(
 
 
 def _message_step(message: PendingMessage) -> CustomerMessageStep:
+    content_type = PAYMENT_PROOF if is_payment_proof(message.content) else message.content_type
     return CustomerMessageStep(
         message_id=message.id,
-        text=text_for_agent(message.content_type, message.body, message.content),
+        text=text_for_agent(content_type, message.body, message.content),
         at=message.sent_at,
-        content_type="text" if transcript_of(message.content) else message.content_type,
+        content_type="text" if transcript_of(message.content) else content_type,
         reply_to=message.reply_to,
         cart=Cart.find(message.content),
         picture=message.content.get("file", {}).get("path")
@@ -218,6 +225,7 @@ def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
     """Collect the shop details that prompts and templates may use."""
     profile, language = tenant.profile, tenant.language.value
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language)
+    payment = payment_terms(tenant.payment_settings, tenant.currency, language)
     return ShopInfo(
         name=tenant.name,
         currency=tenant.currency,
@@ -226,7 +234,7 @@ def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
         about=profile.about,
         address=profile.address,
         hours=tenant.hours_text(at),
-        policies=(*profile.policies, *delivery),
+        policies=(*profile.policies, *delivery, *payment),
         links=profile.links,
         persona=profile.persona,
         tone=profile.tone.value,
@@ -234,4 +242,5 @@ def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
         hand_over_words=profile.hand_over_words,
         shipping=tenant.selling.shipping,
         checking_model=tenant.checking_model,
+        payment_settings=tenant.payment_settings,
     )

@@ -142,6 +142,8 @@ class TurnContextLoader:
             snapshot.tenant.llm_config_name
         ):
             raise Postpone(_RECHECK_DELAY)
+        if _is_proof_pending(conversation, snapshot):
+            raise Postpone(_RECHECK_DELAY)
         if self.awaits_transcripts and _is_transcript_pending(conversation, snapshot):
             raise Postpone(_RECHECK_DELAY)
         handover = self.limits.refusal(conversation, snapshot)
@@ -165,10 +167,19 @@ class TurnContextLoader:
             await self.prompts.put(self.claim.tenant_id, conversation_id, context.remembered)
 
 
-def _is_image_pending(snapshot: TurnSnapshot) -> bool:
+def _is_proof_pending(conversation: Conversation, snapshot: TurnSnapshot) -> bool:
+    """Check whether a file that may be a payment proof is still being downloaded."""
+    return (
+        conversation.state is not ConversationState.GREETING
+        and any(each.needs_proof for each in snapshot.tenant.payment_settings.methods)
+        and _is_image_pending(snapshot, ("image", "document"))
+    )
+
+
+def _is_image_pending(snapshot: TurnSnapshot, types: tuple[str, ...] = ("image",)) -> bool:
     """Check whether a recent pending message has an image that is still being downloaded."""
     return any(
-        message.content_type == "image"
+        message.content_type in types
         and "media" in message.content
         and "file" not in message.content
         and snapshot.now - message.sent_at < _IMAGE_DOWNLOAD_WAIT

@@ -33,6 +33,11 @@ class NotificationKind(StrEnum):
     """A deferred cancellation completed. Immediate ones are confirmed in the chat reply."""
     REMINDER = "order.reminder"
     """The stock reservation ends soon."""
+    PROOF_REJECTED = "order.proof_rejected"
+    HANDED_OVER = "order.handed_over"
+    """Paid, for a cash or COD order whose goods had already left the shop."""
+    LAPSED = "order.lapsed"
+    """Expired, for a cash or COD order that the shop did not prepare in time."""
 
     @property
     def can_wait(self) -> bool:
@@ -52,6 +57,8 @@ PLACEHOLDERS: Final[Mapping[str, str]] = {
     "held_until": "18/12 15.30",
     "payment_link": "https://pay.example.com/KB-2611-0042",
     "receipt": "*Struk KB-2611-0042*\n1. Kopi Arabika 250g × 2 – Rp143.000\n*Total: Rp143.000*",
+    "cash_due": "Rp143.000",
+    "reason": "Dana belum masuk ke rekening kami",
 }
 """All placeholders, with example values."""
 
@@ -65,12 +72,16 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "Thank you, {{ name }}! We are getting it ready.\n\n{{ receipt }}",
     },
     NotificationKind.SHIPPED: {
-        "id": "📦 Pesanan *{{ number }}* sudah dikirim.\nNomor resi: {{ tracking? }}",
-        "en": "📦 Order *{{ number }}* is on its way.\nTracking number: {{ tracking? }}",
+        "id": "📦 Pesanan *{{ number }}* sudah dikirim.\nNomor resi: {{ tracking? }}\n"
+        "Siapkan uang tunai *{{ cash_due? }}* untuk kurir ya.",
+        "en": "📦 Order *{{ number }}* is on its way.\nTracking number: {{ tracking? }}\n"
+        "Please have *{{ cash_due? }}* in cash ready for the courier.",
     },
     NotificationKind.READY: {
-        "id": "🛍️ Pesanan *{{ number }}* sudah siap diambil. Kami tunggu ya, {{ name }}!",
-        "en": "🛍️ Order *{{ number }}* is ready to be picked up. See you soon, {{ name }}!",
+        "id": "🛍️ Pesanan *{{ number }}* sudah siap diambil. Kami tunggu ya, {{ name }}!\n"
+        "Bayar *{{ cash_due? }}* di toko.",
+        "en": "🛍️ Order *{{ number }}* is ready to be picked up. See you soon, {{ name }}!\n"
+        "Please pay *{{ cash_due? }}* at the shop.",
     },
     NotificationKind.REFUNDED: {
         "id": "Dana *{{ amount }}* untuk pesanan *{{ number }}* sudah kami kembalikan. Waktu "
@@ -93,6 +104,25 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
     NotificationKind.CANCELLED: {
         "id": "Pesanan *{{ number }}* sudah dibatalkan sesuai permintaan {{ name }}.",
         "en": "Order *{{ number }}* is cancelled, as you asked.",
+    },
+    NotificationKind.PROOF_REJECTED: {
+        "id": "Maaf {{ name }}, bukti pembayaran pesanan *{{ number }}* belum bisa kami terima: "
+        "{{ reason }}\nMohon bayar atau kirim bukti yang benar sebelum {{ held_until? }}.",
+        "en": "Sorry {{ name }}, we could not accept the proof of payment for order "
+        "*{{ number }}*: {{ reason }}\nPlease pay or send the right proof before "
+        "{{ held_until? }}.",
+    },
+    NotificationKind.HANDED_OVER: {
+        "id": "✅ Pembayaran *{{ total }}* untuk pesanan *{{ number }}* sudah kami terima. "
+        "Terima kasih, {{ name }}!\n\n{{ receipt }}",
+        "en": "✅ We have received your payment of *{{ total }}* for order *{{ number }}*. "
+        "Thank you, {{ name }}!\n\n{{ receipt }}",
+    },
+    NotificationKind.LAPSED: {
+        "id": "Maaf {{ name }}, pesanan *{{ number }}* tidak sempat kami proses, jadi batal. "
+        "Masih berminat? Balas saja di sini ya.",
+        "en": "Sorry {{ name }}, we did not get to order *{{ number }}* in time, so it has lapsed. "
+        "Still interested? Just reply here.",
     },
     NotificationKind.REMINDER: {
         "id": "Halo {{ name }}, pesanan *{{ number }}* (*{{ total }}*) kami simpan sampai "

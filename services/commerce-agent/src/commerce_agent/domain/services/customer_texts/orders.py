@@ -9,12 +9,15 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
+from commerce_agent.domain.services.customer_texts.payment_methods import method_line, offer_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
+from commerce_agent.domain.services.payment_choice import PaymentOffer
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.options import options_text
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from shared.kernel.money import Money
 
 _MAX_RECEIPT_LINES_LENGTH: Final = 2500
@@ -47,6 +50,10 @@ _TEXTS: Final = {
         "paid_with": "Lunas: {method}",
         "basket_cancelled": "Keranjangnya sudah dikosongkan.",
         "no_orders": "Belum ada pesanan.",
+        "proof_waits": "bukti pembayarannya sedang kami cek",
+        "cash_due": "{status}, dibayar saat diterima",
+        "noted": "sudah kami catat",
+        "ready": "siap diambil",
         "reversed": "batal, karena pembayarannya ditarik lagi",
         "pay": "💳 Pembayaran pesanan *{number}*: *{amount}*\n{url}\nBayar sebelum {until}.",
     },
@@ -78,6 +85,10 @@ _TEXTS: Final = {
         "paid_with": "Paid in full: {method}",
         "basket_cancelled": "Your basket is empty again.",
         "no_orders": "There are no orders yet.",
+        "proof_waits": "we are checking your proof of payment",
+        "cash_due": "{status}, to be paid when you get it",
+        "noted": "placed",
+        "ready": "ready for pick-up",
         "reversed": "called off, as its payment was taken back",
         "pay": "💳 Payment of order *{number}*: *{amount}*\n{url}\nPlease pay before {until}.",
     },
@@ -139,7 +150,12 @@ def basket_text(order: Order, language: str) -> str:
     return "\n".join((*head, *_lines(order.lines, language), subtotal, *off))
 
 
-def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> str:
+def recap_text(
+    order: Order,
+    repriced: Sequence[PriceChange],
+    language: str,
+    payment: PaymentOffer | None = None,
+) -> str:
     """Format the recap and the request to confirm it. Call it after `Order.show`."""
     assert order.shown is not None
     words = _words(language)
@@ -154,6 +170,7 @@ def recap_text(order: Order, repriced: Sequence[PriceChange], language: str) -> 
         ),
         voucher_notice(order, language),
         "\n".join((words["recap"], *_replaces(order, language), *_bill(order, language))),
+        offer_text(payment, order.currency, language) if payment else "",
         words["ask"].format(code=order.shown.code),
     ]
     return "\n\n".join(filter(None, parts))
@@ -166,7 +183,7 @@ def placed_text(order: Order, language: str, *, timezone: str, now: datetime) ->
     text = "\n".join((text, *_replaces(order, language)))
     if order.note:
         text = f"{text}\n{words['note'].format(note=order.note)}"
-    if order.expires_at is None:
+    if order.expires_at is None or order.payment_method is PaymentMethod.COD:
         return text
     until = clock_text(order.expires_at, timezone=timezone, now=now)
     return f"{text}\n{words['hold'].format(until=until)}"
@@ -223,9 +240,19 @@ def pay_text(order: Order, language: str, *, amount: Money, url: str, until: str
 
 
 def status_text(order: Order, language: str) -> str:
+    words, statuses = _words(language), _STATUS.get(language, _STATUS["id"])
     if order.is_reversed:
-        return _words(language)["reversed"]
-    return _STATUS.get(language, _STATUS["id"])[order.status]
+        return words["reversed"]
+    if order.proof_at is not None:
+        return words["proof_waits"]
+    if order.unpaid_progress is OrderStatus.SHIPPED and order.payment_method is PaymentMethod.CASH:
+        return words["cash_due"].format(status=words["ready"])
+    if order.unpaid_progress is OrderStatus.DELIVERED:
+        return statuses[OrderStatus.DELIVERED]
+    if order.awaits_cash:
+        progress = order.unpaid_progress
+        return words["cash_due"].format(status=statuses[progress] if progress else words["noted"])
+    return statuses[order.status]
 
 
 def point_text(language: str) -> str:
@@ -251,6 +278,8 @@ def _bill(order: Order, language: str) -> Iterator[str]:
     yield from _totals(order, language)
     if order.delivery is not None:
         yield _delivery(order.delivery, language)
+    if order.payment_method is not None:
+        yield method_line(order.payment_method, language)
     if order.note:
         yield words["note"].format(note=order.note)
 

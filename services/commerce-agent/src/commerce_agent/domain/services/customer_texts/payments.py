@@ -15,6 +15,8 @@ _TEXTS: Final = {
         "confirmed": "⏳ Pembayaran pesanan *{number}* belum kami terima.",
         "unconfirmed": "⏳ Pembayaran pesanan *{number}* sedang kami pastikan ke penyedia "
         "pembayaran. Mohon jangan dibayar lagi ya; tim kami akan mengabari di sini.",
+        "proof": "🔎 Bukti pembayaran untuk pesanan *{number}* sedang kami cek. Tidak perlu "
+        "dibayar lagi; hasilnya kami kabari di sini.",
         "mismatch": "⚠️ Untuk pesanan *{number}* kami menerima *{amount}*, tidak cocok dengan "
         "tagihannya *{total}*. Jadi pesanannya belum terbayar, dan tim kami akan mengurus dana "
         "itu.",
@@ -32,6 +34,8 @@ _TEXTS: Final = {
         "confirmed": "⏳ We have not received the payment of order *{number}* yet.",
         "unconfirmed": "⏳ We are confirming the payment of order *{number}* with the payment "
         "provider. Please do not pay again; our team will let you know here.",
+        "proof": "🔎 We are checking your proof of payment for order *{number}*. There is no need "
+        "to pay again; we will let you know here.",
         "mismatch": "⚠️ For order *{number}* we have received *{amount}*, which does not match its "
         "total of *{total}*. So it is not paid yet, and our team will see to that money.",
         "cancelled": "Order *{number}* is cancelled: there is nothing to pay.",
@@ -52,7 +56,9 @@ def payment_text(order: Order, payments: Sequence[Payment], language: str) -> st
     unapplied = [money for each in payments if (money := unapplied_money(each))]
     unpaid = order.status is OrderStatus.CONFIRMED
     sentences = []
-    if is_being_confirmed(order, payments):
+    if order.proof_at is not None:
+        sentences.append(words["proof"].format(number=order.number))
+    elif is_being_confirmed(order, payments):
         sentences.append(words["unconfirmed"].format(number=order.number))
     elif not (unpaid and unapplied):
         sentences.append(words[_state(order)].format(number=order.number))
@@ -71,7 +77,8 @@ def payment_text(order: Order, payments: Sequence[Payment], language: str) -> st
 
 def is_being_confirmed(order: Order, payments: Sequence[Payment]) -> bool:
     """Check whether an unpaid order has an unconfirmed payment, so it must not be called unpaid."""
-    return not order.status.is_paid and any(each.unconfirmed for each in payments)
+    is_reported = order.proof_at is not None or any(each.unconfirmed for each in payments)
+    return is_reported and not order.status.is_paid
 
 
 def unapplied_money(payment: Payment) -> Money | None:

@@ -404,6 +404,8 @@ def _is_stated(
 
 def _contradiction(kind: ClaimKind, orders: Sequence[OrderFact], evidence: Evidence) -> str | None:
     holds = any(each.status in _TRUE_IN[kind] for each in orders)
+    if kind is not ClaimKind.PAID:  # a cash or COD order is shipped before it is paid
+        holds = holds or any(each.unpaid_progress in _TRUE_IN[kind] for each in orders)
     if kind is ClaimKind.REFUND:  # perhaps a part of the money
         amounts = (*evidence.facts.amounts, *(each for o in orders for each in o.amounts))
         holds = holds or any(each.role is AmountRole.REFUND for each in amounts)
@@ -419,6 +421,7 @@ def _is_all_paid(orders: Sequence[OrderFact]) -> bool:
 def _describe(orders: Sequence[OrderFact]) -> str:
     states = (
         f"{each.number or 'the order'} is {_STATUS_TEXTS.get(each.status, each.status)}"
+        + (f", though {each.unpaid_progress}" if each.unpaid_progress else "")
         for each in orders[:3]
     )
     return "; ".join(states) or "there is no such order and no payment"

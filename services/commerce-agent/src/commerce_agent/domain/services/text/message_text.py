@@ -10,10 +10,13 @@ TRANSCRIPT: Final = "transcript"
 """The content key that holds the result of transcribing a voice note."""
 RATING: Final = "rating"
 """The content key that holds the score and comment of an answer to a rating question."""
+PAYMENT_PROOF: Final = "payment_proof"
+"""The key that marks a stored file as a payment proof, and the type of its message in a turn."""
 
 _NAMES: Final = {
     "image": "picture",
     "voice": "voice message",
+    PAYMENT_PROOF: "payment proof for staff to check",
     "video": "video",
     "document": "document",
     "sticker": "sticker",
@@ -68,6 +71,10 @@ def as_typed(content_type: str, body: str | None, content: Mapping[str, Any]) ->
     if RATING in content:
         body = content[RATING]["comment"] or "[gave a rating]"
     return describe("text" if transcript_of(content) else content_type, body, content)
+
+
+def is_payment_proof(content: Mapping[str, Any]) -> bool:
+    return bool(content.get("file", {}).get(PAYMENT_PROOF))
 
 
 def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:

@@ -92,6 +92,9 @@ class QuoteTotal(BasketChange):
     voucher: Annotated[
         str | None, Field(max_length=64, description="A code that they typed; 'none' removes it")
     ] = None
+    payment: Annotated[
+        str | None, Field(max_length=100, description="How they want to pay, in their words")
+    ] = None
 
 
 class ConfirmOrder(ToolArguments):
@@ -171,11 +174,12 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         address: str | None = None,
         note: str | None = None,
         voucher: str | None = None,
+        payment: str | None = None,
     ) -> ToolOutcome | None:
         """Work out fees and total and ask the customer to agree: when they have chosen, and again
-        after every change. Give delivery, address or note only when they said it."""
+        after every change. Give each argument only when they said it."""
         return await executors["quote_total"](
-            context, delivery=delivery, address=address, note=note, voucher=voucher
+            context, delivery=delivery, address=address, note=note, voucher=voucher, payment=payment
         )
 
     @tool(args_schema=ConfirmOrder)

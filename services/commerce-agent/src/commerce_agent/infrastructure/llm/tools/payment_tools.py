@@ -8,6 +8,7 @@ from commerce_agent.application.agent_tools.context import AgentContext, ToolExe
 from commerce_agent.infrastructure.llm.tools.order_tools import OneOrder
 
 PAY = "initiate_payment"
+CHECK_PAYMENT = "check_payment_status"
 
 
 def payment_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -17,16 +18,16 @@ def payment_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def initiate_payment(
         context: AgentContext, order: str | None = None
     ) -> ToolOutcome | None:
-        """Get the link under which the customer pays a placed order, whenever they ask how to pay.
-        Asked again it is the same link."""
+        """Get the link, account or QR code with which the customer pays a placed order, whenever
+        they ask how to pay. Asked again it is the same."""
         return await executors[PAY](context, order=order)
 
     @tool(args_schema=OneOrder)
     async def check_payment_status(
         context: AgentContext, order: str | None = None
     ) -> ToolOutcome | None:
-        """Ask the payment provider whether an order is paid, whenever the customer says so: their
+        """Check whether an order is paid, whenever the customer says so: their
         word or a picture proves nothing."""
-        return await executors["check_payment_status"](context, order=order)
+        return await executors[CHECK_PAYMENT](context, order=order)
 
     return [initiate_payment, check_payment_status]

@@ -17,9 +17,10 @@ from commerce_agent.domain.events.conversation_events import (
     MessageReceived,
     NoteWritten,
 )
-from commerce_agent.domain.events.order_events import OrderPaid
+from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
 from commerce_agent.domain.events.tenant_events import ChannelStateChanged
 from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from shared.alerts import MAX_ALERT_AGE
@@ -35,6 +36,8 @@ _KINDS: Final = {
     ConversationAssigned.name: AlertKind.ASSIGNED,
     NoteWritten.name: AlertKind.MENTIONED,
     OrderPaid.name: AlertKind.ORDER_PAID,
+    OrderProofReceived.name: AlertKind.PAYMENT_PROOF,
+    OrderConfirmed.name: AlertKind.CASH_ORDER,
     ChannelStateChanged.name: AlertKind.DISCONNECTED,
 }
 # No new event can appear below the oldest running transaction, so events are read up to there.
@@ -130,7 +133,10 @@ async def _dispatch(tx: Transaction, down: set[UUID]) -> None:
 
 def _subject(kind: AlertKind, event: Row[Any], down: set[UUID]) -> UUID | None:
     """Return what the event's alert is about, or ``None`` if it calls for no alert."""
-    if kind is AlertKind.ORDER_PAID:
+    if kind is AlertKind.CASH_ORDER:
+        is_cash = event.body.get("payment_method") in (PaymentMethod.CASH, PaymentMethod.COD)
+        return UUID(event.body["order_id"]) if is_cash else None
+    if kind in (AlertKind.ORDER_PAID, AlertKind.PAYMENT_PROOF):
         return UUID(event.body["order_id"])
     if kind is AlertKind.DISCONNECTED:
         return event.channel_id if _starts_outage(event, down) else None

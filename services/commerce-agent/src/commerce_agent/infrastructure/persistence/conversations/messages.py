@@ -307,7 +307,7 @@ class SqlMessageStore:
 
     async def file_of(self, message_id: MessageId) -> PendingAttachment | None:
         query = (
-            select(messages, conversations.c.address)
+            select(messages, conversations.c.address, conversations.c.customer_id)
             .join(
                 conversations,
                 and_(
@@ -321,6 +321,8 @@ class SqlMessageStore:
         media = row.content.get("media") if row is not None else None
         if row is None or media is None or _FILE in row.content or row.revoked_at is not None:
             return None
+        is_heard = row.direction == "in" and row.answered_how != MessageResolution.REFUSED
+        may_be_proof = is_heard and row.content_type in ("image", "document")
         return PendingAttachment(
             channel_id=row.channel_id,
             conversation_id=row.conversation_id,
@@ -331,8 +333,9 @@ class SqlMessageStore:
                 path=media.get("path"),
             ),
             filename=media.get("filename"),
-            is_customer_voice_note=(row.direction, row.content_type) == ("in", "voice")
-            and row.answered_how != MessageResolution.REFUSED,
+            is_customer_voice_note=is_heard and row.content_type == "voice",
+            proof_from=row.customer_id if may_be_proof else None,
+            caption=row.body or "",
         )
 
     async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:

@@ -14,7 +14,8 @@ from shared.media.kinds import is_private
 _BUSY: Final = text(
     """
     SELECT EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
-                   AND status IN ('confirmed', 'paid', 'processing', 'shipped'))
+                   AND (status IN ('confirmed', 'paid', 'processing', 'shipped')
+                        OR proof_at IS NOT NULL))
         OR EXISTS (SELECT FROM sends WHERE tenant_id = :tenant
                    AND conversation_id = ANY(:conversations)
                    AND state IN ('pending', 'sending', 'unknown'))
@@ -79,6 +80,11 @@ _DELETE_ROWS: Final = tuple(
             "turn_steps",
             "turn_id IN (SELECT id FROM turns WHERE tenant_id = :tenant"
             " AND conversation_id = ANY(:conversations))",
+        ),
+        (
+            "payment_proofs",
+            "order_id IN (SELECT id FROM orders WHERE tenant_id = :tenant"
+            " AND customer_id = :customer)",
         ),
         ("turns", _IN_CONVERSATIONS),
         ("notes", _IN_CONVERSATIONS),

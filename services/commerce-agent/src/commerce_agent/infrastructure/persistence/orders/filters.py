@@ -8,6 +8,8 @@ from sqlalchemy import ColumnElement, false, or_, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.order_overview import OrderFilter
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.phone import phone_search_digits
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import customers
@@ -17,6 +19,9 @@ from shared.persistence.tables import tenants
 ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
 ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
 """Looking for a part reads all of the shop's orders, so names and phone numbers skip it."""
+AWAITS_CASH = (orders.c.status == OrderStatus.CONFIRMED.value) & orders.c.payment_method.in_(
+    [each.value for each in PaymentMethod if each.is_paid_at_hand_over]
+)
 _MAX_LISTED_CUSTOMERS = 200
 _FIRST_DAY, _LAST_DAY = date(2000, 1, 1), date(9000, 1, 1)
 """Days are clamped to these, because the extremes overflow in a time zone conversion."""
@@ -28,7 +33,16 @@ async def order_conditions(
     """Translate the filter into conditions on `orders`."""
     conditions: list[ColumnElement[bool]] = []
     if which.statuses:
-        conditions.append(or_(*(orders.c.status == each.value for each in which.statuses)))
+        matches = [orders.c.status == each.value for each in which.statuses]
+        if which.cash_in_statuses:
+            matches.append(AWAITS_CASH & orders.c.fulfilment_status.in_(which.statuses))
+        conditions.append(or_(*matches))
+    if which.fulfilment_status is not None:
+        conditions.append(orders.c.fulfilment_status == which.fulfilment_status.value)
+    if which.payment_method is not None:
+        conditions.append(orders.c.payment_method == which.payment_method.value)
+    if which.awaits_cash:
+        conditions.append(AWAITS_CASH)
     if which.customer_id is not None:
         conditions.append(orders.c.customer_id == which.customer_id)
     if not which.include_tests:

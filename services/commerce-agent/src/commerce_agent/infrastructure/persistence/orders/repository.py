@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Select, bindparam, delete, func, insert, select, text, update
+from sqlalchemy import Select, and_, bindparam, delete, func, insert, or_, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.types import Text
@@ -59,6 +59,10 @@ from shared.kernel.money import Money
 _LOCK_BASKET = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('basket ' || :tenant || ' ' || :customer, 0))"
 ).bindparams(bindparam("tenant", type_=Text), bindparam("customer", type_=Text))
+_LOCK_TOTALS = text(
+    "SELECT pg_advisory_xact_lock(hashtextextended('order totals ' || :tenant, 0))"
+).bindparams(bindparam("tenant", type_=Text))
+_NEEDS_PROOF = orders.c.payment_method.in_([m.value for m in PaymentMethod if m.needs_proof])
 
 
 class SqlOrderRepository:
@@ -98,6 +102,35 @@ class SqlOrderRepository:
             orders.c.fulfilment_status != FulfilmentStatus.DELIVERED,
         )
         return int((await self._connection.execute(query)).scalar_one())
+
+    async def transfer_totals(
+        self, amounts: range, *, besides: OrderId, since: datetime | None = None
+    ) -> set[int]:
+        await self._connection.execute(_LOCK_TOTALS, {"tenant": str(self._tenant_id)})
+        is_open = orders.c.status == OrderStatus.CONFIRMED
+        if since is not None:
+            may_open = orders.c.status.in_([OrderStatus.DRAFT, OrderStatus.EXPIRED])
+            is_open = or_(is_open, and_(may_open, orders.c.created_at > since))
+        query = select(orders.c.total).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.id != besides,
+            orders.c.total.between(amounts[0], amounts[-1]),
+            _NEEDS_PROOF,
+            is_open,
+        )
+        return set(await self._connection.scalars(query))
+
+    async def awaiting_proof(self, customer_id: CustomerId, *, since: datetime) -> list[Order]:
+        has_just_expired = and_(orders.c.status == OrderStatus.EXPIRED, orders.c.expires_at > since)
+        query = select(orders).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.customer_id == customer_id,
+            _NEEDS_PROOF,
+            or_(orders.c.status == OrderStatus.CONFIRMED, has_just_expired),
+        )
+        query = query.order_by(orders.c.id).with_for_update()
+        found = await read_orders(self._connection, self._tenant_id, query)
+        return [self._identity_map.load(each) for each in found if each.accepts_proof]
 
     async def next_number(self, month: str) -> int:
         claim = (

@@ -38,6 +38,10 @@ from commerce_agent.infrastructure.persistence.shipping.rule_rows import (
     delivery_rules_row,
     to_delivery_rules,
 )
+from commerce_agent.infrastructure.persistence.tenants.payment_settings import (
+    payment_settings_row,
+    to_payment_settings,
+)
 from commerce_agent.infrastructure.persistence.tenants.service_rules import service_row, to_service
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
@@ -139,6 +143,7 @@ def _to_row(tenant: Tenant) -> Row:
         "checking_model": tenant.checking_model,
         "selling": _selling_row(tenant.selling),
         "tax": _tax_row(tenant.tax),
+        "payment_settings": payment_settings_row(tenant.payment_settings),
         "service": service_row(tenant.service),
         "delivery": delivery_rules_row(tenant.delivery),
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
@@ -245,6 +250,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         checking_model=row["checking_model"],
         selling=to_selling(row["selling"]),
         tax=_to_tax(row["tax"]),
+        payment_settings=to_payment_settings(row["payment_settings"]),
         service=to_service(row["service"]),
         delivery=to_delivery_rules(row["delivery"]),
         follow_ups=to_follow_up_rules(row["follow_up_rules"]),

@@ -26,6 +26,7 @@ from commerce_agent.domain.services.intents.shop_questions import (
 from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
@@ -114,6 +115,7 @@ _PENDING_RECAP = f"""
     SELECT jsonb_build_object(
         'order', o.id, 'digest', o.shown_digest, 'reply', o.asked_in, 'note', o.note,
         'delivery', o.delivery->>'method', 'address', o.delivery->>'address',
+        'payment', o.payment_method,
         'at', recap.at, 'followed_at', {_FOLLOWED_AT}, 'bubbles', ({_RECAP_MESSAGES}))
     FROM orders o, LATERAL (
         SELECT max(s.ended_at) AS at, max(s.seq) AS seq FROM sends s
@@ -240,6 +242,7 @@ def _pending_recap(row: Mapping[str, Any]) -> PendingRecap:
         note=row["note"],
         reply_id=ReplyId(UUID(row["reply"])),
         superseded_at=superseded_at,
+        payment_method=PaymentMethod(row["payment"]) if row["payment"] else None,
     )
 
 

@@ -21,6 +21,8 @@ KINDS: Final = {
     AlertKind.ASSIGNED: N_("A chat is assigned to me"),
     AlertKind.MENTIONED: N_("Somebody mentions me in a note"),
     AlertKind.ORDER_PAID: N_("An order is paid"),
+    AlertKind.PAYMENT_PROOF: N_("A customer sends a payment proof"),
+    AlertKind.CASH_ORDER: N_("A cash or COD order is placed"),
     AlertKind.DISCONNECTED: N_("The WhatsApp number is disconnected"),
 }
 

@@ -29,6 +29,9 @@ OCCASIONS: Final = {
     NotificationKind.EXPIRED: N_("When the order was not paid in time"),
     NotificationKind.CANCELLED: N_("When a cancellation is completed"),
     NotificationKind.REMINDER: N_("Shortly before the time to pay ends"),
+    NotificationKind.PROOF_REJECTED: N_("When you reject a payment proof"),
+    NotificationKind.HANDED_OVER: N_("When cash is received at hand-over"),
+    NotificationKind.LAPSED: N_("When a cash or COD order was not prepared in time"),
 }
 PLACEHOLDERS: Final = {
     "name": N_("Customer's name"),
@@ -40,7 +43,10 @@ PLACEHOLDERS: Final = {
 }
 OWN_PLACEHOLDERS: Final = {
     NotificationKind.PAID: {"receipt": N_("Receipt")},
-    NotificationKind.SHIPPED: {"tracking?": N_("Tracking number")},
+    NotificationKind.HANDED_OVER: {"receipt": N_("Receipt")},
+    NotificationKind.SHIPPED: {"tracking?": N_("Tracking number"), "cash_due?": N_("Cash to pay")},
+    NotificationKind.READY: {"cash_due?": N_("Cash to pay")},
+    NotificationKind.PROOF_REJECTED: {"reason": N_("Reason"), "held_until?": N_("Time limit")},
     NotificationKind.REFUNDED: {"amount": N_("Amount")},
     NotificationKind.UNMATCHED: {"amount": N_("Amount")},
     NotificationKind.REMINDER: {

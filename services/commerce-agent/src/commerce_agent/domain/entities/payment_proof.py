@@ -1,0 +1,45 @@
+"""A photo or PDF that a customer sent as proof of a transfer or QRIS payment."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from enum import StrEnum
+
+from commerce_agent.domain.value_objects.ids import MessageId, OrderId
+from shared.kernel.errors import Conflict, NotFound
+
+
+class ProofNotFound(NotFound):
+    code = "payment_proof_not_found"
+    message = "There is no such payment proof."
+
+
+class NoProofWaiting(Conflict):
+    code = "no_proof_waiting"
+    message = "This order has no payment proof to check. A colleague may have checked it already."
+
+
+class ProofStatus(StrEnum):
+    WAITING = "waiting"
+    APPROVED = "approved"
+    REJECTED = "rejected"
+    CLOSED = "closed"
+    """The order was cancelled, or paid through a provider, before anyone checked it."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentProof:
+    """A customer's claim to have paid. It never pays an order: only staff do."""
+
+    id: MessageId
+    """The message that carried the file."""
+    order_id: OrderId
+    path: str
+    mimetype: str
+    digest: str
+    """The file's SHA-256, by which a proof that is used twice is found."""
+    created_at: datetime
+    status: ProofStatus = ProofStatus.WAITING
+    decided_by: str = ""
+    decided_at: datetime | None = None
+    reason: str = ""
+    """Why it was rejected. The customer is told."""

@@ -1,0 +1,154 @@
+"""Localized texts about payment methods: their names, the choice, and how to pay."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.payment_choice import Obstacle, PaymentOffer
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from shared.kernel.money import Money
+
+_NAMES: Final = {
+    "id": {
+        PaymentMethod.LINK: "link pembayaran",
+        PaymentMethod.BANK_TRANSFER: "transfer bank",
+        PaymentMethod.QRIS: "QRIS",
+        PaymentMethod.CASH: "tunai saat ambil",
+        PaymentMethod.COD: "COD",
+    },
+    "en": {
+        PaymentMethod.LINK: "payment link",
+        PaymentMethod.BANK_TRANSFER: "bank transfer",
+        PaymentMethod.QRIS: "QRIS",
+        PaymentMethod.CASH: "cash at pick-up",
+        PaymentMethod.COD: "COD",
+    },
+}
+_TEXTS: Final[dict[str, dict[str, str]]] = {
+    "id": {
+        "method": "Cara bayar: {method}",
+        "others": "Bisa juga {methods}; tinggal sebut saja.",
+        "or": " atau ",
+        "refused": "⚠️ Pesanan ini tidak bisa dibayar dengan {method}{why}.",
+        Obstacle.OVER_LIMIT: ", karena batasnya {limit}",
+        Obstacle.OUTSIDE_AREA: ", karena hanya untuk wilayah {area}",
+        Obstacle.UNCLEAR_ADDRESS: " sebelum kami tahu kecamatan dan kota tujuannya",
+        "head": "💳 Pembayaran pesanan *{number}*: *{amount}*",
+        PaymentMethod.BANK_TRANSFER: "Transfer ke:",
+        PaymentMethod.QRIS: "Pindai kode QRIS berikut, lalu masukkan nominalnya.",
+        PaymentMethod.CASH: "Bayar tunai di toko saat mengambil pesanan.",
+        PaymentMethod.COD: "Bayar tunai ke kurir saat pesanan tiba.",
+        "account": "{bank} *{number}* a.n. {holder}",
+        "exact": "Nominalnya harus persis, sampai angka terakhir.",
+        "until": "Bayar sebelum {until}.",
+        "proof": "Setelah itu kirim foto buktinya di sini ya.",
+        "terms": "Pembayaran bisa lewat {methods}.",
+        "cod_fee": "Biaya COD {fee}.",
+        "cod_limit": "COD untuk pesanan sampai {limit}.",
+        "cod_area": "COD hanya untuk wilayah {area}.",
+    },
+    "en": {
+        "method": "Payment: {method}",
+        "others": "You can also pay by {methods}; just say so.",
+        "or": " or ",
+        "refused": "⚠️ This order cannot be paid by {method}{why}.",
+        Obstacle.OVER_LIMIT: ", as the limit is {limit}",
+        Obstacle.OUTSIDE_AREA: ", which is only for {area}",
+        Obstacle.UNCLEAR_ADDRESS: " until we know the district and city of the address",
+        "head": "💳 Payment of order *{number}*: *{amount}*",
+        PaymentMethod.BANK_TRANSFER: "Transfer to:",
+        PaymentMethod.QRIS: "Scan the QRIS code below and enter the amount.",
+        PaymentMethod.CASH: "Pay in cash at the shop when you pick it up.",
+        PaymentMethod.COD: "Pay the courier in cash when it arrives.",
+        "account": "{bank} *{number}*, account name {holder}",
+        "exact": "Please pay this exact amount, down to the last digit.",
+        "until": "Please pay before {until}.",
+        "proof": "Then send a photo of the receipt here.",
+        "terms": "You can pay by {methods}.",
+        "cod_fee": "The COD fee is {fee}.",
+        "cod_limit": "COD is for orders up to {limit}.",
+        "cod_area": "COD is only for {area}.",
+    },
+}
+_MAX_AREA_NAMES: Final = 8
+
+
+def method_name(method: PaymentMethod, language: str) -> str:
+    return _NAMES.get(language, _NAMES["id"])[method]
+
+
+def method_line(method: PaymentMethod, language: str) -> str:
+    """Format the line of a bill that names the payment method."""
+    return _words(language)["method"].format(method=method_name(method, language))
+
+
+def offer_text(offer: PaymentOffer, currency: str, language: str) -> str:
+    """Format why the wanted method was not used, and the other methods that the order can have."""
+    words, values = _words(language), _cod_values(offer.settings, currency, language)
+    lines = []
+    if offer.refused is not None:
+        method, obstacle = offer.refused
+        why = words.get(obstacle, "").format(**values)
+        lines.append(words["refused"].format(method=method_name(method, language), why=why))
+    names = [
+        method_name(each, language) + (f" (+{values['fee']})" if offer.settings.fee(each) else "")
+        for each in offer.alternatives
+    ]
+    if names:
+        lines.append(words["others"].format(methods=_either(names, language)))
+    return "\n".join(lines)
+
+
+def instructions_text(order: Order, settings: PaymentSettings, language: str, *, until: str) -> str:
+    """Format how to pay an order whose method needs no provider. ``until`` may be empty."""
+    method, words = order.payment_method, _words(language)
+    assert method is not None
+    amount = format_money(order.total, language)
+    lines = [words["head"].format(number=order.number, amount=amount), words[method]]
+    if method is PaymentMethod.BANK_TRANSFER:
+        lines += [
+            words["account"].format(bank=each.bank, number=each.number, holder=each.holder)
+            for each in settings.bank_accounts
+        ]
+    if order.has_unique_amount:
+        lines.append(words["exact"])
+    if method.needs_proof:
+        lines.append(f"{until and words['until'].format(until=until)} {words['proof']}".strip())
+    return "\n".join(lines)
+
+
+def payment_terms(settings: PaymentSettings, currency: str, language: str) -> Iterator[str]:
+    """Yield the shop's methods as a policy, for customers who ask before ordering.
+
+    Account numbers are left out: only code sends them, with an order.
+    """
+    if settings.is_link_only:
+        return
+    words, cod = _words(language), settings.cod
+    names = [method_name(each, language) for each in settings.methods]
+    keys = ["terms"]
+    if PaymentMethod.COD in settings.methods:
+        terms = {"cod_fee": cod.fee, "cod_limit": cod.limit, "cod_area": cod.area}
+        keys += [key for key, value in terms.items() if value]
+    values = _cod_values(settings, currency, language) | {"methods": _either(names, language)}
+    yield " ".join(words[key].format(**values) for key in keys)
+
+
+def _cod_values(settings: PaymentSettings, currency: str, language: str) -> dict[str, str]:
+    cod = settings.cod
+    more = ", …" if len(cod.area.entries) > _MAX_AREA_NAMES else ""
+    return {
+        "fee": format_money(Money(cod.fee, currency), language),
+        "limit": format_money(Money(cod.limit or 0, currency), language),
+        "area": ", ".join(cod.area.entries[:_MAX_AREA_NAMES]) + more,
+    }
+
+
+def _either(names: list[str], language: str) -> str:
+    return _words(language)["or"].join(filter(None, (", ".join(names[:-1]), names[-1])))
+
+
+def _words(language: str) -> dict[str, str]:
+    return _TEXTS.get(language, _TEXTS["id"])

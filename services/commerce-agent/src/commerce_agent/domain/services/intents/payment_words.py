@@ -1,0 +1,79 @@
+"""Recognises payment methods in a customer's words: "tf aja", "bayar di tempat"."""
+
+import re
+from typing import Final
+
+from commerce_agent.domain.services.payment_choice import Obstacle, PaymentMethodUnavailable
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+
+_WORDS: Final = {
+    PaymentMethod.COD: r"cod|(?:cash|pay) on delivery|bayar (?:di ?tempat|di ?rumah|ke kurir)",
+    PaymentMethod.CASH: r"cash|tunai|kontan|bayar di ?(?:toko|kasir|kedai)",
+    PaymentMethod.BANK_TRANSFER: r"(?:bank[ _]|di)?transfer(?: bank)?|tr?f|norek|rekening",
+    PaymentMethod.QRIS: r"qris|qr",
+    PaymentMethod.LINK: r"(?:payment )?link|tautan",
+}
+"""Each method's names. Where two match at one place, the earlier wins."""
+_METHOD: Final = re.compile(
+    rf"\b(?:{'|'.join(f'(?P<{method}>{words})' for method, words in _WORDS.items())})(?:nya)?\b",
+    re.IGNORECASE,
+)
+_NEGATION: Final = re.compile(
+    r"\b(?:jangan|bukan|tidak|e?n?g+a?k?|not?|don'?t)\b(?: \w+){0,2} $", re.IGNORECASE
+)
+_BANK: Final = re.compile(r"\b(?:bank|bca|bni|bri|bsi|mandiri|m-?banking|atm)\b", re.IGNORECASE)
+_WALLET: Final = re.compile(r"\b(?:e-?wallet|go-?pay|ovo|dana|shopee ?pay)\b", re.IGNORECASE)
+_CARD: Final = re.compile(r"\b(?:kartu|card|kredit|credit|debit|online)\b", re.IGNORECASE)
+_STAND_INS: Final = {
+    PaymentMethod.CASH: (PaymentMethod.COD,),
+    PaymentMethod.COD: (PaymentMethod.CASH,),
+    PaymentMethod.BANK_TRANSFER: (PaymentMethod.LINK,),
+    PaymentMethod.QRIS: (PaymentMethod.LINK,),
+}
+"""What serves a customer who names a method that is switched off, best first."""
+
+
+def resolve_method(words: str, settings: PaymentSettings) -> PaymentMethod:
+    """Return the shop's method that the words ask for. Raises `PaymentMethodUnavailable`."""
+    named = _wanted(words)
+    candidates = () if named is None else (named, *_STAND_INS.get(named, ()))
+    for method in candidates:
+        if method in settings.methods:
+            return method
+    raise PaymentMethodUnavailable(
+        "The shop does not offer this way to pay. Ask which of the choices they want.",
+        reason=Obstacle.SWITCHED_OFF.value,
+        choices=[each.value for each in settings.methods],
+    )
+
+
+def names_other_method(text: str, method: PaymentMethod | None) -> bool:
+    """Check whether a reply to a recap asks for another method than the recap names."""
+    return method is not None and not all(
+        _is_same(match, method) for match in _METHOD.finditer(text)
+    )
+
+
+def without_method(text: str, method: PaymentMethod | None) -> str:
+    """Remove what only repeats the recap's method, as in "ya, COD"."""
+    if method is None:
+        return text
+    return _METHOD.sub(lambda match: " " if _is_same(match, method) else match[0], text)
+
+
+def _wanted(words: str) -> PaymentMethod | None:
+    """Return the last method that is named and not refused: "jangan COD, transfer aja"."""
+    for match in reversed(list(_METHOD.finditer(words))):
+        if not _NEGATION.search(words[: match.start()]):
+            return PaymentMethod(str(match.lastgroup))
+    if _BANK.search(words):
+        return PaymentMethod.BANK_TRANSFER
+    if _WALLET.search(words):
+        return PaymentMethod.QRIS
+    return PaymentMethod.LINK if _CARD.search(words) else None
+
+
+def _is_same(match: re.Match[str], method: PaymentMethod) -> bool:
+    named = PaymentMethod(str(match.lastgroup))
+    return named is method or (named.is_paid_at_hand_over and method.is_paid_at_hand_over)

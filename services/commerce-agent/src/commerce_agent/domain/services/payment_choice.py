@@ -1,0 +1,122 @@
+"""Decides which payment methods fit an order, and picks its unique amount."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+
+from commerce_agent.domain.services.shipping.area import Coverage
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
+from shared.kernel.errors import Conflict
+from shared.kernel.money import Money
+
+
+class PaymentMethodUnavailable(Conflict):
+    """``data['reason']`` is an `Obstacle`, and ``data['choices']`` lists the other methods."""
+
+    code = "payment_method_unavailable"
+    message = "This payment method cannot be used for this order."
+
+
+class Obstacle(StrEnum):
+    """Why an order cannot be paid by a method."""
+
+    SWITCHED_OFF = "switched_off"
+    NO_PROVIDER = "no_provider_account"
+    PICK_UP_ONLY = "pick_up_only"
+    SHIPPING_ONLY = "shipping_only"
+    OVER_LIMIT = "over_cod_limit"
+    OUTSIDE_AREA = "outside_cod_area"
+    UNCLEAR_ADDRESS = "address_lacks_city_or_district"
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentChoices:
+    """The shop's methods, in its order, each with what keeps it from one order."""
+
+    obstacles: Mapping[PaymentMethod, Obstacle | None]
+
+    @classmethod
+    def of(
+        cls, settings: PaymentSettings, delivery: Delivery, total: Money, *, has_provider: bool
+    ) -> "PaymentChoices":
+        """Assess the methods for an order whose ``total`` has no payment fee or unique amount."""
+        obstacles = {each: _obstacle(each, settings, delivery, total) for each in settings.methods}
+        has_other = any(not (each.needs_provider or found) for each, found in obstacles.items())
+        if has_other and not has_provider:  # without another, staff are asked to collect
+            obstacles |= {each: Obstacle.NO_PROVIDER for each in obstacles if each.needs_provider}
+        return cls(obstacles)
+
+    @property
+    def available(self) -> list[PaymentMethod]:
+        return [method for method, obstacle in self.obstacles.items() if obstacle is None]
+
+    def obstacle(self, method: PaymentMethod) -> Obstacle | None:
+        return self.obstacles.get(method, Obstacle.SWITCHED_OFF)
+
+    def choose(self, wanted: PaymentMethod | None) -> PaymentMethod:
+        """Return the wanted method if it fits, or else the shop's first that does.
+
+        Raises:
+            PaymentMethodUnavailable: none fits.
+        """
+        if not self.available:
+            raise self.refusal(next(iter(self.obstacles)))
+        return wanted if wanted in self.available else self.available[0]
+
+    def refusal(self, method: PaymentMethod) -> PaymentMethodUnavailable:
+        obstacle = str(self.obstacle(method))
+        return PaymentMethodUnavailable(
+            f"This order cannot be paid by {method}: {obstacle.replace('_', ' ')}.",
+            reason=obstacle,
+            choices=[each.value for each in self.available],
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentOffer:
+    """What a recap says about paying, beside the order's own method."""
+
+    settings: PaymentSettings
+    alternatives: tuple[PaymentMethod, ...] = ()
+    refused: tuple[PaymentMethod, Obstacle] | None = None
+    """The method that the customer wanted, and why the order has another."""
+
+
+def for_delivery(method: PaymentMethod | None, delivery: Delivery) -> PaymentMethod | None:
+    """Turn cash into COD for a parcel, and the reverse: customers use either word for both."""
+    if method is None or not method.is_paid_at_hand_over:
+        return method
+    return PaymentMethod.CASH if delivery.method is DeliveryMethod.PICK_UP else PaymentMethod.COD
+
+
+def max_unique_amount(currency: str) -> int:
+    return 999 if currency == "IDR" else 99
+
+
+def unique_amount(total: Money, taken: Collection[int], *, seed: int) -> int:
+    """Return a suffix that gives a total outside ``taken``, or zero if all are in use.
+
+    The search starts at ``seed``, so a recap that is shown again keeps its suffix.
+    """
+    count = max_unique_amount(total.currency)
+    suffixes = ((seed + step) % count + 1 for step in range(count))
+    return next((each for each in suffixes if total.amount + each not in taken), 0)
+
+
+def _obstacle(
+    method: PaymentMethod, settings: PaymentSettings, delivery: Delivery, total: Money
+) -> Obstacle | None:
+    if for_delivery(method, delivery) is not method:
+        return Obstacle.PICK_UP_ONLY if method is PaymentMethod.CASH else Obstacle.SHIPPING_ONLY
+    return _cod_obstacle(settings.cod, delivery, total) if method is PaymentMethod.COD else None
+
+
+def _cod_obstacle(rule: CodRule, delivery: Delivery, total: Money) -> Obstacle | None:
+    if rule.limit is not None and total.amount > rule.limit:
+        return Obstacle.OVER_LIMIT
+    coverage = rule.area.match(delivery) if rule.area else Coverage.INSIDE
+    if coverage is Coverage.INSIDE:
+        return None
+    return Obstacle.OUTSIDE_AREA if coverage is Coverage.OUTSIDE else Obstacle.UNCLEAR_ADDRESS
