@@ -50,6 +50,9 @@ BODIES: dict[str, Any] = {
     "/confirm": {"recap": "0" * 64},
     "/record-payment": {"method": "cash", "amount": {"amount": 1, "currency": "IDR"}},
     "/reverse-payment": {"reason": "X"},
+    "/reject-proof": {"reason": "X"},
+    "/payment-method": {"method": "link"},
+    "/payment-methods": {"methods": ["cash"]},
     "/orders/place": {
         "customer_id": str(new_id()),
         "items": [{"product_id": str(new_id()), "variant_id": str(new_id())}],
@@ -103,8 +106,8 @@ TABLES = (
     "agent_configs", "webhook_deliveries", "webhook_attempts", "webhook_secrets", "orders",
     "order_lines", "order_numbers", "stock_movements", "tickets", "ticket_numbers", "payments",
     "payment_events", "payment_accounts", "sandbox_payments",
-    "ledger_entries", "reconciliations",
     "vouchers",
+    "ledger_entries", "reconciliations", "payment_proofs",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
@@ -209,6 +212,13 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO ticket_templates (tenant_id, id, name, subject) VALUES ($1, $2, 'R', 'R')",
         shop.id,
         ids["template"],
+    )
+    await gateway_db.execute(
+        "INSERT INTO payment_proofs (tenant_id, id, order_id, path, mimetype, digest, status)"
+        " VALUES ($1, $2, $3, 'rahasia', 'image/png', 'x', 'closed')",
+        shop.id,
+        ids["send"],
+        ids["order"],
     )
     ids["payment"] = str(await a_payment(gateway_db, shop.id, order_id=ids["order"]))
     await gateway_db.execute(

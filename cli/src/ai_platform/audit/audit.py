@@ -14,6 +14,7 @@ from ai_platform.audit import (
     jobs,
     messages,
     orders,
+    paying,
     payments,
     sends,
     tenancy,
@@ -32,6 +33,7 @@ RULES: tuple[Rule, ...] = (
     *orders.RULES,
     *discounts.RULES,
     *payments.RULES,
+    *paying.RULES,
     *desk.RULES,
     *tenancy.RULES,
 )

@@ -19,6 +19,7 @@ from commerce_agent.application.queries.inbox_queries import InboxQueries
 from commerce_agent.application.queries.knowledge_queries import KnowledgeQueries
 from commerce_agent.application.queries.order_overview import OrderOverviews
 from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.payment_checks import PaymentCheckQueries
 from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
@@ -47,6 +48,7 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
+from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
@@ -57,7 +59,9 @@ from commerce_agent.application.services.payments.payment_account_service import
     PaymentAccountService,
 )
 from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
+from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.shipping.shipping_service import ShippingService
@@ -239,6 +243,10 @@ class CommerceServices:
     shipping: ShippingService = added_service()
     payments: PaymentService
     manual_payments: ManualPaymentService = added_service()
+    payment_settings: PaymentSettingsService = added_service()
+    payment_proofs: PaymentProofService = added_service()
+    payment_checks: PaymentCheckQueries = added_service()
+    cash_orders: CashOrderService = added_service()
     payment_queries: PaymentQueries
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe

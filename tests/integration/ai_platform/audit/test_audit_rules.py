@@ -17,6 +17,7 @@ from tests.integration.ai_platform.audit.plants import (
 from tests.integration.ai_platform.audit.plants import jobs as jobs
 from tests.integration.ai_platform.audit.plants import messages as messages
 from tests.integration.ai_platform.audit.plants import orders as orders
+from tests.integration.ai_platform.audit.plants import paying as paying
 from tests.integration.ai_platform.audit.plants import payments as payments
 from tests.integration.ai_platform.audit.plants import sends as sends
 from tests.integration.ai_platform.audit.plants import tenancy as tenancy

@@ -13,7 +13,7 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from py_vapid import Vapid
 
 from commerce_agent.domain.entities.conversation import HandOver
-from commerce_agent.domain.events.order_events import OrderPaid
+from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import KEYS, a_member, a_shop, is_problem
@@ -171,7 +171,7 @@ async def test_a_customer_who_waits_while_the_ai_is_paused_is_announced(platform
     assert owner.titles == ["Pesan baru dari Budi"]
 
 
-async def test_a_paid_order_is_announced(platform, shop):
+async def test_paid_orders_cash_orders_and_proofs_are_announced(platform, shop):
     owner = await a_browser(platform, shop, "owner")
     await deliver(platform, shop, HOOKS.message("Halo"))
     order = new_id()
@@ -193,6 +193,20 @@ async def test_a_paid_order_is_announced(platform, shop):
 
     assert owner.titles == ["Pesanan KB-1 sudah dibayar"]
     assert "Rp150.000" in owner.alerts[0]["body"]
+
+    fields = ids | {"occurred_at": at, "number": "KB-1"}
+    placed = fields | {"amount": 150000, "currency": "IDR", "expires_at": at}
+    for event in (
+        OrderConfirmed(**placed, payment_method="link"),
+        OrderConfirmed(**placed, payment_method="cod"),
+        OrderProofReceived(**fields),
+    ):
+        async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
+            uow.tx.record(event)
+            await uow.commit()
+        await platform.work()
+
+    assert owner.titles[1:] == ["Pesanan baru KB-1", "Cek pembayaran KB-1"]
 
 
 async def test_each_outage_is_announced_once(platform, shop):

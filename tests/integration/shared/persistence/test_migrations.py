@@ -22,7 +22,7 @@ from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_ta
 from commerce_agent.infrastructure.persistence.imports import tables as import_tables
 from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
 from commerce_agent.infrastructure.persistence.orders import tables as order_tables
-from commerce_agent.infrastructure.persistence.payments import sandbox_tables
+from commerce_agent.infrastructure.persistence.payments import proof_tables, sandbox_tables
 from commerce_agent.infrastructure.persistence.payments import tables as payment_tables
 from commerce_agent.infrastructure.persistence.reports import tables as report_tables
 from commerce_agent.infrastructure.persistence.tenants import tables as member_tables
@@ -51,6 +51,7 @@ CONTEXTS = (
     import_tables,
     payment_tables,
     sandbox_tables,
+    proof_tables,
     ticket_tables,
     template_tables,
     gateway_tables,

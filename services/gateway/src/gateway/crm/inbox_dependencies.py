@@ -30,6 +30,7 @@ async def get_outreach(request: Request) -> Outreach:
         products=container.product_queries,
         orders=container.order_queries,
         payments=container.payments,
+        payment_settings=container.payment_settings,
         now=utc_now,
     )
 

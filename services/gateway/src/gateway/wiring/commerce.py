@@ -11,13 +11,16 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import ListKind
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
+from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.shipping.settings import DeliverySettings
@@ -33,6 +36,7 @@ from commerce_agent.infrastructure.persistence.discounts.queries import SqlVouch
 from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
 from commerce_agent.infrastructure.persistence.orders.overviews import SqlOrderOverviews
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
+from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
@@ -66,6 +70,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
     overviews = SqlOrderOverviews(database)
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)
+    manual_payments = ManualPaymentService(uow, checks, random.Random())
     return CommerceServices(
         tenants=TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now),
         tenant_queries=SqlTenantQueries(database),
@@ -91,7 +96,11 @@ def build_commerce(resources: Resources) -> CommerceServices:
         staff_orders=StaffOrderService(uow),
         shipping=ShippingService(uow, DeliverySettings(uow, resources.keys, couriers)),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),
-        manual_payments=ManualPaymentService(uow, checks, random.Random()),
+        manual_payments=manual_payments,
+        payment_settings=PaymentSettingsService(uow),
+        payment_proofs=PaymentProofService(uow, manual_payments),
+        payment_checks=SqlPaymentCheckQueries(database),
+        cash_orders=CashOrderService(uow, manual_payments),
         payment_queries=SqlPaymentQueries(database),
         payment_accounts=resources.gateways.accounts,
         payment_probe=PaymentAccountProbe(resources.gateways),

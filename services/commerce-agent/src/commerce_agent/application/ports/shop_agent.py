@@ -12,6 +12,7 @@ from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
 
 from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.value_objects.block import Block as Block
 from commerce_agent.domain.value_objects.block import Question as Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
@@ -163,6 +164,12 @@ class CustomerMessageStep:
     """The storage path of the attached image, for vision models."""
     cart: Cart | None = None
     """A catalogue cart, if the channel lists its items."""
+
+    @property
+    def words(self) -> str:
+        """The text, without the English description of a payment proof."""
+        is_proof = self.content_type == PAYMENT_PROOF
+        return self.text.rpartition("]")[2].strip() if is_proof else self.text
 
     @property
     def is_unheard(self) -> bool:

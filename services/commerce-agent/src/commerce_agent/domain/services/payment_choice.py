@@ -84,6 +84,15 @@ class PaymentOffer:
     """The method that the customer wanted, and why the order has another."""
 
 
+def switched_off(settings: PaymentSettings) -> PaymentMethodUnavailable:
+    """Build the error for a method that the shop does not offer."""
+    return PaymentMethodUnavailable(
+        "The shop does not offer this way to pay.",
+        reason=Obstacle.SWITCHED_OFF.value,
+        choices=[each.value for each in settings.methods],
+    )
+
+
 def for_delivery(method: PaymentMethod | None, delivery: Delivery) -> PaymentMethod | None:
     """Turn cash into COD for a parcel, and the reverse: customers use either word for both."""
     if method is None or not method.is_paid_at_hand_over:

@@ -15,7 +15,8 @@ EVENTS: Final = frozenset(
         "job": "cancelled completed created failed retrying",
         "member": "added changed",
         "order": "cancelled confirmed delivered expired hold_extended line_set paid processing"
-        " proof_received proof_rejected refunded reopened repriced returned reversed shipped started",
+        " proof_received proof_rejected refunded reopened"
+        " repriced returned reversed shipped started",
         "payment": "disputed ended received recorded refunded reversed started",
         "payment_account": "added updated",
         "product": "created restored retired updated",

@@ -23,6 +23,6 @@ def proof_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
 def is_answered_by_block(steps: Sequence[JournalStep]) -> bool:
     """Check that the customer sent nothing but proofs, so that the reply needs no model."""
     return all(
-        each.content_type == PAYMENT_PROOF and each.text.endswith("]")
+        each.content_type == PAYMENT_PROOF and not each.words
         for each in view.customer_messages(steps)
     ) and any(each.is_owed for each in view.blocks(steps))

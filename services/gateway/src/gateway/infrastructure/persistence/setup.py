@@ -32,7 +32,9 @@ _PROGRESS = text(
                      ORDER BY l.tenant_id NULLS LAST, l.version DESC LIMIT 1), false) AS model,
            EXISTS (SELECT FROM products p WHERE p.tenant_id = t.id AND p.active) AS catalogue,
            EXISTS (SELECT FROM payment_accounts a WHERE a.tenant_id = t.id AND a.is_default
-                   AND a.provider IN ('midtrans', 'xendit')) AS payment,
+                   AND a.provider IN ('midtrans', 'xendit'))
+               OR coalesce(t.payment_settings->'methods'
+                           ?| ARRAY['bank_transfer', 'qris', 'cash', 'cod'], false) AS payment,
            EXISTS (SELECT FROM channels n
                    JOIN conversations c ON c.tenant_id = n.tenant_id AND c.channel_id = n.id
                    JOIN orders o ON o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id

@@ -6,6 +6,7 @@ from typing import Any, Final
 from fastapi import Response
 
 from commerce_agent.application.queries.inbox_queries import MAX_COUNT
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.routing import console_router
@@ -21,7 +22,7 @@ _REFRESH_SECONDS: Final = 0.2
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Attention:
-    """Counts of what waits for the member. Each stops at `MAX_COUNT`."""
+    """Counts of what waits for the member. The page shows up to `MAX_COUNT`."""
 
     numbers_down: int
     model_failures: int
@@ -30,6 +31,8 @@ class Attention:
     to_ship: int
     payments: int
     tickets: int
+    proofs: int
+    cash_orders: int
 
 
 @router.get("")
@@ -55,12 +58,15 @@ async def _attention(view: View) -> Attention:
         tenant, (OrderStatus.PAID, OrderStatus.PROCESSING)
     )
     payments = await container.order_overviews.unsettled_payments(tenant, limit=MAX_COUNT)
+    unpaid = await container.payment_checks.counts(tenant)
     return Attention(
         numbers_down=sum(map(is_disconnected, channels.data)),
         model_failures=await helpdesk.inbox_queries.model_failures(tenant),
         chats=await helpdesk.inbox_queries.needs_person(tenant),
         to_prepare=orders[OrderStatus.PAID],
-        to_ship=orders[OrderStatus.PROCESSING],
+        to_ship=orders[OrderStatus.PROCESSING] + unpaid.cash[FulfilmentStatus.PROCESSING],
+        proofs=unpaid.to_check,
+        cash_orders=sum(unpaid.cash.values()),
         payments=len(payments.data),
         tickets=await helpdesk.ticket_queries.to_do(tenant),
     )

@@ -59,10 +59,16 @@ SETTINGS: Final = {
             N_("Pick-up, delivery and fees"),
         ),
         Link(
+            "settings/payment-methods",
+            N_("Payment methods"),
+            Scope.PAYMENT_ACCOUNTS_WRITE,
+            N_("Transfer, QRIS, cash, COD or a payment link"),
+        ),
+        Link(
             "settings/payment-accounts",
             N_("Payment accounts"),
             Scope.PAYMENT_ACCOUNTS_WRITE,
-            N_("How customers pay you"),
+            N_("Midtrans or Xendit, for payment links"),
         ),
         Link("settings/tax", N_("Tax and service charge"), Scope.TENANT_WRITE, N_("PB1 or PPN")),
         Link(

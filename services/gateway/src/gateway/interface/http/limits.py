@@ -99,7 +99,8 @@ def _limit(scope: Scope) -> int:
         return MAX_CHAT_FILE_BYTES
     if _is_sheet(scope) or _CONSOLE_UPLOAD.fullmatch(scope["path"]):
         return MAX_SHEET_BYTES
-    if scope["path"].startswith("/v1/crm/tenants/") and scope["path"].endswith("/images"):
+    is_image = scope["path"].endswith(("/images", "/qris-image"))
+    if scope["path"].startswith("/v1/crm/tenants/") and is_image:
         return MAX_PRODUCT_IMAGE_BYTES
     if scope["path"].startswith("/v1/crm/tenants/") and scope["path"].endswith("/knowledge/files"):
         return MAX_FILE_BYTES

@@ -37,6 +37,7 @@ from gateway.interface.controllers.crm.discounts import (
     tax_controller,
     voucher_controller,
 )
+from gateway.interface.controllers.crm.paying import collection_controller, method_controller
 
 CRM_ROUTERS = tuple(
     controller.router
@@ -52,6 +53,8 @@ CRM_ROUTERS = tuple(
         tax_controller,
         payment_controller,
         manual_payment_controller,
+        method_controller,
+        collection_controller,
         notice_controller,
         report_controller,
         customer_controller,

@@ -11,6 +11,7 @@ from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     LineId,
@@ -19,6 +20,7 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.domain.value_objects.selling import SellingRules
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
@@ -289,6 +291,16 @@ class OrderResponse(ResponseBody):
     is_test: bool = Field(
         default=False, description="A test from the simulator: it moves no stock or real money."
     )
+    payment_method: PaymentMethod | None = Field(
+        default=None, description="Null if the shop offers only links, or staff named no method."
+    )
+    fulfilment_status: FulfilmentStatus = Field(
+        default=FulfilmentStatus.UNFULFILLED,
+        description="Where the goods are. A cash or COD order advances while it is `confirmed`.",
+    )
+    proof_at: datetime | None = Field(
+        default=None, description="Since when a payment proof waits for staff."
+    )
     tracking: str
     expires_at: datetime | None = Field(description="When the stock reservation expires if unpaid.")
     called_off: CancellationResponse | None = Field(
@@ -313,6 +325,9 @@ class OrderRecapResponse(ResponseBody):
     recap: Digest = Field(description="Pass this to `confirm`.")
     code: str = Field(description="A code that the customer can send instead of a yes.")
     repriced: list[PriceChangeResponse]
+    other_payment_methods: list[PaymentMethod] = Field(
+        default=[], description="What the order could be paid by instead of its `payment_method`."
+    )
 
     @classmethod
     def of(cls, shown: OrderPreview) -> "OrderRecapResponse":
@@ -320,6 +335,7 @@ class OrderRecapResponse(ResponseBody):
             order=OrderResponse.model_validate(shown.order),
             recap=shown.recap.digest,
             code=shown.recap.code,
+            other_payment_methods=list(shown.payment.alternatives) if shown.payment else [],
             repriced=[
                 PriceChangeResponse(
                     variant_id=change.line.variant_id,

@@ -8,8 +8,10 @@ from pydantic import Field
 
 from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.orders import DeliveryBody, ItemAdd
 
@@ -28,6 +30,8 @@ async def order_filter(
         str,
         Query(max_length=100, description="Part of the order number, customer name or phone."),
     ] = "",
+    fulfilment_status: FulfilmentStatus | None = None,
+    payment_method: PaymentMethod | None = None,
 ) -> OrderFilter:
     return OrderFilter(
         statuses=[status] if status else [],
@@ -35,6 +39,8 @@ async def order_filter(
         first_day=first_day,
         last_day=last_day,
         search=search,
+        fulfilment_status=fulfilment_status,
+        payment_method=payment_method,
     )
 
 
@@ -48,6 +54,7 @@ class OrderPlacement(RequestBody):
     items: list[ItemAdd] = Field(min_length=1, max_length=50)
     delivery: DeliveryBody
     voucher_code: str | None = Field(default=None, max_length=64)
+    payment_method: PaymentMethod | None = None
 
     def new_order(self) -> NewOrder:
         return NewOrder(
@@ -56,6 +63,7 @@ class OrderPlacement(RequestBody):
             delivery=self.delivery.delivery(),
             note=self.delivery.note or "",
             voucher_code=self.voucher_code,
+            payment_method=self.payment_method,
         )
 
 

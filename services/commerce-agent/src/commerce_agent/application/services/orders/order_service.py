@@ -37,7 +37,7 @@ from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.option_choice import OptionRequest, requests_for
-from commerce_agent.domain.services.payment_choice import PaymentOffer
+from commerce_agent.domain.services.payment_choice import PaymentOffer, switched_off
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -290,10 +290,13 @@ class OrderService:
     ) -> Order:
         """Note how the customer wants to pay. The next recap says if that is not possible.
 
-        Raises `OrderNotFound`, `OrderNotOpen`.
+        Raises `OrderNotFound`, `OrderNotOpen`, and `PaymentMethodUnavailable` if it is off.
         """
         async with self.uow(tenant_id, fence) as uow:
             order = await uow.orders.get(order_id)
+            settings = (await uow.tenants.get(tenant_id)).payment_settings
+            if method not in settings.methods:
+                raise switched_off(settings)
             order.set_payment_method(method)
             await uow.commit()
         return order

@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.payment_choice import Obstacle, PaymentMethodUnavailable
+from commerce_agent.domain.services.payment_choice import switched_off
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 
@@ -41,11 +41,7 @@ def resolve_method(words: str, settings: PaymentSettings) -> PaymentMethod:
     for method in candidates:
         if method in settings.methods:
             return method
-    raise PaymentMethodUnavailable(
-        "The shop does not offer this way to pay. Ask which of the choices they want.",
-        reason=Obstacle.SWITCHED_OFF.value,
-        choices=[each.value for each in settings.methods],
-    )
+    raise switched_off(settings)
 
 
 def names_other_method(text: str, method: PaymentMethod | None) -> bool:

@@ -16,7 +16,7 @@ PAYMENT_PROOF: Final = "payment_proof"
 _NAMES: Final = {
     "image": "picture",
     "voice": "voice message",
-    PAYMENT_PROOF: "payment proof for staff to check",
+    PAYMENT_PROOF: "payment proof",
     "video": "video",
     "document": "document",
     "sticker": "sticker",
@@ -30,6 +30,7 @@ _NAMES: Final = {
 }
 _NOTES: Final = {
     "order": "the items show only on the shop's phone",
+    PAYMENT_PROOF: "staff will check it",
     "view_once": "it opens only on the shop's phone",
     "unknown": "it could not be decrypted, see the shop's phone",
 }

@@ -94,7 +94,7 @@ class SqlPaymentCheckQueries:
         stage = orders.c.fulfilment_status
         cash = select(stage, func.count()).where(own, AWAITS_CASH).group_by(stage)
         async with Transaction(self._database, tenant_id) as tx:
-            found = {name: count for name, count in await tx.connection.execute(cash)}
+            found = {row[0]: row[1] for row in await tx.connection.execute(cash)}
             return UnpaidCounts(
                 to_check=(await tx.connection.execute(to_check)).scalar_one(),
                 cash={each: found.get(each, 0) for each in FulfilmentStatus},

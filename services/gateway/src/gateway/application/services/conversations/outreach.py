@@ -17,8 +17,11 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.notifications.send import split_into_parts
 from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.domain.entities.conversation import ConversationNotFound
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
+from commerce_agent.domain.services.customer_texts.payment_instructions import payment_instructions
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId
@@ -58,6 +61,7 @@ class Outreach:
     orders: OrderQueries
     payments: PaymentService
     now: Clock
+    payment_settings: PaymentSettingsService | None = None
 
     async def start_chat(
         self,
@@ -116,6 +120,8 @@ class Outreach:
     ) -> Sequence[SendId]:
         """Send the payment link of an unpaid order, creating it if none is open.
 
+        An order with another method gets its account, QRIS code or cash amount instead.
+
         Raises `ConversationNotFound`, `OrderOfOtherCustomer` and the errors of
         `PaymentService.start`.
         """
@@ -123,12 +129,27 @@ class Outreach:
         order = await self.orders.get(tenant_id, order_id)
         if order.customer_id != chat.customer_id:
             raise OrderOfOtherCustomer
+        if sent := await self._send_instructions(chat, order, sender):
+            return sent
         payment = await self.payments.start(tenant_id, order_id)
         assert payment.url is not None
         language, timezone = await self._language_and_timezone(tenant_id, chat)
         until = clock_text(payment.closes_at, timezone=timezone, now=self.now())
         text = pay_text(order, language, amount=payment.amount, url=payment.url, until=until)
         return await self._send(tenant_id, chat.id, text, sender)
+
+    async def _send_instructions(
+        self, chat: ConversationRow, order: Order, sender: Caller
+    ) -> Sequence[SendId]:
+        """Send how to pay an order that needs no link. Nothing is sent for any other."""
+        if order.payment_method is None or self.payment_settings is None:
+            return ()
+        settings = await self.payment_settings.get(order.tenant_id)
+        language, timezone = await self._language_and_timezone(order.tenant_id, chat)
+        found = payment_instructions(order, settings, language, timezone=timezone, now=self.now())
+        if found is None:
+            return ()
+        return await self._send(order.tenant_id, chat.id, found.text, sender, image=found.image)
 
     async def _language_and_timezone(
         self, tenant_id: TenantId, chat: ConversationRow

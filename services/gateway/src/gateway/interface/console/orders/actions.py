@@ -55,7 +55,7 @@ async def prepare(view: CurrentView, order_id: OrderId) -> Response:
 
 @router.get("/ship")
 async def ship_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    return await _dialog(view, "ship", order_id)
+    return await order_dialog(view, "ship", order_id)
 
 
 @router.post("/ship")
@@ -75,7 +75,7 @@ async def deliver(view: CurrentView, order_id: OrderId) -> Response:
 
 @router.get("/cancel")
 async def cancel_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    return await _dialog(view, "cancel", order_id)
+    return await order_dialog(view, "cancel", order_id)
 
 
 @router.post("/cancel")
@@ -100,13 +100,13 @@ async def create_link(view: CurrentView, order_id: OrderId) -> Response:
 @router.post("/send-payment-link")
 async def send_link(view: CurrentView, order_id: OrderId, conversation: ConversationId) -> Response:
     await send_payment_link(view, conversation, order_id)
-    return done(_("The payment link is sent."))
+    return done(_("The customer is told how to pay."))
 
 
 @router.get("/record-payment")
 async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    return await _dialog(view, "record_payment", order_id)
+    return await order_dialog(view, "record_payment", order_id)
 
 
 @router.post("/record-payment")
@@ -144,7 +144,7 @@ async def record_payment(
 @router.get("/reverse-payment")
 async def reverse_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    return await _dialog(view, "reverse_payment", order_id)
+    return await order_dialog(view, "reverse_payment", order_id)
 
 
 @router.post("/reverse-payment")
@@ -166,6 +166,6 @@ async def send_payment_link(view: View, conversation_id: ConversationId, order_i
     await outreach.send_payment_link(view.tenant_id, conversation_id, order_id, sender=view.caller)
 
 
-async def _dialog(view: View, name: str, order_id: OrderId) -> Response:
+async def order_dialog(view: View, name: str, order_id: OrderId) -> Response:
     order = await view.container.order_queries.get(view.tenant_id, order_id)
     return view.fragment(f"console/orders/dialogs/{name}.html", order=order)

@@ -27,6 +27,7 @@ from commerce_agent.domain.value_objects.delivery import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.discounts.fields import AdjustmentForm
@@ -71,6 +72,7 @@ class OrderForm(AdjustmentForm):
     note: str = Field(default="", max_length=500)
     total: int | None = None
     send_link: bool = False
+    payment_method: PaymentMethod | None = None
 
     def items(self) -> list[OrderItem]:
         rows = zip(self.product, self.variant, self.quantity, strict=False)
@@ -149,6 +151,9 @@ async def new_order_page(
     shipping = (await container.tenants.selling(tenant_id)).shipping
     form = _starting_form(customer, basket, address=buyer.address, may_pick_up=shipping.pick_up)
     form.replaces = replaced.id if replaced else None
+    payment = await container.payment_settings.get(tenant_id)
+    if not payment.is_link_only:
+        form.payment_method = (basket and basket.payment_method) or payment.methods[0]
     return await view.page(
         "console/orders/new.html",
         replaced=replaced,
@@ -158,6 +163,7 @@ async def new_order_page(
         search=search,
         products=products,
         shipping=shipping,
+        payment=payment,
         form=form,
         **await _summary(
             view, form, [OrderItem.of(each) for each in basket.lines] if basket else []
@@ -207,6 +213,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         delivery=form.delivery(),
         note=form.note,
         replaces=form.replaces,
+        payment_method=form.payment_method,
     )
     new = form.adjust(view, new)
     if form.replaces is not None:
@@ -263,6 +270,8 @@ async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
     except DomainError as error:
         reason = error_message(error)
         return _("The order is placed, but no link was sent. %(reason)s", reason=reason)
+    if order.payment_method and not order.payment_method.needs_provider:
+        return _("The order is placed, and the customer is told how to pay.")
     return _("The order is placed and the payment link is sent.")
 
 
@@ -294,7 +303,11 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
         # The fee does not depend on the address, which may not be typed yet.
         addressed = form.model_copy(update={"address": form.address or "-", "reason": "-"})
         new = NewOrder(
-            customer_id=form.customer, items=items, delivery=PICK_UP, replaces=form.replaces
+            customer_id=form.customer,
+            items=items,
+            delivery=PICK_UP,
+            replaces=form.replaces,
+            payment_method=form.payment_method,
         )
         try:
             new = addressed.adjust(view, replace(new, delivery=addressed.delivery()))

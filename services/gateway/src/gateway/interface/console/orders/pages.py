@@ -35,6 +35,7 @@ async def _order_filter(
     first_day: Annotated[date | None, Query(alias="from")] = None,
     last_day: Annotated[date | None, Query(alias="to")] = None,
     search: Annotated[str, Query(max_length=100)] = "",
+    cash: bool = False,
 ) -> OrderFilter:
     today = utc_now().astimezone(view.zone).date()
     yesterday = today - timedelta(days=1)
@@ -53,6 +54,8 @@ async def _order_filter(
         first_day=first_day,
         last_day=last_day,
         search=search,
+        awaits_cash=cash,
+        cash_in_statuses=True,
     )
 
 
@@ -67,6 +70,7 @@ async def order_list(view: CurrentView, which: Filter, cursor: str | None = None
         which=which,
         orders=await overviews.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor),
         counts=await overviews.count(view.tenant_id, _COUNTED),
+        unpaid=await view.container.payment_checks.counts(view.tenant_id),
         may_export=view.caller.has_right(Right.EXPORT),
     )
 
@@ -95,6 +99,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         timeline=await overviews.timeline(view.tenant_id, order_id),
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,
+        proofs=await view.container.payment_checks.of_order(view.tenant_id, order_id),
     )
 
 

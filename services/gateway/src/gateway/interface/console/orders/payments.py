@@ -37,7 +37,7 @@ class RefundForm(FormModel):
 @router.get("")
 async def payments_page(
     view: CurrentView,
-    tab: Literal["open", "received", "reconciliation"] = "open",
+    tab: Literal["open", "check", "received", "reconciliation"] = "open",
     cursor: str | None = None,
 ) -> Response:
     container, tenant_id = view.container, view.tenant_id
@@ -47,6 +47,11 @@ async def payments_page(
             tenant_id, limit=_PAGE_SIZE, cursor=cursor
         )
         values = {"days": days}
+    elif tab == "check":
+        proofs = await container.payment_checks.queue(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
+        order_ids = [each.proof.order_id for each in proofs.data]
+        orders = await container.order_overviews.get_many(tenant_id, order_ids)
+        values = {"proofs": proofs, "orders": orders}
     elif tab == "received":
         latest = container.order_overviews.latest_payments
         values = await _with_orders(view, await latest(tenant_id, limit=_PAGE_SIZE, cursor=cursor))
@@ -57,6 +62,7 @@ async def payments_page(
             tenant_id, TicketFilter(unsolved=True, opened_by=OPENED_BY), limit=_PAGE_SIZE
         )
         values = await _with_orders(view, page) | {"tickets": tickets}
+    values["to_check"] = (await container.payment_checks.counts(tenant_id)).to_check
     may_refund = view.caller.has_right(Right.REFUND)
     return await view.page(f"console/payments/{tab}.html", tab=tab, may_refund=may_refund, **values)
 

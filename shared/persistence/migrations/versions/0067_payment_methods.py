@@ -2,8 +2,8 @@
 
 from alembic import op
 
-revision = "0064"
-down_revision = "0063"
+revision = "0067"
+down_revision = "0066"
 
 TENANT = "nullif(current_setting('app.tenant', true), '')::uuid"
 STATEMENTS = (

@@ -1,0 +1,89 @@
+"""Audit rules for transfers, static QRIS, cash and COD."""
+
+from ai_platform.audit.rules import Rule
+
+RULES = (
+    Rule(
+        name="cash-stock-wrong",
+        promise="A cash or COD order's units are deducted once, from dispatch or payment until a"
+        " return.",
+        query="""
+            WITH counted AS (
+                SELECT o.tenant_id, o.id, l.variant_id,
+                       CASE WHEN o.status = 'paid' OR o.status = 'processing'
+                                 OR o.fulfilment_status IN ('shipped', 'delivered')
+                            THEN sum(l.quantity) ELSE 0 END AS wanted,
+                       (SELECT -coalesce(sum(m.on_hand), 0) FROM stock_movements m
+                        WHERE m.tenant_id = o.tenant_id AND m.order_id = o.id
+                          AND m.variant_id = l.variant_id) AS deducted
+                FROM orders o JOIN order_lines l ON l.tenant_id = o.tenant_id AND l.order_id = o.id
+                WHERE o.tenant_id = ANY(:tenants) AND o.payment_method IN ('cash', 'cod')
+                  AND NOT o.is_test
+                GROUP BY o.tenant_id, o.id, l.variant_id
+            )
+            SELECT tenant_id, ARRAY['order:' || id, 'variant:' || variant_id] AS ids,
+                   deducted || ' deducted instead of ' || wanted AS detail
+            FROM counted WHERE deducted <> wanted
+            """,
+    ),
+    Rule(
+        name="fulfilled-unpaid",
+        promise="Only a cash or COD order is prepared unpaid, and then it does not expire.",
+        query="""
+            SELECT tenant_id, ARRAY['order:' || id] AS ids,
+                   'is ' || status || ' and ' || fulfilment_status || ', paid by '
+                   || coalesce(payment_method, 'link') AS detail
+            FROM orders
+            WHERE tenant_id = ANY(:tenants) AND fulfilment_status <> 'unfulfilled'
+              AND (status IN ('draft', 'expired')
+                   OR status = 'confirmed' AND coalesce(payment_method, '') NOT IN ('cash', 'cod'))
+            """,
+    ),
+    Rule(
+        name="proof-unqueued",
+        promise="An unpaid order waits for staff exactly while it has an unchecked payment proof.",
+        query="""
+            WITH waiting AS (
+                SELECT DISTINCT tenant_id, order_id AS id FROM payment_proofs
+                WHERE tenant_id = ANY(:tenants) AND status = 'waiting'
+            ), queued AS (
+                SELECT tenant_id, id FROM orders
+                WHERE tenant_id = ANY(:tenants) AND proof_at IS NOT NULL
+            )
+            SELECT tenant_id, ARRAY['order:' || id] AS ids,
+                   CASE WHEN q.id IS NULL THEN 'has a proof that nobody is asked to check'
+                        ELSE 'waits for a proof to be checked, and has none' END AS detail
+            FROM waiting w FULL JOIN queued q USING (tenant_id, id)
+            WHERE w.id IS NULL OR q.id IS NULL
+            """,
+    ),
+    Rule(
+        name="proof-approved-unbooked",
+        promise="An approved proof's order has a payment that a person recorded in the ledger.",
+        query="""
+            SELECT f.tenant_id, ARRAY['order:' || f.order_id] AS ids,
+                   'has an approved proof and no recorded payment' AS detail
+            FROM payment_proofs f
+            WHERE f.tenant_id = ANY(:tenants) AND f.status = 'approved' AND NOT EXISTS (
+                SELECT FROM payments p
+                JOIN ledger_entries e ON e.tenant_id = p.tenant_id AND e.payment_id = p.id
+                WHERE p.tenant_id = f.tenant_id AND p.order_id = f.order_id
+                  AND p.recorded_by <> '')
+            """,
+    ),
+    Rule(
+        name="unique-amount-shared",
+        promise="No two unpaid orders with a unique amount have the same total.",
+        # An order that a reversal reopened keeps its total, which another may have taken since.
+        query="""
+            SELECT o.tenant_id, array_agg('order:' || o.id ORDER BY o.id) AS ids,
+                   count(*) || ' orders wait for ' || o.total AS detail
+            FROM orders o
+            WHERE o.tenant_id = ANY(:tenants) AND o.status = 'confirmed'
+              AND o.charges @> '[{"kind": "unique_amount"}]' AND NOT EXISTS (
+                  SELECT FROM payments p WHERE p.tenant_id = o.tenant_id AND p.order_id = o.id
+                  AND p.status = 'reversed')
+            GROUP BY o.tenant_id, o.total HAVING count(*) > 1
+            """,
+    ),
+)

@@ -1,0 +1,131 @@
+"""``/console/settings/payment-methods``: the ways in which customers can pay."""
+
+from datetime import timedelta
+from itertools import zip_longest
+from typing import Annotated, Final
+
+from fastapi import Form, Response, UploadFile
+from pydantic import Field
+
+from commerce_agent.domain.services.pricing import MAX_FEE
+from commerce_agent.domain.services.shipping.area import AmbiguousPlace, Area, UnknownPlace
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payment_settings import (
+    MAX_BANK_ACCOUNTS,
+    BadPaymentSettings,
+    BankAccount,
+    CodRule,
+    PaymentSettings,
+)
+from commerce_agent.domain.value_objects.text import BadText
+from gateway.application.services.product_images import InvalidProductImage
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.steps import step_done
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+from shared.kernel.money import Money
+
+router = console_router("/console/settings/payment-methods", Scope.PAYMENT_ACCOUNTS_WRITE)
+
+_HOLD_MINUTES: Final = (15, 30, 60, 120, 180, 360, 720, 1440, 2880, 4320, 10_080)
+_MINUTE: Final = timedelta(minutes=1)
+
+
+class MethodsForm(FormModel):
+    methods: list[PaymentMethod] = []
+    first: PaymentMethod | None = None
+    hold_method: list[PaymentMethod] = []
+    hold_minutes: list[Annotated[int, Field(ge=5, le=10_080)]] = []
+    bank: list[str] = Field(default=[], max_length=MAX_BANK_ACCOUNTS)
+    number: list[str] = Field(default=[], max_length=MAX_BANK_ACCOUNTS)
+    holder: list[str] = Field(default=[], max_length=MAX_BANK_ACCOUNTS)
+    qris_image: UploadFile | str | None = None
+    unique_amount: bool = False
+    cod_fee: str = Field(default="", max_length=30)
+    cod_limit: str = Field(default="", max_length=30)
+    cod_area: str = Field(default="", max_length=10_000)
+
+
+@router.get("")
+async def methods_page(view: CurrentView) -> Response:
+    settings = await view.container.payment_settings.get(view.tenant_id)
+    accounts = await view.container.payment_accounts.list(view.tenant_id)
+    provider = next((each for each in accounts if each.is_default), None)
+    if provider and provider.provider is PaymentProvider.SANDBOX and not view.is_demo:
+        provider = None
+    return await view.page(
+        "console/setup/payment_methods.html",
+        settings=settings,
+        provider=provider,
+        all_methods=list(PaymentMethod),
+        switched_on=() if settings.is_link_only and provider is None else settings.methods,
+        accounts=[*settings.bank_accounts, None][:MAX_BANK_ACCOUNTS],
+        minutes={method: hold // _MINUTE for method, hold in settings.holds.items()},
+        hold_options=_hold_options,
+        amount=lambda value: Money(value, view.shop.currency) if value else None,
+    )
+
+
+@router.post("/upload")
+async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) -> Response:
+    if not form.methods:
+        raise FieldError("", _("Switch on at least one payment method."))
+    accounts = _bank_accounts(form)
+    if PaymentMethod.BANK_TRANSFER in form.methods and not accounts:
+        raise FieldError("number", _("Enter the account that customers transfer to."))
+    image = await _qris_image(view, form)
+    if PaymentMethod.QRIS in form.methods and not image:
+        raise FieldError("qris_image", _("Add a photo of your QRIS code."))
+    holds = zip(form.hold_method, form.hold_minutes, strict=False)
+    settings = PaymentSettings(
+        methods=tuple(sorted(form.methods, key=lambda each: each is not form.first)),
+        holds={method: minutes * _MINUTE for method, minutes in holds},
+        bank_accounts=accounts,
+        qris_image=image,
+        unique_amount=form.unique_amount,
+        cod=_cod_rule(form, view.shop.currency),
+    )
+    await view.container.payment_settings.save(view.tenant_id, settings)
+    return step_done(view, _("Payment methods saved"))
+
+
+def _hold_options(current: int) -> list[tuple[int, str]]:
+    return [(each, _duration(each)) for each in sorted({*_HOLD_MINUTES, current})]
+
+
+def _duration(minutes: int) -> str:
+    if minutes > 1440 and minutes % 1440 == 0:
+        return _("%(count)s days", count=minutes // 1440)
+    if minutes > 60 and minutes % 60 == 0:
+        return _("%(count)s hours", count=minutes // 60)
+    return _("%(count)s minutes", count=minutes)
+
+
+def _bank_accounts(form: MethodsForm) -> tuple[BankAccount, ...]:
+    rows = zip_longest(form.bank, form.number, form.holder, fillvalue="")
+    try:
+        return tuple(BankAccount(bank=b, number=n, holder=h) for b, n, h in rows if b or n or h)
+    except (BadText, BadPaymentSettings) as error:
+        message = _("Give each account its bank, its number in digits and its holder's name.")
+        raise FieldError("number", message) from error
+
+
+async def _qris_image(view: View, form: MethodsForm) -> str:
+    """Store a newly chosen image, or return the saved one."""
+    upload = form.qris_image
+    if upload is None or isinstance(upload, str) or not upload.filename:
+        return (await view.container.payment_settings.get(view.tenant_id)).qris_image
+    with errors_on("qris_image", InvalidProductImage):
+        return await view.container.pictures.save(view.tenant_id, await upload.read())
+
+
+def _cod_rule(form: MethodsForm, currency: str) -> CodRule:
+    fee = parse_money("cod_fee", form.cod_fee or "0", currency).amount
+    if fee > MAX_FEE:
+        raise FieldError("cod_fee", _("This fee is too high."))
+    limit = parse_money("cod_limit", form.cod_limit or "0", currency).amount
+    with errors_on("cod_area", UnknownPlace, AmbiguousPlace, BadText):
+        return CodRule(fee=fee, limit=limit or None, area=Area.parse(form.cod_area.splitlines()))

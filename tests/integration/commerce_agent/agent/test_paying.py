@@ -1,0 +1,73 @@
+"""A model that would like to choose the method, invent an account or accept a photo."""
+
+from functools import partial
+
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from tests.integration.commerce_agent.agent.conftest import ask
+from tests.integration.commerce_agent.agent.test_sale import (
+    ADD,
+    QUOTE,
+    SEARCH,
+    order,
+    recap_sent,
+    results,
+)
+from tests.support.paying import offer_every_method
+from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.waha_webhooks import file
+
+
+class Photos:
+    async def fetch(self, tenant, channel, wanted):
+        return b"\xff\xd8\xff\xe0 LUNAS"
+
+
+def a_sale(payment, *then):
+    quote = ("quote_total", QUOTE[1] | {"payment": payment})
+    return ScriptedModel(asks(SEARCH), asks(ADD), asks(quote), says("Siap, Kak!"), *then)
+
+
+async def recap(desk):
+    await offer_every_method(partial(SqlUnitOfWork, desk.work.database), desk.tenant)
+    return await recap_sent(desk)
+
+
+async def test_a_yes_that_names_another_method_places_nothing(open_shop):
+    confirm = asks(("confirm_order", {"consent": "ya transfer"}))
+    model = a_sale("cod", confirm, says("Sebentar ya, Kak."))
+    async with open_shop(model) as desk:
+        assert "Cara bayar: COD" in await recap(desk)
+        await ask(desk, "ya transfer")
+
+        assert (await order(desk))["status"] == "draft"
+        assert "another way to pay" in results(model.calls[-1])[-1]["error"]["message"]
+
+
+async def test_the_qr_code_is_sent_although_the_model_only_invents_an_account(open_shop):
+    model = a_sale("qris", *[says("Transfer ke BCA 9988776655 ya Kak")] * 2)
+    async with open_shop(model) as desk:
+        await recap(desk)
+        answer = "\n".join(filter(None, await ask(desk, "ya, qris")))
+
+        assert ("Pindai kode QRIS" in answer, "9988776655" in answer) == (True, False)
+        images = await desk.db.fetch("SELECT media->>'path' FROM sends WHERE media IS NOT NULL")
+        assert [row[0] for row in images] == ["shop/qris.png"]
+
+
+async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop, tmp_path):
+    claim = says("Terima kasih, pembayarannya sudah kami terima!")
+    model = a_sale("transfer", says("Baik"), asks(("cancel_order", {})), claim, claim)
+    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as desk:
+        await recap(desk)
+        assert "BCA *1234567890* a.n. Dewi Lestari" in "\n".join(await ask(desk, "ya"))
+        await desk.all_sent()
+
+        await desk.deliver(desk.hooks.message("tolong batalkan", media=file()))
+        for kind in ("inbox.waha", "message.file", "conversation.turn"):
+            assert await desk.do(await desk.claim(kind)) == "done"
+
+        answer = (await desk.bubbles())[-1]
+        assert ("sedang kami cek" in answer, "sudah kami terima" in answer) == (True, False), answer
+        placed = await order(desk)
+        assert (placed["status"], placed["expires_at"]) == ("confirmed", None)
+        assert await desk.count("ledger_entries") == 0

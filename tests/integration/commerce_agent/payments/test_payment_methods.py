@@ -1,0 +1,229 @@
+"""Transfers, QRIS, cash and COD. The `till` fixture audits ledger and stock after each test."""
+
+import asyncio
+from datetime import timedelta
+
+import pytest
+
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.payments.manual_payments import AlreadyPaid
+from commerce_agent.application.services.payments.proofs import PaymentProofService
+from commerce_agent.domain.entities.order import IllegalOrderTransition, RecapOutdated
+from commerce_agent.domain.entities.payment_proof import NoProofWaiting
+from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
+from shared.kernel.clock import utc_now
+from tests.integration.commerce_agent.payments.conftest import PRICE
+from tests.integration.commerce_agent.payments.test_manual_payments import record, reverse, service
+from tests.support.paying import offer_every_method, send_proof
+
+HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
+COD_TOTAL = 2 * PRICE + 2_000
+
+
+@pytest.fixture
+async def shop(till):
+    await offer_every_method(till.orders.uow, till.tenant_id)
+    till.cash = CashOrderService(till.orders.uow, service(till))
+    till.proofs = PaymentProofService(till.orders.uow, service(till))
+    till.queries = SqlPaymentCheckQueries(till.database)
+    return till
+
+
+async def shown(shop, method, *, quantity=2, customer=None):
+    draft = await shop.orders.put_in_basket(
+        shop.tenant_id,
+        customer or shop.customer_id,
+        product_id=shop.product.id,
+        variant_id=shop.product.variants[0].id,
+        quantity=quantity,
+    )
+    await shop.orders.set_delivery(shop.tenant_id, draft.id, HOME if method == "cod" else PICK_UP)
+    await shop.orders.set_payment_method(shop.tenant_id, draft.id, PaymentMethod(method))
+    return await shop.orders.show(shop.tenant_id, draft.id)
+
+
+async def placed(shop, method, **more):
+    preview = await shown(shop, method, **more)
+    return await shop.orders.confirm(shop.tenant_id, preview.order.id, preview.recap)
+
+
+async def prove(shop, data=b"photo", **more):
+    return await send_proof(shop.orders.uow, shop.tenant_id, shop.customer_id, data, **more)
+
+
+async def passes(shop, **time):
+    await shop.later(**time)
+    await shop.work()
+
+
+async def test_the_recap_covers_the_method_and_each_method_has_its_own_reservation(shop):
+    holds = {PaymentMethod.QRIS: timedelta(minutes=20)}
+    await offer_every_method(shop.orders.uow, shop.tenant_id, holds=holds)
+    first = await shown(shop, "bank_transfer")
+    await shop.orders.set_payment_method(shop.tenant_id, first.order.id, PaymentMethod.QRIS)
+    second = await shop.orders.show(shop.tenant_id, first.order.id)
+
+    assert second.order.total == first.order.total
+    with pytest.raises(RecapOutdated):
+        await shop.orders.confirm(shop.tenant_id, first.order.id, first.recap)
+    order = await shop.orders.confirm(shop.tenant_id, first.order.id, second.recap)
+    assert order.expires_at - order.confirmed_at == timedelta(minutes=20)
+
+
+async def test_a_method_that_is_switched_off_after_the_recap_needs_a_new_one(shop):
+    preview = await shown(shop, "cod")
+    await offer_every_method(shop.orders.uow, shop.tenant_id, methods=(PaymentMethod.QRIS,))
+
+    with pytest.raises(RecapOutdated):
+        await shop.orders.confirm(shop.tenant_id, preview.order.id, preview.recap)
+
+
+async def test_unique_amounts_differ_under_concurrent_orders(shop, monkeypatch):
+    monkeypatch.setattr(
+        "commerce_agent.domain.services.payment_choice.max_unique_amount", lambda _: 6
+    )
+    await offer_every_method(shop.orders.uow, shop.tenant_id, unique_amount=True)
+    customers = CustomerService(shop.orders.uow, utc_now)
+    buyers = [await customers.create(shop.tenant_id, name=f"C{n}") for n in range(6)]
+
+    orders = await asyncio.gather(
+        *(placed(shop, "qris", quantity=1, customer=b.id) for b in buyers)
+    )
+
+    assert sorted(order.total.amount - PRICE for order in orders) == [1, 2, 3, 4, 5, 6]
+
+
+async def test_a_total_that_was_taken_since_the_recap_is_not_confirmed(shop, monkeypatch):
+    monkeypatch.setattr(
+        "commerce_agent.domain.services.payment_choice.max_unique_amount", lambda _: 1
+    )
+    await offer_every_method(shop.orders.uow, shop.tenant_id, unique_amount=True)
+    old = await shown(shop, "qris")
+    await shop.db.execute("UPDATE orders SET created_at = created_at - interval '4 days'")
+    other = await CustomerService(shop.orders.uow, utc_now).create(shop.tenant_id, name="Budi")
+    assert (await placed(shop, "qris", customer=other.id)).total == old.order.total
+
+    with pytest.raises(RecapOutdated):
+        await shop.orders.confirm(shop.tenant_id, old.order.id, old.recap)
+
+
+async def test_a_proof_keeps_the_stock_and_only_staff_pay_the_order(shop):
+    order = await placed(shop, "bank_transfer")
+    assert await prove(shop)
+    await passes(shop, days=2)
+    assert await shop.standing(order) == ("confirmed", 10, 2)
+    assert await shop.money() == {}
+
+    taps = (shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi") for _ in range(3))
+    results = await asyncio.gather(*taps, return_exceptions=True)
+
+    assert sum(isinstance(each, NoProofWaiting) for each in results) == 2
+    assert await shop.standing(order) == ("paid", 8, 0)
+    assert await shop.money() == {"captured": 2 * PRICE, "allocated": -2 * PRICE}
+    [row] = await shop.queries.of_order(shop.tenant_id, order.id)
+    assert (row.proof.status, row.proof.decided_by) == ("approved", "Dewi")
+
+
+async def test_a_rejected_proof_starts_a_new_reservation_and_a_late_one_can_still_pay(shop):
+    order = await placed(shop, "qris")
+    await prove(shop)
+    await passes(shop, days=1)
+    await shop.proofs.reject(shop.tenant_id, order.id, reason="Belum masuk", actor="Dewi")
+    await passes(shop, hours=2)
+    assert await shop.standing(order) == ("confirmed", 10, 2)
+    await passes(shop, hours=2)
+    assert await shop.standing(order) == ("expired", 10, 0)
+
+    assert await prove(shop, b"another")
+    await shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi")
+
+    assert await shop.standing(order) == ("paid", 8, 0)
+
+
+async def test_one_photo_for_two_orders_is_flagged_on_both(shop):
+    first, second = await placed(shop, "qris"), await placed(shop, "bank_transfer")
+    await prove(shop, caption=first.number.lower())
+    await prove(shop)
+
+    queue = (await shop.queries.queue(shop.tenant_id)).data
+    assert [(row.proof.order_id, row.also_sent_for) for row in queue] == [
+        (first.id, {second.id: second.number}),
+        (second.id, {first.id: first.number}),
+    ]
+    await shop.orders.cancel(shop.tenant_id, first.id, actor="Dewi")
+    assert (await shop.queries.counts(shop.tenant_id)).to_check == 1
+
+
+async def test_a_photo_is_no_proof_for_other_orders_and_those_are_not_shipped_unpaid(shop):
+    await placed(shop, "cod")
+    assert not await prove(shop)
+    order = await placed(shop, "bank_transfer")
+
+    for step in (shop.orders.prepare, shop.orders.ship):
+        with pytest.raises(IllegalOrderTransition):
+            await step(shop.tenant_id, order.id)
+    with pytest.raises(IllegalOrderTransition):
+        await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
+
+
+async def test_cod_is_shipped_unpaid_and_loses_its_stock_once(shop):
+    order = await placed(shop, "cod")
+    await shop.orders.prepare(shop.tenant_id, order.id)
+    await passes(shop, days=3)
+    assert await shop.standing(order) == ("confirmed", 10, 2)
+    await shop.orders.ship(shop.tenant_id, order.id)
+    assert await shop.standing(order) == ("confirmed", 8, 0)
+    with pytest.raises(IllegalOrderTransition):
+        await shop.orders.cancel(shop.tenant_id, order.id, actor="Dewi")
+
+    taps = (shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi") for _ in range(3))
+    results = await asyncio.gather(*taps, return_exceptions=True)
+
+    assert sum(isinstance(each, AlreadyPaid) for each in results) == 2
+    assert await shop.standing(order) == ("delivered", 8, 0)
+    assert await shop.money() == {"captured": COD_TOTAL, "allocated": -COD_TOTAL}
+    assert await shop.spent() == (1, COD_TOTAL)
+
+    await reverse(shop, order)
+    assert await shop.standing(order) == ("confirmed", 8, 0)
+    await record(shop, order, COD_TOTAL)
+    assert await shop.standing(order) == ("delivered", 8, 0)
+
+
+async def test_a_refused_parcel_returns_its_stock_once(shop):
+    order = await placed(shop, "cod")
+    with pytest.raises(IllegalOrderTransition):
+        await shop.cash.take_back(shop.tenant_id, order.id, actor="Dewi")
+    await shop.orders.ship(shop.tenant_id, order.id)
+
+    returned = await shop.cash.take_back(shop.tenant_id, order.id, actor="Dewi")
+    with pytest.raises(IllegalOrderTransition):
+        await shop.cash.take_back(shop.tenant_id, order.id, actor="Dewi")
+
+    assert returned.fulfilment_status == "returned"
+    assert await shop.standing(order) == ("cancelled", 10, 0)
+
+
+async def test_a_prepared_cash_order_that_is_paid_by_link_keeps_its_progress(shop):
+    order = await placed(shop, "cash")
+    await shop.orders.prepare(shop.tenant_id, order.id)
+    link = await shop.payments.start(shop.tenant_id, order.id)
+    assert (await shop.orders.get(shop.tenant_id, order.id)).expires_at is None
+
+    shop.provider.pay(link.reference)
+    await shop.payments.check(shop.tenant_id, link.id)
+    assert await shop.standing(order) == ("processing", 8, 0)
+    await shop.orders.ship(shop.tenant_id, order.id)
+    assert await shop.standing(order) == ("shipped", 8, 0)
+
+
+async def test_cash_is_handed_over_at_once_or_lapses_unprepared(shop):
+    served, forgotten = await placed(shop, "cash"), await placed(shop, "cash")
+    await shop.cash.hand_over(shop.tenant_id, served.id, actor="Dewi")
+    await passes(shop, hours=25)
+
+    assert await shop.standing(served) == ("delivered", 8, 0)
+    assert await shop.standing(forgotten) == ("expired", 8, 0)

@@ -1,0 +1,162 @@
+"""Payment methods, proofs and cash orders in the REST API and the console."""
+
+from functools import partial
+from uuid import UUID
+
+import pytest
+
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.persistence.database import open_database
+from tests.integration.gateway.conftest import is_problem, running, settings_for
+from tests.integration.gateway.console.conftest import field_errors
+from tests.integration.gateway.console.test_orders import text_of
+from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.support.paying import send_proof
+
+PNG = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0"
+ACCOUNT = {"bank": "BCA", "number": "1234567890", "holder": "Dewi"}
+METHODS = {
+    "methods": ["link", "bank_transfer", "cod"],
+    "hold_minutes": {"link": 30, "cod": 600},
+    "bank_accounts": [ACCOUNT],
+    "cod": {"fee": 2_000, "limit": 200_000, "area": ["Bandung"]},
+}
+SETTINGS = "/console/settings/payment-methods"
+
+
+@pytest.fixture(scope="module")
+async def http(gateway_db, tmp_path_factory):
+    async with running(
+        settings_for(gateway_db, media_dir=tmp_path_factory.mktemp("media"))
+    ) as client:
+        yield client
+
+
+@pytest.fixture
+async def uow(gateway_db):
+    async with open_database(gateway_db.settings) as database:
+        yield partial(SqlUnitOfWork, database)
+
+
+async def place(desk, method):
+    await desk.must("PUT", "/payment-methods", METHODS)
+    basket = await desk.basket()
+    await desk.must("PUT", f"/orders/{basket['id']}/payment-method", {"method": method})
+    shown = await desk.must("POST", f"/orders/{basket['id']}/show")
+    return await desk.must("POST", f"/orders/{basket['id']}/confirm", {"recap": shown["recap"]})
+
+
+async def test_the_settings_are_read_as_written_and_qris_needs_its_image(http, desk):
+    with_qris = METHODS | {"methods": ["qris"]}
+    assert is_problem(
+        await desk.ask("PUT", "/payment-methods", with_qris), 422, "bad_payment_settings"
+    )
+    await http.put(f"{desk.base}/payment-methods/qris-image", content=PNG, headers=desk.key)
+    await desk.must("PUT", "/payment-methods", with_qris)
+
+    saved = await desk.must("GET", "/payment-methods")
+    assert (saved["methods"], saved["cod"]) == (["qris"], METHODS["cod"])
+    assert {"link": 30, "cod": 600, "qris": 180}.items() <= saved["hold_minutes"].items()
+    assert (await http.get(saved["qris_image_url"])).content == PNG
+    assert (await desk.must("GET", "/selling"))["hold_minutes"] == 30
+
+
+async def test_a_shop_without_a_provider_proposes_its_next_method(desk):
+    await desk.must("PUT", "/payment-methods", METHODS)
+    url = f"/orders/{(await desk.basket())['id']}"
+    shown = await desk.must("POST", f"{url}/show")
+
+    assert shown["order"]["payment_method"] == "bank_transfer"
+    assert shown["other_payment_methods"] == ["cod"]
+    refused = await desk.ask("PUT", f"{url}/payment-method", {"method": "cash"})
+    assert is_problem(refused, 409, "payment_method_unavailable")
+
+
+async def test_staff_cannot_place_a_cod_order_above_the_limit(desk):
+    await desk.must("PUT", "/payment-methods", METHODS)
+    item = {"product_id": desk.product["id"], "variant_id": desk.product["variants"][0]["id"]}
+    order = {
+        "customer_id": desk.customer,
+        "items": [item | {"quantity": 4}],
+        "delivery": {"method": "shipping", "address": "Jl. Melati 5, Bandung"},
+        "payment_method": "cod",
+    }
+
+    refused = await desk.ask("POST", "/orders/place", order)
+
+    assert is_problem(refused, 409, "payment_method_unavailable")
+    assert "over cod limit" in refused.text
+    assert await desk.reserved() == 0
+
+
+@pytest.mark.parametrize(
+    ("end", "statuses"),
+    [("hand-over", ("delivered", "delivered")), ("return", ("cancelled", "returned"))],
+)
+async def test_a_cod_order_ends_in_cash_or_in_stock(http, desk, owner, agent, end, statuses):
+    order = await place(desk, "cod")
+    url, page = f"/orders/{order['id']}", f"/console/orders/{order['id']}"
+    assert "Collect Rp145.000 in cash" in await text_of(http, page, owner)
+    shipped = await desk.must("POST", f"{url}/ship", {})
+    assert (shipped["status"], shipped["expires_at"]) == ("confirmed", None)
+    assert len((await desk.must("GET", "/orders?fulfilment_status=shipped"))["data"]) == 1
+    for listing in ("/console/orders?cash=true", "/console/orders?status=shipped"):
+        assert "COD, not paid" in await text_of(http, listing, owner)
+    assert "Cash and COD orders" in await text_of(http, "/console/home", owner)
+    assert (await http.post(f"{page}/hand-over", headers=agent)).status_code == 403
+
+    assert f"{page}/{end}" in await text_of(http, page, owner)
+    assert "<form" in await text_of(http, f"{page}/{end}", owner)
+    assert (
+        await http.post(f"{page}/{end}", data={"reason": "x"}, headers=owner)
+    ).status_code == 204
+
+    ended = await desk.must("GET", url)
+    assert (ended["status"], ended["fulfilment_status"]) == statuses
+    assert (await desk.ask("POST", f"{url}/{end}", {})).status_code == 409
+    assert order["number"] in await text_of(http, page, owner)
+
+
+async def test_a_proof_is_rejected_and_the_next_approved(http, desk, shop, uow, owner, agent):
+    order = await place(desk, "bank_transfer")
+    url, page = f"/orders/{order['id']}", f"/console/orders/{order['id']}"
+    stored = await http.put(
+        f"{desk.base}/payment-methods/qris-image", content=PNG, headers=desk.key
+    )
+    path = stored.json()["qris_image_url"].partition("/media/")[2]  # any file in the media store
+    prove = partial(send_proof, uow, shop.id, UUID(desk.customer), path=path)
+    await prove()
+
+    [proof] = (await desk.must("GET", "/payment-proofs"))["data"]
+    file = f"/console/payments/proofs/{proof['id']}/file"
+    assert file in await text_of(http, "/console/payments?tab=check", owner)
+    assert (await http.get(file, headers=owner)).content == PNG
+    assert (await http.get(file, headers=agent)).status_code == 403
+    assert (await http.post(f"{page}/approve-proof", headers=agent)).status_code == 403
+    for dialog in ("approve-proof", "reject-proof"):
+        assert "<form" in await text_of(http, f"{page}/{dialog}", owner)
+    await http.post(f"{page}/reject-proof", data={"reason": "<b>Buram</b>"}, headers=owner)
+    assert is_problem(await desk.ask("POST", f"{url}/approve-proof"), 409, "no_proof_waiting")
+
+    await prove()
+    assert (await desk.must("POST", f"{url}/approve-proof"))["status"] == "paid"
+    proofs = (await desk.must("GET", f"{url}/payment-proofs"))["data"]
+    assert [each["status"] for each in proofs] == ["rejected", "approved"]
+    assert "&lt;b&gt;Buram" in await text_of(http, page, owner)
+
+
+async def test_the_settings_page_completes_the_payment_step(http, desk, owner):
+    form = {"methods": ["bank_transfer", "qris", "cod"], "first": "qris", "cod_fee": "2rb"}
+    save = partial(http.post, f"{SETTINGS}/upload", headers=owner)
+    assert "Cash on delivery" in await text_of(http, SETTINGS, owner)
+    assert set(field_errors(await save(data=form))) == {"number"}
+    assert set(field_errors(await save(data=form | ACCOUNT))) == {"qris_image"}
+    assert "Take bank transfers" in await text_of(http, "/console/setup", owner)
+
+    saved = await save(data=form | ACCOUNT, files={"qris_image": ("qr.png", PNG)})
+
+    assert saved.status_code == 204, saved.text
+    settings = await desk.must("GET", "/payment-methods")
+    assert (settings["methods"], settings["cod"]["fee"]) == (["qris", "bank_transfer", "cod"], 2000)
+    assert "1234567890" in await text_of(http, SETTINGS, owner)
+    assert "Take bank transfers" not in await text_of(http, "/console/setup", owner)
