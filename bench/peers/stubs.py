@@ -4,7 +4,7 @@ The tests' fakes record too much and would be the bottleneck. This prints the tw
 until standard input closes. The model responds DELAY seconds after each request. It blocks from
 ``GET /hold`` until ``GET /go``, and ``GET /held`` counts the blocked requests. ``GET /ledger``
 returns and clears the recorded ``sendText`` calls, each as chat, text and seconds of
-CLOCK_MONOTONIC.
+CLOCK_MONOTONIC. A Cloud API message has its id in place of the text.
 """
 
 import asyncio
@@ -98,7 +98,7 @@ class Model(_Http):
 
 
 class Waha(_Http):
-    """What the messenger asks of WAHA."""
+    """What the messenger asks of WAHA, and of the Cloud API."""
 
     sent: list[tuple[str, str, float]] = []
     numbers = itertools.count(1)
@@ -112,6 +112,10 @@ class Waha(_Http):
             self.sent.append((said["chatId"], said["text"], time.monotonic()))
             native = said.get("id") or self._native_id()
             self.answer({"key": {"id": native, "remoteJid": said["chatId"], "fromMe": True}})
+        elif path.endswith("/messages") and "to" in (said := json.loads(body)):
+            native = f"wamid.{self._native_id()}"
+            self.sent.append((said["to"], native, time.monotonic()))
+            self.answer({"messages": [{"id": native}]})
         elif path.endswith("/new-message-id"):
             self.answer({"id": self._native_id()})
         else:

@@ -281,8 +281,16 @@ sends = Table(
         "seq",
         postgresql_where=text("state in ('pending', 'sending', 'unknown')"),
     ),
+    Index(
+        "ix_sends_broadcast",
+        "channel_id",
+        "created_at",
+        postgresql_where=text("kind = 'broadcast'"),
+    ),
     full_text_index("ix_sends_words"),
-    CheckConstraint("kind in ('ai', 'staff', 'notice', 'holding', 'follow_up')", name="kind"),
+    CheckConstraint(
+        "kind in ('ai', 'staff', 'notice', 'holding', 'follow_up', 'broadcast')", name="kind"
+    ),
     CheckConstraint(
         "state in ('pending', 'sending', 'unknown', 'sent', 'failed', 'cancelled')", name="state"
     ),

@@ -186,6 +186,8 @@ async def everything(house: House) -> Mapping[str, str]:
     voucher = await http.post(
         f"/v1/crm/{base}/vouchers", json={"code": "HEMAT", "percent_off": 10}, headers=key
     )
+    offer = {"name": "Promo", "channel_id": str(tenant.shop.channel), "text": "Halo"}
+    broadcast = await http.post(f"/v1/crm/{base}/broadcasts", json=offer, headers=key)
     return {
         "voucher_id": voucher.json()["id"],
         "ticket_id": ticket["id"],
@@ -196,6 +198,7 @@ async def everything(house: House) -> Mapping[str, str]:
         "account_id": till["id"],
         "user_id": member["id"],
         "endpoint_id": listener["id"],
+        "broadcast_id": broadcast.json()["id"],
         "entry_id": entry["id"],
         "question_id": str(new_id()),
         "device_id": str(new_id()),

@@ -2,6 +2,7 @@
 
 from tests.mutants.mutant import Mutant
 from tests.mutants.queue_mutants import CLAIM_SEND, RULES
+from tests.mutants.scratch import ROOT
 
 MESSENGER = "services/messenger/src/messenger"
 CLAIMNO = f"{RULES}::test_claimno_the_outcome_of_an_older_claim_ends_nothing"
@@ -9,6 +10,8 @@ STILL_SENDING = (
     'assert (running["state"], running["claim_no"], running["resent"]) == ("sending", 2, True)'
 )
 POSTPONED = 'assert await desk.send(await desk.claim_bubble()) == "postponed"'
+BROADCASTS = "tests/integration/commerce_agent/broadcasts/test_running.py"
+BROADCAST_MIGRATION = str(next(ROOT.glob("shared/**/versions/*_broadcasts.py")).relative_to(ROOT))
 
 SENDING = (
     Mutant(
@@ -205,5 +208,14 @@ SENDING = (
         tests=(f"{RULES}::test_echo_ends_nothing_while_its_call_is_running",),
         says='assert (during["state"], during["echoed_id"]) == ("sending", sent.native_id)',
         rule="ECHO",
+    ),
+    Mutant(
+        name="broadcast-ignores-stop",
+        breaks="a queued broadcast message is sent after the customer's STOP",
+        file=BROADCAST_MIGRATION,
+        old="IF s.kind = 'broadcast' AND NOT EXISTS (",
+        new="IF false AND NOT EXISTS (",
+        tests=(f"{BROADCASTS}::test_stop_cancels_a_queued_message_and_skips_a_waiting_one",),
+        says='assert await shop.claim_send(queued["id"]) == "cancelled"',
     ),
 )

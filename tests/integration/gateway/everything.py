@@ -59,6 +59,10 @@ BODIES: dict[str, Any] = {
         "delivery": {"method": "pick_up"},
     },
     "/merge": {"customer_id": str(new_id())},
+    "/broadcasts/preview": {"channel_id": str(new_id())},
+    "/broadcasts": {"name": "X", "channel_id": str(new_id()), "text": "X"},
+    "/broadcasts/{broadcast_id}": {"name": "X", "channel_id": str(new_id()), "text": "X"},
+    "/{broadcast_id}/test": {"phone": "081234567890"},
     "/preview": {"text": "X"},
     "/orders": {"customer_id": str(new_id())},
     "/assign": {"assignee": None},
@@ -112,6 +116,7 @@ TABLES = (
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
     "participants", "drafts", "follow_ups", "webhook_endpoints",
+    "broadcasts", "broadcast_recipients",
 )  # fmt: skip
 
 
@@ -183,6 +188,12 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO follow_ups (tenant_id, id, conversation_id, kind, state, text, planned_at,"
         " due_at) VALUES ($1, $2, $3, 'scheduled', 'scheduled', 'rahasia', now(), '2100-01-01')",
         *(shop.id, ids["follow_up"], ids["conversation"]),
+    )
+    ids["broadcast"] = str(new_id())
+    await gateway_db.execute(
+        "INSERT INTO broadcasts (tenant_id, id, channel_id, name, text, created_by)"
+        " VALUES ($1, $2, $3, 'rahasia', 'rahasia', 'Ani')",
+        *(shop.id, ids["broadcast"], shop.channel_id),
     )
     ids["entry"] = str(new_id())
     await gateway_db.execute(
@@ -320,6 +331,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "reply_id": ids["reply"],
         "follow_up_id": ids["follow_up"],
         "follow_up_kind": "chat_rating",
+        "broadcast_id": ids["broadcast"],
         "entry_id": ids["entry"],
         "question_id": ids["entry"],
         "user_id": ids["member"],

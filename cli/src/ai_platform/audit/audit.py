@@ -6,6 +6,7 @@ from uuid import UUID
 import asyncpg
 
 from ai_platform.audit import (
+    broadcasts,
     callbacks,
     desk,
     discounts,
@@ -28,6 +29,7 @@ RULES: tuple[Rule, ...] = (
     *turns.RULES,
     *sends.RULES,
     *follow_ups.RULES,
+    *broadcasts.RULES,
     *jobs.RULES,
     *callbacks.RULES,
     *orders.RULES,

@@ -10,6 +10,7 @@ from typing import Final
 import asyncpg
 
 from commerce_agent.application.tasks.alerts import DISPATCH_ALERTS_TASK, SEND_ALERT_TASK
+from commerce_agent.application.tasks.broadcasts import BROADCAST_TASK
 from commerce_agent.application.tasks.email import EMAIL_TASK
 from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
 from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTIFICATION_TASK
@@ -25,6 +26,7 @@ REASON: Final = "restored"
 _OUTGOING_TASKS: Final = [
     "send",
     TURN_TASK,
+    BROADCAST_TASK,
     FOLLOW_UP_TASK,
     DUE_FOLLOW_UP_TASK,
     CALLBACK,
@@ -57,6 +59,11 @@ _END_TURNS: Final = """
     SET first_unanswered_at = NULL, lease_owner = NULL, lease_until = NULL, incident_since = NULL,
         unread = greatest(unread, 1)
     WHERE first_unanswered_at IS NOT NULL AND (tenant_id, id) IN (TABLE answered_by_ai)
+    """
+_PAUSE_BROADCASTS: Final = """
+    UPDATE broadcasts
+    SET status = 'paused', pause_reason = $1, next_at = NULL, wait_reason = NULL, waits_until = NULL
+    WHERE status IN ('scheduled', 'running', 'paused')
     """
 _FAIL_DELIVERIES: Final = """
     UPDATE webhook_deliveries
@@ -128,6 +135,7 @@ async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
     await connection.execute(_REBASE_EVENTS)
     await connection.execute(_RELEASE_LEASES)
     await connection.execute(_SKIP_FOLLOW_UPS, REASON)
+    await connection.execute(_PAUSE_BROADCASTS, REASON)
     work = PendingWork(
         sends=await count(_FAIL_SENDS, REASON),
         conversations=await count(_END_TURNS),

@@ -22,6 +22,7 @@ from commerce_agent.application.ports.embeddings import Embedder
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
 from commerce_agent.application.ports.shop_agent import ShopAgent
 from commerce_agent.application.ports.transcriber import Transcriber
+from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.chatbot_orchestrator import (
     AgentRunner,
     ChatbotOrchestrator,
@@ -87,7 +88,7 @@ from commerce_agent.infrastructure.transcription.open import open_transcriber
 from commerce_agent.infrastructure.waha.channel_files import StoredChannelFiles
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
-from commerce_agent.interface.handlers.routes import staff_routes, task_routes
+from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
@@ -242,6 +243,7 @@ def assemble(
     return Container(
         work=work,
         routes=to_staff
+        | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
         | task_routes(
             messages=messages,
             files=AttachmentDownloader(

@@ -26,6 +26,7 @@ from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from gateway.infrastructure.queue_health import QueueHealth
 from gateway.seeding import Seed, seeding
 from gateway.wiring.auth import build_auth
+from gateway.wiring.broadcasts import build_broadcasts
 from gateway.wiring.commerce import build_commerce
 from gateway.wiring.conversations import build_conversations
 from gateway.wiring.jobs import build_jobs
@@ -94,6 +95,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             addresses=resources.addresses,
             media=resources.media,
             knowledge=build_knowledge(resources),
+            broadcasts=build_broadcasts(resources),
             **vars(build_auth(resources, pepper)),
             **vars(build_webhooks(resources, inbox, webhook_database)),
             **vars(build_jobs(resources)),

@@ -9,6 +9,7 @@ from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.webhook_endpoints import WebhookEndpoints
 from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
+from commerce_agent.application.queries.broadcasts.queries import BroadcastQueries
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
@@ -26,6 +27,7 @@ from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketQueries
 from commerce_agent.application.queries.voucher_queries import VoucherQueries
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
+from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
@@ -151,6 +153,14 @@ class HelpdeskServices:
     sending: WhatsAppSender
     inbox_queries: InboxQueries = added_service()
     follow_ups: FollowUpServices = added_service()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BroadcastServices:
+    """Broadcasts."""
+
+    service: BroadcastService
+    queries: BroadcastQueries
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -284,3 +294,4 @@ class Container(AuthServices, WebhookServices, JobServices, ConversationServices
     setup: SetupServices = added_service()
     media: MediaStore
     knowledge: KnowledgeServices = added_service()
+    broadcasts: BroadcastServices = added_service()

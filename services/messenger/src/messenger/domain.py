@@ -13,6 +13,8 @@ from shared.channels.choices import Choices
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
+_MAX_YIELD = timedelta(seconds=10)
+
 
 class SendState(StrEnum):
     """``pending → sending → sent | failed | unknown``; ``cancelled`` before any call."""
@@ -69,6 +71,18 @@ class OutgoingMessage:
     def attachment(self) -> Mapping[str, Any] | None:
         """``media`` unless it is a template, whose text a channel without templates sends."""
         return None if self.media is None or self.media.get("type") == "template" else self.media
+
+    @property
+    def is_broadcast(self) -> bool:
+        return self.kind == "broadcast"
+
+    @property
+    def yields_to_replies(self) -> bool:
+        """True if it takes no slot of the number's rate limit, and waits until all are free.
+
+        It yields only briefly, because a reply in its own chat would be stuck behind it.
+        """
+        return self.is_broadcast and self.age < _MAX_YIELD
 
     @property
     def repeatable(self) -> bool:

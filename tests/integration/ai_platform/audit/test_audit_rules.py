@@ -8,6 +8,7 @@ import pytest
 from ai_platform.audit.audit import RULES, audit_database
 from ai_platform.audit.rules import Bounds, Violation
 from shared.kernel.ids import TenantId, new_id
+from tests.integration.ai_platform.audit.plants import broadcasts as broadcasts
 from tests.integration.ai_platform.audit.plants import callbacks as callbacks
 from tests.integration.ai_platform.audit.plants import desk as desk
 from tests.integration.ai_platform.audit.plants import follow_ups as follow_ups

@@ -17,6 +17,7 @@ from sqlalchemy.ext.asyncio import create_async_engine
 
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
 from commerce_agent.infrastructure.persistence.alerts import tables as alert_tables
+from commerce_agent.infrastructure.persistence.broadcasts import tables as broadcast_tables
 from commerce_agent.infrastructure.persistence.follow_ups import tables as follow_up_tables
 from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_tables
 from commerce_agent.infrastructure.persistence.imports import tables as import_tables
@@ -39,6 +40,7 @@ from tests.support.rows import MASTER_KEY, a_payment_account, a_tenant
 RESILIENCE = Path("infra/docker/postgres/migrations/002_add_resilience_columns.sql")
 
 CONTEXTS = (
+    broadcast_tables,
     shared_tables,
     commerce_tables,
     desk_tables,

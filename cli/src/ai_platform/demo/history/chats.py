@@ -123,6 +123,16 @@ class Chats:
             self._rate(visit, score)
         self._finish()
 
+    def broadcast(self, chat: Conversation, text: str, at: datetime, *, ack: int) -> UUID:
+        """Add a broadcast message, which leaves the chat's place in the inbox. Return its id."""
+        self._chat, self._at, place = chat, at, chat.last_message_at
+        self._send("broadcast", text)
+        chat.last_message_at = place
+        send = self.rows[sends][-1]
+        send["ack"] = ack
+        send_id: UUID = send["id"]
+        return send_id
+
     def _receive(self, text: str) -> None:
         chat, at = self._chat, self._wait(30, 40)
         self._message = self._add(

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import Table, text
 
+from ai_platform.demo.history.broadcasts import Broadcasts, subscribe_most
 from ai_platform.demo.history.chats import Chats
 from ai_platform.demo.history.plan import STAFF, Visit, plan_visits, texts
 from ai_platform.demo.history.sales import Sales
@@ -73,6 +74,7 @@ async def write_history(database: Database, tenant_id: TenantId, channel_id: Cha
         visits = plan_visits(tenant_id, now, rng)
         first_visits = {visit.customer: visit.at for visit in reversed(visits)}
         labels = _add_presets(uow, tenant_id, visits[0].at)
+        subscribe_most(first_visits)
         for customer in first_visits:
             uow.customers.add(customer)
         await uow.flush()
@@ -87,7 +89,11 @@ async def write_history(database: Database, tenant_id: TenantId, channel_id: Cha
             for customer in first_visits
         }
         chats = Chats(labels, now, rng)
+        broadcasts = Broadcasts(tenant, channel_id, now)
+        first_after = next(visit for visit in visits if visit.at > broadcasts.at)
         for visit in visits:
+            if visit is first_after:
+                broadcasts.play(chats, chat_of)
             chats.play(visit, chat_of[visit.customer])
         latest = chat_of[visits[-1].customer]
         latest.assign(owner, "", actor=STAFF, at=latest.last_message_at or now)
@@ -95,6 +101,7 @@ async def write_history(database: Database, tenant_id: TenantId, channel_id: Cha
         uow.tx.record(*sorted(events, key=lambda event: event.occurred_at))
         for table, rows in chats.rows.items():
             await insert_many(uow.tx.connection, table, rows)
+        await broadcasts.write(uow)
         await uow.tx.connection.execute(
             _COUNT_USAGE, {"tenant": tenant_id, "zone": tenant.timezone}
         )

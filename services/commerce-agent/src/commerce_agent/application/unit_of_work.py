@@ -13,6 +13,7 @@ from types import TracebackType
 from typing import Any, Protocol, Self
 
 from commerce_agent.application.ports.alerts import AlertPhones
+from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
@@ -29,6 +30,7 @@ from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
 from commerce_agent.application.ports.turn_store import TurnStore
 from commerce_agent.application.ports.unanswered_questions import UnansweredQuestions
 from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
@@ -83,6 +85,8 @@ class UnitOfWork(Protocol):
     follow_ups: FollowUpRepository
     participants: Participants
     labels: LabelRepository
+    broadcasts: BroadcastRepository
+    broadcast_recipients: BroadcastRecipients
     quick_replies: QuickReplyRepository
     knowledge: KnowledgeRepository
     questions: UnansweredQuestions

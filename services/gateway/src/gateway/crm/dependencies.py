@@ -70,7 +70,7 @@ from gateway.application.services.product_images import ProductImageService
 from gateway.application.services.readiness import ReadinessService
 from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
-from gateway.container import Container, HelpdeskServices
+from gateway.container import BroadcastServices, Container, HelpdeskServices
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.domain.entities.staff import MembersOnly
 from shared.kernel.errors import NotFound, Unauthorized
@@ -394,6 +394,10 @@ async def get_addresses(request: Request) -> PublicAddresses:
     return get_container(request).addresses
 
 
+async def get_broadcasts(request: Request) -> BroadcastServices:
+    return get_container(request).broadcasts
+
+
 async def get_readiness(request: Request) -> ReadinessService:
     return get_container(request).readiness
 
@@ -453,6 +457,7 @@ VoucherList = Annotated[VoucherQueries, Depends(get_voucher_queries)]
 OrderAdjustments = Annotated[OrderAdjustmentService, Depends(get_order_adjustments)]
 PaymentProbe = Annotated[PaymentAccountProbe, Depends(get_payment_probe)]
 Addresses = Annotated[PublicAddresses, Depends(get_addresses)]
+Broadcasts = Annotated[BroadcastServices, Depends(get_broadcasts)]
 Readiness = Annotated[ReadinessService, Depends(get_readiness)]
 
 

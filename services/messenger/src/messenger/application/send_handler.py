@@ -136,17 +136,22 @@ class SendHandler:
         if send.capabilities.pairing and channel.state not in ("working", "unknown"):
             await channel.ready()
             await self._report_state(send, "working")
-        with suppress(SendRefused, SendUnknown):
-            await channel.seen(send)
+        if not send.is_broadcast:
+            with suppress(SendRefused, SendUnknown):
+                await channel.seen(send)
+        if not send.is_broadcast or send.capabilities.ban_risk:
+            await self._show_typing(send, channel)
+        if send.reserved_id is not None:
+            return send.reserved_id
+        native_id = await channel.reserve_id(send)
+        return await self.sends.keep_reserved_id(send, native_id) if native_id else None
+
+    async def _show_typing(self, send: OutgoingMessage, channel: Channel) -> None:
         with suppress(SendRefused, SendUnknown):
             await channel.typing(send, on=True)
         await self.sleep(self.pace.typing(send.body, self.random).total_seconds())
         with suppress(SendRefused, SendUnknown):
             await channel.typing(send, on=False)
-        if send.reserved_id is not None:
-            return send.reserved_id
-        native_id = await channel.reserve_id(send)
-        return await self.sends.keep_reserved_id(send, native_id) if native_id else None
 
     async def _call(
         self,

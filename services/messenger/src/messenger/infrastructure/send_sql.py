@@ -52,6 +52,10 @@ TAKE_SLOT = text(
 ).bindparams(bindparam("gap", type_=INTERVAL))
 """A slot unused for 30 seconds is replaced, so that a backlog is not sent in one burst."""
 
+BUSY_FOR = text(
+    "SELECT next_send_at - platform_now() FROM channels WHERE tenant_id = :tenant AND id = :channel"
+)
+
 SAVE_NATIVE_ID = text(
     """
     UPDATE sends SET reserved_id = coalesce(reserved_id, :native_id)

@@ -56,7 +56,8 @@ class SqlSendRepository:
     async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
         async with Transaction(self.database, send.tenant_id) as tx:
             result = await tx.connection.execute(
-                sql.TAKE_SLOT, _key(send) | {"channel": send.channel_id, "gap": gap}
+                sql.BUSY_FOR if send.yields_to_replies else sql.TAKE_SLOT,
+                _key(send) | {"channel": send.channel_id, "gap": gap},
             )
             wait: timedelta | None = result.scalar_one()
             await tx.commit()

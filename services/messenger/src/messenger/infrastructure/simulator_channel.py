@@ -17,11 +17,20 @@ from shared.persistence.database import Database
 from shared.persistence.tables import simulator_messages
 from shared.persistence.unit_of_work import Transaction
 
+# For a broadcast's report, it is delivered at once, and read when the customer has written back.
+_MARK_DELIVERED = text("UPDATE sends SET ack = 2 WHERE tenant_id = :tenant AND id = :send")
 _MARK_READ = text(
     """
-    UPDATE simulator_messages SET seen_at = platform_now()
-    WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address
-      AND from_customer AND seen_at IS NULL
+    WITH seen AS (
+        UPDATE simulator_messages SET seen_at = platform_now()
+        WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address
+          AND from_customer AND seen_at IS NULL
+    )
+    UPDATE sends SET ack = 3
+    WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind = 'broadcast'
+      AND ack = 2 AND created_at < (
+          SELECT max(received_at) FROM messages
+          WHERE tenant_id = :tenant AND conversation_id = :conversation AND direction = 'in')
     """
 )
 _FIND = text(
@@ -49,7 +58,8 @@ class SimulatorChannel:
 
     async def seen(self, send: OutgoingMessage) -> None:
         async with Transaction(self._database, self._tenant_id) as tx:
-            await tx.connection.execute(_MARK_READ, self._channel_params() | {"address": send.chat})
+            chat = {"address": send.chat, "conversation": send.conversation_id}
+            await tx.connection.execute(_MARK_READ, self._channel_params() | chat)
             await tx.commit()
         await self._publish(send, {"type": "changed"})
 
@@ -75,6 +85,9 @@ class SimulatorChannel:
                 await tx.connection.execute(
                     insert(simulator_messages).values(row).on_conflict_do_nothing()
                 )
+                if send.is_broadcast:
+                    key = {"tenant": self._tenant_id, "send": send.id}
+                    await tx.connection.execute(_MARK_DELIVERED, key)
                 await tx.commit()
         except Unavailable as error:
             raise SendUnknown("the database connection was lost during the commit") from error

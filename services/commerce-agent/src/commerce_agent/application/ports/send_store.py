@@ -21,6 +21,8 @@ class SendKind(StrEnum):
     HOLDING = "holding"
     FOLLOW_UP = "follow_up"
     """Checked again when it is claimed, and never resent."""
+    BROADCAST = "broadcast"
+    """Needs marketing consent, yields to other sends, and does not reorder the inbox."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -7,6 +7,7 @@ linked only on WhatsApp's evidence: the engine's alternate field or its hidden i
 from collections.abc import Iterable
 
 from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.value_objects.phone import Phone
 
 PHONE_SUFFIX = "@c.us"
 HIDDEN_SUFFIX = "@lid"
@@ -16,6 +17,11 @@ def addresses_of(chat: str, alternate: str | None) -> tuple[str, ...]:
     """Return the addresses of a chat's sender, the reply address first."""
     known = dict.fromkeys(address for address in (chat, alternate) if address)
     return tuple(sorted(known, key=lambda address: not address.endswith(PHONE_SUFFIX)))
+
+
+def phone_address(phone: Phone) -> str:
+    """Return the WhatsApp address of a phone number."""
+    return f"{phone.removeprefix('+')}{PHONE_SUFFIX}"
 
 
 def needs_look_up(chat: str, alternate: str | None) -> bool:

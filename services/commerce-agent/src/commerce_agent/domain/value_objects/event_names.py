@@ -7,6 +7,7 @@ from shared.kernel.errors import Invalid
 EVENTS: Final = frozenset(
     f"{subject}.{event}"
     for subject, events in {
+        "broadcast": "moved",
         "channel": "added secret_rotated state_changed updated",
         "conversation": "answer_delayed assigned handed_over joined labelled left merged"
         " message_changed message_received moved note_written paused replied returned"

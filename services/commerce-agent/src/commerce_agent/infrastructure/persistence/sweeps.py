@@ -12,6 +12,7 @@ from sqlalchemy import Row, TextClause, text
 from commerce_agent.application.ports.import_store import LIFETIME as IMPORT_LIFETIME
 from commerce_agent.application.tasks.alerts import dispatch_alerts_task
 from commerce_agent.application.tasks.backfill import repair_task
+from commerce_agent.application.tasks.broadcasts import broadcast_task
 from commerce_agent.application.tasks.conversations import timer_task
 from commerce_agent.application.tasks.follow_ups import due_follow_up_task
 from commerce_agent.application.tasks.orders import expiry_task
@@ -129,6 +130,16 @@ _DUE_FOLLOW_UPS = text(
     ORDER BY f.due_at LIMIT :most
     """
 )
+_BROADCASTS = text(
+    """
+    SELECT b.tenant_id, b.id FROM broadcasts b
+    WHERE b.next_at < platform_now() - interval '30 seconds'
+      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = b.tenant_id
+                      AND q.queue = 'crm_tasks' AND q.kind = 'broadcast.advance'
+                      AND q.key = b.id::text)
+    ORDER BY b.tenant_id, b.next_at LIMIT :most
+    """
+)
 _UNRECONCILED_DAYS = text(
     """
     SELECT DISTINCT p.tenant_id, (p.created_at AT TIME ZONE t.timezone)::date AS day
@@ -201,7 +212,7 @@ class SqlSweeper:
         """Recreate lost tasks and return how many were found.
 
         Covers inbox events, turns, sends, webhook deliveries, stock reservations, payment checks,
-        and ticket and conversation timers.
+        broadcasts, and ticket and conversation timers.
         """
         found = [
             *[
@@ -223,6 +234,7 @@ class SqlSweeper:
             *[(row.tenant_id, expiry_task(row)) for row in await self._find(_EXPIRED_RESERVATIONS)],
             *[(row.tenant_id, check_task(row.id)) for row in await self._find(_PAYMENTS)],
             *[(row.tenant_id, clock_task(row)) for row in await self._find(_TICKETS)],
+            *[(row.tenant_id, broadcast_task(row.id)) for row in await self._find(_BROADCASTS)],
             *[
                 (row.tenant_id, timer_task(row.id))
                 for row in await self._find(_CONVERSATION_TIMERS)

@@ -52,6 +52,7 @@ customers = Table(
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     Index("ix_customers_tenant_id_phone", "tenant_id", "phone"),
+    lookup_index("ix_customers_marketing_withdrawn", "marketing_withdrawn_at"),
 )
 """Customers. ``total_orders`` and ``total_spent`` are updated together with their paid orders."""
 

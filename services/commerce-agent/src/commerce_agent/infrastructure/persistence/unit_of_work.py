@@ -7,6 +7,7 @@ from typing import Any, Self, cast
 from sqlalchemy import delete
 
 from commerce_agent.application.ports.alerts import AlertPhones
+from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
 from commerce_agent.application.ports.message_store import MessageStore
@@ -48,6 +49,7 @@ from commerce_agent.domain.events.order_events import (
     OrderShipped,
 )
 from commerce_agent.domain.events.payment_events import PaymentRefunded
+from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
@@ -83,6 +85,8 @@ from commerce_agent.infrastructure.persistence.base.lazy import (
     viewer_store,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.broadcasts.recipients import SqlBroadcastRecipients
+from commerce_agent.infrastructure.persistence.broadcasts.repository import SqlBroadcastRepository
 from commerce_agent.infrastructure.persistence.catalogue.repository import SqlProductRepository
 from commerce_agent.infrastructure.persistence.catalogue.stock import SqlStock
 from commerce_agent.infrastructure.persistence.channels.history import SqlChannelHistory
@@ -147,6 +151,7 @@ _FLUSH_ORDER = (
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
     "tickets", "knowledge", "whatsapp_templates",
     "follow_ups",
+    "broadcasts",
 )  # fmt: skip
 """The repositories that hold aggregates, in the order in which they are flushed."""
 _ORDER_STATUS_EVENTS = (
@@ -183,6 +188,8 @@ class SqlUnitOfWork:
     follow_ups: LazyStore[FollowUpRepository] = tenant_store(SqlFollowUpRepository)
     participants: LazyStore[Participants] = tenant_store(SqlParticipants)
     labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
+    broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
+    broadcast_recipients: LazyStore[BroadcastRecipients] = tenant_store(SqlBroadcastRecipients)
     quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
     knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
     questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)
@@ -286,6 +293,7 @@ class SqlUnitOfWork:
         await self.customers.move_addresses(source=gone, target=kept)
         await self.flush()
         await self.tickets.follow_customer(source=gone.id, target=kept.id)
+        await self.broadcast_recipients.follow_customer(source=gone.id, target=kept.id)
         await self.customers.count_orders([kept.id])
         await self.tx.connection.execute(
             delete(customer_rows).where(

@@ -6,6 +6,7 @@ from typing import Final, TypeAlias
 
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.ports.webhook_endpoints import EventFanOut
+from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.follow_ups.dispatcher import FollowUpDispatcher
@@ -31,6 +32,7 @@ from commerce_agent.application.tasks.attachments import (
     TRANSCRIPTION_TASK,
 )
 from commerce_agent.application.tasks.backfill import REPAIR_TASK
+from commerce_agent.application.tasks.broadcasts import BROADCAST_TASK
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
 from commerce_agent.application.tasks.email import EMAIL_TASK
 from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
@@ -138,6 +140,11 @@ def staff_routes(*, dispatch: Handle, alert: Handle, email: Handle) -> dict[str,
         SEND_ALERT_TASK: Route(handle=alert),
         EMAIL_TASK: Route(handle=email),
     }
+
+
+def broadcast_routes(runner: BroadcastRunner, join: Join) -> dict[str, Route]:
+    """Build the route of the task that advances a broadcast."""
+    return {BROADCAST_TASK: Route(handle=runner.handle, give_up=_joined(join, runner.give_up))}
 
 
 def _joined(join: Join, step: _GiveUp) -> GiveUp:

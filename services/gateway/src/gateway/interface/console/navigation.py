@@ -29,6 +29,7 @@ SECTIONS: Final = (
     Link("payments", N_("Payments"), Scope.ORDERS_READ),
     Link("customers", N_("Customers"), Scope.CUSTOMERS_READ),
     Link("vouchers", N_("Vouchers"), Scope.PRODUCTS_READ),
+    Link("broadcasts", N_("Broadcasts"), Scope.BROADCASTS_READ),
     Link("tickets", N_("Tickets"), Scope.TICKETS_READ),
     Link("reports", N_("Reports"), Scope.REPORTS_READ),
     Link("ai", N_("AI assistant"), Scope.TENANT_WRITE),

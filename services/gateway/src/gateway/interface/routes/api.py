@@ -20,6 +20,8 @@ from gateway.interface.console import (
 from gateway.interface.console import jobs as console_jobs
 from gateway.interface.console import knowledge as console_knowledge
 from gateway.interface.console import stream as console_stream
+from gateway.interface.console.broadcasts import consent, editor
+from gateway.interface.console.broadcasts import pages as broadcast_pages
 from gateway.interface.console.discounts import order_adjustments, refund_items, tax, vouchers
 from gateway.interface.console.follow_ups import chat as chat_follow_ups
 from gateway.interface.console.follow_ups import settings as follow_up_settings
@@ -101,6 +103,9 @@ def include_routes(app: FastAPI) -> None:
         products.router,
         product_options.router,
         customers.router,
+        consent.router,
+        editor.router,  # before the route that would match "new" as an id
+        broadcast_pages.router,
         console_stream.router,
         inbox.router,
         chat_follow_ups.router,

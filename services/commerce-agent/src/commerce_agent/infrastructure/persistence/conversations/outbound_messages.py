@@ -139,10 +139,13 @@ class SqlSendStore:
             "owner_epoch": conversation.owner_epoch,
             "bubbles": rows,
         }
+        is_bulk = kind is SendKind.BROADCAST
         for added in await _ADD.fetch(self._connection, values):
-            conversation.see(added["created_at"])
+            if not is_bulk:
+                conversation.see(added["created_at"])
         for row in rows:
-            await self._tx.enqueue(send_task(row["id"], conversation.id, row["seq"]))
+            task = send_task(row["id"], conversation.id, row["seq"], priority=-1 if is_bulk else 0)
+            await self._tx.enqueue(task)
         return [row["id"] for row in rows]
 
     async def _body(self, channel_id: ChannelId, part: MessagePart) -> str:
@@ -256,12 +259,15 @@ class SqlSendStore:
         return EchoedSend(id=row.id, conversation_id=row.conversation_id)
 
 
-def send_task(send_id: SendId, conversation_id: ConversationId, seq: int) -> Task:
+def send_task(
+    send_id: SendId, conversation_id: ConversationId, seq: int, *, priority: int = 0
+) -> Task:
     """Build the messenger's task for one message. A conversation's tasks are claimed in order."""
     return Task(
         queue=Queue.WA_MESSAGES,
         kind=SEND_TASK,
         key=str(send_id),
+        priority=priority,
         ordering_key=str(conversation_id),
         position=seq,
     )

@@ -125,7 +125,7 @@ _CONVERSATIONS = f"""
         (SELECT {_FROM_US}, s.body, coalesce(s.media->>'type', 'text'),
                 coalesce(s.media, '{{{{}}}}'), s.created_at
          FROM sends s WHERE s.tenant_id = c.tenant_id AND s.conversation_id = c.id
-           AND s.state <> 'cancelled'
+           AND s.state <> 'cancelled' AND (s.kind <> 'broadcast' OR c.last_message_at IS NULL)
          ORDER BY s.seq DESC LIMIT 1)
         ORDER BY place DESC LIMIT 1
     ) AS last ON true

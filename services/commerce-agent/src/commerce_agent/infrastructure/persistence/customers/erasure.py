@@ -100,6 +100,7 @@ _DELETE_ROWS: Final = tuple(
         ("simulator_messages", "address = ANY(:addresses)"),
         ("simulator_customers", "address = ANY(:addresses)"),
         ("voucher_misses", "customer_id = :customer"),
+        ("broadcast_recipients", "customer_id = :customer"),
         ("customer_aliases", "customer_id = :customer"),
     )
 )

@@ -18,6 +18,7 @@ from commerce_agent.application.ports.shop_agent import (
 from commerce_agent.application.ports.turn_snapshot import TurnSnapshot
 from commerce_agent.application.ports.turn_store import OpenTurn
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
+from commerce_agent.domain.services.broadcasts.texts import broadcast_note
 from commerce_agent.domain.services.intents.shop_questions import (
     RECAP_SIGN,
     after_recap,
@@ -56,11 +57,12 @@ _HISTORY = f"""
                AND revoked_at IS NULL AND (direction = 'out' OR answered_how IS NOT NULL)
              ORDER BY sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT :limit)
             UNION ALL
-            (SELECT CASE kind WHEN 'staff' THEN 'staff' ELSE 'ai' END, 'text', body,
+            (SELECT CASE WHEN kind IN ('staff', 'broadcast') THEN kind ELSE 'ai' END, 'text', body,
                     coalesce(media, '{{}}'), created_at, seq
              FROM sends
              WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind <> 'holding'
-               AND state NOT IN ('failed', 'cancelled')
+               AND (state NOT IN ('failed', 'cancelled')
+                    OR (kind = 'broadcast' AND error_code = 'unknown_outcome'))
              ORDER BY seq DESC LIMIT :limit)
             UNION ALL
             (SELECT 'platform', 'text', body->>'note', '{{}}', occurred_at, 0
@@ -267,5 +269,13 @@ def _waiting(
 
 
 def _history(rows: Any) -> tuple[HistoryMessage, ...]:
-    messages = ((by, as_typed(*what), datetime.fromisoformat(at)) for by, *what, at in rows)
-    return tuple(HistoryMessage(by=by, text=text, at=at) for by, text, at in messages if text)
+    history = []
+    for by, *what, sent_at in rows:
+        text, at = as_typed(*what), datetime.fromisoformat(sent_at)
+        if by == "broadcast":
+            # staff wrote it, so its offers are facts that a reply may repeat
+            history.append(HistoryMessage(by="platform", text=broadcast_note(at), at=at))
+            history.append(HistoryMessage(by="staff", text=text, at=at))
+        elif text:
+            history.append(HistoryMessage(by=by, text=text, at=at))
+    return tuple(history)

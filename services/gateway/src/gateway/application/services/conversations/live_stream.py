@@ -34,6 +34,7 @@ _SCOPES: Final = {
     "product": Scope.PRODUCTS_READ,
     "channel": Scope.CHANNELS_READ,
     "job": Scope.JOBS_READ,
+    "broadcast": Scope.BROADCASTS_READ,
 }
 """Required scope by event name prefix. Other events need ``tenant:read``."""
 

@@ -1,0 +1,60 @@
+"""The text of a broadcast: its variables, the opt-out line, and the note for the AI."""
+
+import re
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Final
+
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    UnknownPlaceholder,
+    name_or_default,
+)
+from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
+from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
+from llm_worker.domain.services.template_renderer import find_placeholders, render
+
+VARIABLES: Final = ("name", "first_name", "phone", "shop")
+"""The variables that are filled for each recipient."""
+
+_OPT_OUT_LINE: Final = {
+    "id": "_Balas STOP PROMO untuk berhenti._",
+    "en": "_Reply STOP OFFERS to unsubscribe._",
+}
+_WORD: Final = r"[^\W\d_]{1,20}(?:['’-][^\W\d_]{1,20})?\.?"
+_PLAIN_NAME: Final = re.compile(rf"{_WORD}(?: {_WORD}){{0,2}}")
+
+
+def validate_text(text: str) -> None:
+    """Check a text's variables. Raises `InvalidTemplate`, `UnknownPlaceholder`."""
+    unknown = sorted({each.name for each in find_placeholders(text)} - set(VARIABLES))
+    if unknown:
+        raise UnknownPlaceholder(
+            f"unknown placeholder: {', '.join(unknown)}", names=unknown, known=list(VARIABLES)
+        )
+
+
+def recipient_values(
+    *, name: str | None, phone: str | None, shop: str, language: str
+) -> dict[str, str]:
+    """Return the values of `VARIABLES`.
+
+    Only up to three words of a name are used. Customers choose their names, and the AI takes a
+    broadcast as the shop's own words, so a name must not be able to carry an amount or a link.
+    """
+    plain = _PLAIN_NAME.match(name or "")
+    used = name_or_default(plain[0] if plain else None, language)
+    return {"name": used, "first_name": used.split()[0], "phone": phone or "", "shop": shop}
+
+
+def render_text(text: str, values: Mapping[str, str], language: str) -> str:
+    """Fill in the variables and add the opt-out line."""
+    ending = f"\n\n{_OPT_OUT_LINE[language]}"
+    return to_whatsapp(render(text, values))[: MAX_PART_LENGTH - len(ending)] + ending
+
+
+def broadcast_note(sent_at: datetime) -> str:
+    """Return the note that precedes a broadcast in the AI's history."""
+    return (
+        f"The shop's next message is a broadcast to many customers, sent on {sent_at:%Y-%m-%d}."
+        " A reply after it may be about its offer."
+    )

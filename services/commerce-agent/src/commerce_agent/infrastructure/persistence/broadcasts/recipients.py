@@ -1,0 +1,210 @@
+"""SQL storage for the recipients of broadcasts."""
+
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any, Final
+
+from sqlalchemy import CursorResult, TextClause, text
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.ports.broadcasts.recipients import (
+    AudienceCount,
+    ChannelLoad,
+    WaitingRecipient,
+)
+from commerce_agent.domain.entities.broadcast import Broadcast
+from commerce_agent.domain.services.broadcasts.limits import FAILURE_SAMPLE, Health, Reach
+from commerce_agent.domain.value_objects.audience import Audience
+from commerce_agent.domain.value_objects.ids import BroadcastId, CustomerId
+from commerce_agent.infrastructure.persistence.broadcasts.audience import HAS_CONSENT, audience_sql
+from commerce_agent.infrastructure.persistence.broadcasts.outcomes import (
+    OPTED_OUT,
+    STATUS,
+    WITH_SEND,
+)
+from shared.kernel.ids import ChannelId, SendId, TenantId
+
+_COUNT: Final = """
+    SELECT count(*) AS matching, count(*) FILTER (WHERE {consent}) AS agreed,
+           count(*) FILTER (WHERE {consent} AND {reachable}) AS recipients
+    FROM customers k WHERE {matches}
+"""
+_RECIPIENTS: Final = "SELECT k.id FROM customers k WHERE {matches} AND {consent} AND {reachable}"
+_ADD: Final = f"""
+    INSERT INTO broadcast_recipients (tenant_id, broadcast_id, customer_id)
+    SELECT :tenant, :broadcast, id FROM ({_RECIPIENTS} FOR KEY SHARE OF k) AS chosen
+"""  # noqa: S608 - constants
+# The lock keeps a merge from moving a recipient while their message is queued.
+_WAITING: Final = text(
+    """
+    SELECT r.customer_id,
+           (SELECT id FROM conversations c WHERE c.tenant_id = :tenant
+            AND c.channel_id = :channel AND c.customer_id = r.customer_id) AS conversation_id
+    FROM broadcast_recipients r
+    WHERE r.tenant_id = :tenant AND r.broadcast_id = :broadcast
+      AND r.send_id IS NULL AND r.skip_reason IS NULL
+    ORDER BY r.customer_id LIMIT :limit FOR UPDATE OF r
+    """
+)
+_RELEASE: Final = text(
+    """
+    UPDATE broadcast_recipients SET send_id = :send, released_at = platform_now()
+    WHERE tenant_id = :tenant AND broadcast_id = :broadcast AND customer_id = :customer
+    """
+)
+_SKIP: Final = text(
+    """
+    UPDATE broadcast_recipients SET skip_reason = :reason
+    WHERE tenant_id = :tenant AND broadcast_id = :broadcast AND customer_id = :customer
+    """
+)
+_SKIP_WAITING: Final = text(
+    """
+    UPDATE broadcast_recipients SET skip_reason = :reason
+    WHERE tenant_id = :tenant AND broadcast_id = :broadcast
+      AND send_id IS NULL AND skip_reason IS NULL
+    """
+)
+_OPEN_SENDS: Final = """
+    s.tenant_id = :tenant AND s.kind = 'broadcast' AND s.state IN ('pending', 'sending', 'unknown')
+"""
+_OF_BROADCAST: Final = """
+    :broadcast = (SELECT broadcast_id FROM broadcast_recipients r
+                  WHERE r.tenant_id = :tenant AND r.send_id = s.id)
+"""
+# The messenger claims a send under its row lock, so a pending one has certainly not gone out.
+_WITHDRAW: Final = text(
+    f"""
+    WITH withdrawn AS (
+        UPDATE sends s SET state = 'cancelled', error_code = 'broadcast_stopped',
+                           ended_at = platform_now()
+        WHERE {_OPEN_SENDS} AND s.state = 'pending' AND {_OF_BROADCAST} RETURNING id
+    )
+    UPDATE broadcast_recipients SET send_id = NULL, released_at = NULL
+    WHERE tenant_id = :tenant AND send_id = ANY (ARRAY(SELECT id FROM withdrawn))
+    """  # noqa: S608 - constants
+)
+_HAS_OPEN_SENDS: Final = text(
+    f"SELECT EXISTS (SELECT FROM sends s WHERE {_OPEN_SENDS} AND {_OF_BROADCAST})"  # noqa: S608
+)
+_RELEASED: Final = """
+    broadcast_recipients r
+    WHERE r.tenant_id = :tenant AND r.broadcast_id = :broadcast AND r.released_at >= :since
+"""
+# Opt-outs arrive long after their messages, so they are counted over the whole run.
+_HEALTH: Final = text(
+    f"""
+    WITH latest AS (
+        SELECT {STATUS} AS status
+        FROM (SELECT * FROM {_RELEASED} ORDER BY r.released_at DESC LIMIT :sample) r {WITH_SEND}
+    )
+    SELECT (SELECT count(*) FROM latest WHERE status IN ('sent', 'failed', 'unknown')) AS ended,
+           (SELECT count(*) FROM latest WHERE status IN ('failed', 'unknown')) AS failed,
+           (SELECT count(*) FROM {_RELEASED}) AS released,
+           (SELECT count(*) FROM customers k
+            WHERE k.tenant_id = :tenant AND k.marketing_withdrawn_at >= :second
+              AND EXISTS (SELECT FROM {_RELEASED} AND r.customer_id = k.id AND {OPTED_OUT} OFFSET 0)
+           ) AS opted_out
+    """  # noqa: S608 - constants
+)
+_LOAD: Final = text(
+    f"""
+    SELECT (SELECT count(*) FROM sends s
+            WHERE {_OPEN_SENDS} AND s.state <> 'unknown' AND s.channel_id = :channel) AS in_flight,
+           (SELECT count(*) FROM sends
+            WHERE tenant_id = :tenant AND channel_id = :channel AND kind = 'broadcast'
+              AND created_at >= :day AND state <> 'cancelled') AS sent_today
+    """  # noqa: S608 - constants
+)
+# Where both are recipients, the entry that has a message remains.
+_FOLLOW_CUSTOMER: Final = (
+    text(
+        """
+        DELETE FROM broadcast_recipients t USING broadcast_recipients s
+        WHERE t.tenant_id = :tenant AND t.customer_id = :target AND t.send_id IS NULL
+          AND s.tenant_id = :tenant AND s.customer_id = :source AND s.send_id IS NOT NULL
+          AND s.broadcast_id = t.broadcast_id
+        """
+    ),
+    text(
+        """
+        UPDATE broadcast_recipients SET customer_id = :target
+        WHERE tenant_id = :tenant AND customer_id = :source AND broadcast_id NOT IN (
+            SELECT broadcast_id FROM broadcast_recipients
+            WHERE tenant_id = :tenant AND customer_id = :target)
+        """
+    ),
+)
+
+
+class SqlBroadcastRecipients:
+    """SQL implementation of `BroadcastRecipients`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def count(self, channel_id: ChannelId, audience: Audience, reach: Reach) -> AudienceCount:
+        row = (await self._select(_COUNT, channel_id, audience, reach)).one()
+        return AudienceCount(
+            matching=row.matching,
+            without_consent=row.matching - row.agreed,
+            unreachable=row.agreed - row.recipients,
+            recipients=row.recipients,
+        )
+
+    async def find_sample(
+        self, channel_id: ChannelId, audience: Audience, reach: Reach
+    ) -> CustomerId | None:
+        query = f"{_RECIPIENTS} ORDER BY k.id LIMIT 1"
+        return (await self._select(query, channel_id, audience, reach)).scalar()
+
+    async def add_audience(self, broadcast: Broadcast, reach: Reach) -> None:
+        draft = broadcast.draft
+        await self._select(_ADD, draft.channel_id, draft.audience, reach, broadcast=broadcast.id)
+
+    async def waiting(self, broadcast: Broadcast, *, limit: int) -> Sequence[WaitingRecipient]:
+        channel = broadcast.draft.channel_id
+        rows = await self._run(_WAITING, broadcast=broadcast.id, channel=channel, limit=limit)
+        return [WaitingRecipient(**row) for row in rows.mappings()]
+
+    async def release(
+        self, broadcast_id: BroadcastId, customer_id: CustomerId, send_id: SendId
+    ) -> None:
+        await self._run(_RELEASE, broadcast=broadcast_id, customer=customer_id, send=send_id)
+
+    async def skip(self, broadcast_id: BroadcastId, customer_id: CustomerId, reason: str) -> None:
+        await self._run(_SKIP, broadcast=broadcast_id, customer=customer_id, reason=reason)
+
+    async def withdraw(self, broadcast_id: BroadcastId) -> None:
+        await self._run(_WITHDRAW, broadcast=broadcast_id)
+
+    async def skip_waiting(self, broadcast_id: BroadcastId, reason: str) -> None:
+        await self._run(_SKIP_WAITING, broadcast=broadcast_id, reason=reason)
+
+    async def has_open_sends(self, broadcast_id: BroadcastId) -> bool:
+        return bool((await self._run(_HAS_OPEN_SENDS, broadcast=broadcast_id)).scalar())
+
+    async def health(self, broadcast: Broadcast) -> Health:
+        since = broadcast.running_since or broadcast.created_at
+        values = {"since": since, "second": since.replace(microsecond=0), "sample": FAILURE_SAMPLE}
+        found = await self._run(_HEALTH, broadcast=broadcast.id, **values)
+        return Health(**found.mappings().one())
+
+    async def load(self, channel_id: ChannelId, *, day_began_at: datetime | None) -> ChannelLoad:
+        found = await self._run(_LOAD, channel=channel_id, day=day_began_at)
+        return ChannelLoad(**found.mappings().one())
+
+    async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
+        for statement in _FOLLOW_CUSTOMER:
+            await self._run(statement, source=source, target=target)
+
+    async def _select(
+        self, query: str, channel_id: ChannelId, audience: Audience, reach: Reach, **more: Any
+    ) -> CursorResult[Any]:
+        matches, reachable, values = audience_sql(channel_id, audience, reach)
+        statement = query.format(matches=matches, consent=HAS_CONSENT, reachable=reachable)
+        return await self._run(text(statement), **values, **more)
+
+    async def _run(self, statement: TextClause, **values: Any) -> CursorResult[Any]:
+        return await self._connection.execute(statement, {"tenant": self._tenant_id, **values})

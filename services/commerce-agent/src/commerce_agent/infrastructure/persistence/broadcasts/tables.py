@@ -1,0 +1,84 @@
+"""Tables for broadcasts and their recipients."""
+
+from sqlalchemy import (
+    Boolean,
+    CheckConstraint,
+    Column,
+    ForeignKeyConstraint,
+    Index,
+    Integer,
+    PrimaryKeyConstraint,
+    Table,
+    Text,
+    text,
+)
+from sqlalchemy.dialects.postgresql import JSONB, UUID
+
+from shared.persistence.metadata import lookup_index, metadata, tenant_id, timestamp_column
+
+broadcasts = Table(
+    "broadcasts",
+    metadata,
+    tenant_id(),
+    Column("id", UUID, nullable=False),
+    Column("channel_id", UUID, nullable=False),
+    Column("name", Text, nullable=False),
+    Column("text", Text, nullable=False),
+    Column("photo_product_id", UUID),
+    Column("template_id", UUID),
+    Column("template_values", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("audience", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("per_minute", Integer),
+    Column("daily_limit", Integer),
+    Column("respects_quiet_hours", Boolean, nullable=False, server_default=text("true")),
+    Column("status", Text, nullable=False, server_default="draft"),
+    Column("pause_reason", Text),
+    Column("wait_reason", Text),
+    timestamp_column("waits_until"),
+    timestamp_column("starts_at"),
+    timestamp_column("started_at"),
+    timestamp_column("running_since"),
+    timestamp_column("ended_at"),
+    timestamp_column("next_at"),
+    Column("created_by", Text, nullable=False),
+    Column("version", Integer, nullable=False, server_default="1"),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
+    CheckConstraint(
+        "(status in ('scheduled', 'running')) = (next_at is not null)", name="active_is_planned"
+    ),
+)
+
+broadcast_recipients = Table(
+    "broadcast_recipients",
+    metadata,
+    tenant_id(),
+    Column("broadcast_id", UUID, nullable=False),
+    Column("customer_id", UUID, nullable=False),
+    Column("send_id", UUID),
+    timestamp_column("released_at"),
+    Column("skip_reason", Text),
+    PrimaryKeyConstraint("tenant_id", "broadcast_id", "customer_id"),
+    ForeignKeyConstraint(["tenant_id", "broadcast_id"], ["broadcasts.tenant_id", "broadcasts.id"]),
+    ForeignKeyConstraint(
+        ["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"], ondelete="CASCADE"
+    ),
+    Index(
+        "ix_broadcast_recipients_waiting",
+        "broadcast_id",
+        "customer_id",
+        postgresql_where=text("send_id is null and skip_reason is null"),
+    ),
+    Index(
+        "ix_broadcast_recipients_released",
+        "broadcast_id",
+        "released_at",
+        postgresql_where=text("released_at is not null"),
+    ),
+    Index("ix_broadcast_recipients_customer", "customer_id"),
+    lookup_index("ix_broadcast_recipients_send", "send_id"),
+    CheckConstraint("(send_id is null) = (released_at is null)", name="released"),
+    CheckConstraint("send_id is null or skip_reason is null", name="one_outcome"),
+)
+"""A recipient waits, was skipped, or has a send. The send's state is the only record of outcome."""
