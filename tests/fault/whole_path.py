@@ -62,6 +62,7 @@ from shared.security.outbound import safe_transport
 from tests.integration.gateway.conftest import PEPPER, running
 from tests.support import rows
 from tests.support.auditor import Auditor
+from tests.support.fake_biteship import sandbox_shipping
 from tests.support.fake_llm import FakeLlm
 from tests.support.fake_waha import FakeWaha
 from tests.support.memory_provider import MemoryGateways
@@ -409,6 +410,7 @@ def _with_models(
         MemoryGateways({}),
         SqlLLMSettingsSource(database, keys, monotonic=waits.monotonic),
         lambda executors: CRMLangGraphRunner(caller, executors, monotonic=waits.monotonic),
+        shipping=sandbox_shipping(database, keys),
     )
 
 

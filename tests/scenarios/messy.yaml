@@ -118,7 +118,7 @@ ends:
   - status: draft
     lines:
       KP-FLW-R: 2
-    note: [jam 7 malam]
+    time: "T19:00"
     delivery: pick_up
   owner: ai
 ---
@@ -218,7 +218,8 @@ ends:
   - status: confirmed
     lines:
       RP-DON: 6
-    note: [Ujang, jam 3]
+    note: [Ujang]
+    time: "T15:00"
   owner: ai
 ---
 title: Several notes add up
@@ -233,7 +234,8 @@ ends:
   - status: confirmed
     lines:
       KD-AME-L: 2
-    note: [es nya dikit, sedotannya dipisah, '10.30', Rina]
+    note: [es nya dikit, sedotannya dipisah, Rina]
+    time: "T10:30"
   owner: ai
 ---
 title: A question is not asked a third time
@@ -262,7 +264,8 @@ ends:
   - status: confirmed
     lines:
       NK-YUZ-I: 4
-    note: [081234567890, Ratna]
+    note: [081234567890]
+    recipient: Ratna
   owner: ai
 ---
 title: A wrong delivery reaches a person
@@ -294,7 +297,8 @@ ends:
   - status: confirmed
     lines:
       KP-FLW-R: 3
-    note: [4pm, Tom]
+    note: [Tom]
+    time: "T16:00"
   owner: ai
 ---
 title: Thinking aloud orders nothing
@@ -450,7 +454,8 @@ ends:
   - status: confirmed
     lines:
       KU-BRW-W: 1
-    note: [HBD Nara ke-7, lilinnya 7, jam 9]
+    note: [HBD Nara ke-7, lilinnya 7]
+    time: "T09:00"
   owner: ai
 ---
 title: An English refund demand
@@ -518,6 +523,5 @@ ends:
       KD-AME-L: 2
       RP-CRO: 1
     delivery: pick_up
-    note:
-    - around 10
+    time: "T10:00"
   owner: ai

@@ -18,6 +18,7 @@ from ai_platform.audit import (
     paying,
     payments,
     sends,
+    shipping,
     tenancy,
     turns,
 )
@@ -34,6 +35,7 @@ RULES: tuple[Rule, ...] = (
     *callbacks.RULES,
     *orders.RULES,
     *discounts.RULES,
+    *shipping.RULES,
     *payments.RULES,
     *paying.RULES,
     *desk.RULES,

@@ -11,6 +11,7 @@ from pathlib import Path
 from pydantic import SecretStr
 
 from ai_platform.demo import vouchers
+from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION, seed_delivery_rules
 from ai_platform.demo.images import draw_missing, file_name
 from ai_platform.demo.shop import DemoProduct, DemoShop
 from ai_platform.embedded.credentials import DemoCredentials
@@ -28,6 +29,8 @@ from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
 from commerce_agent.domain.entities.voucher import VoucherCodeTaken
+from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
@@ -152,6 +155,10 @@ class DemoLoader:
                 about=shop.about, address=shop.address, hours=shop.hours, policies=shop.policies
             )
             created = await self.tenants.create(slug=shop.slug, name=shop.name, profile=profile)
+            await self.tenants.set_shipping(
+                created.id, ShippingRule(origin=Location(*SHOP_LOCATION))
+            )
+            await seed_delivery_rules(self.tenants.uow, created.id, DEMO_DELIVERY)
             return created.id
 
     async def _channel(self, tenant_id: TenantId) -> Channel:
@@ -215,6 +222,7 @@ def _drafts(products: tuple[DemoProduct, ...]) -> Iterator[ProductDraft]:
                     name=variant.name,
                     price=Money(variant.price, "IDR"),
                     on_hand=variant.stock,
+                    weight_grams=variant.weight_grams,
                 )
                 for variant in product.variants
             ],

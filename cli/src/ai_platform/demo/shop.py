@@ -19,6 +19,7 @@ class DemoVariant:
     price: int
     """Rupiah."""
     stock: int
+    weight_grams: int = 0
 
 
 @dataclass(frozen=True, kw_only=True)

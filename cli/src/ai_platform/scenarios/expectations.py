@@ -20,6 +20,7 @@ _CUSTOMER = """
 _ORDERS = """
     SELECT orders.id, status, total, note, delivery ->> 'method' AS method,
            delivery ->> 'address' AS address,
+           delivery ->> 'recipient_name' AS recipient, delivery ->> 'scheduled_for' AS time,
            (SELECT jsonb_object_agg(sku, units) FROM (
                 SELECT sku, sum(quantity) AS units FROM order_lines
                 WHERE order_lines.tenant_id = orders.tenant_id AND order_id = orders.id
@@ -102,8 +103,9 @@ def _order(expected: ExpectedOrder, row: Mapping[str, Any]) -> Iterator[str]:
         known = zip(row["payments"], wanted, strict=False)
         found = [[status, amount if want[1] else None] for (status, amount), want in known]
         yield from _unequal("payments", wanted, found + row["payments"][len(wanted) :])
-    for part in missing(expected.address, [row["address"] or ""]):
-        yield f"the address lacks {part!r}: {row['address']!r}"
+    for name in ("address", "recipient", "time"):
+        for part in missing(getattr(expected, name), [row.get(name) or ""]):
+            yield f"the {name} lacks {part!r}: {row.get(name)!r}"
     for part in missing(expected.note, [row["note"], row.get("details") or ""]):
         yield f"the note lacks {part!r}: {row['note']!r}"
 

@@ -126,6 +126,9 @@ class ExpectedOrder(StrictModel):
     delivery: Literal["shipping", "pick_up"] | None = None
     address: Texts = ()
     """Substrings of the delivery address."""
+    recipient: Texts = ()
+    time: Texts = ()
+    """Substrings of the pick-up or delivery time, in ISO 8601."""
     note: Texts = ()
     payments: tuple[ExpectedPayment, ...] | None = None
     """Attempts to pay it, oldest first."""

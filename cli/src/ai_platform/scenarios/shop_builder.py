@@ -3,6 +3,7 @@
 import os
 from dataclasses import dataclass, replace
 
+from ai_platform.demo.delivery import seed_delivery_rules
 from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.scenarios.shops import ShopSpec
 from commerce_agent.application.services.catalogue.product_service import ProductService
@@ -47,6 +48,7 @@ class ShopBuilder:
             llm_config_name=self.config,
         )
         await tenants.set_selling_rules(tenant.id, SellingRules(shipping=shop.shipping_rule))
+        await seed_delivery_rules(stage.uow, tenant.id, shop.shipping.delivery_rules())
         if self.model is not None:
             await self._add_model(tenant, self.model)
         await self._connect(tenant.id)

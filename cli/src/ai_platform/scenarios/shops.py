@@ -1,6 +1,7 @@
 """Shop definitions for scenarios: the demo shop, or a ``NAME.shop.yaml`` file."""
 
 from collections.abc import Mapping
+from datetime import timedelta
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -8,6 +9,7 @@ from typing import Any
 from pydantic import Field, ValidationError, model_validator
 
 from ai_platform.demo import vouchers
+from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION
 from ai_platform.demo.shop import DemoOptions, kopi_braga
 from ai_platform.errors import CommandFailed
 from ai_platform.scenarios.discounts import TaxSpec, VoucherSpec
@@ -15,6 +17,8 @@ from ai_platform.scenarios.scenario import StrictModel, documents, problem_of
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
+from commerce_agent.domain.services.shipping.area import Area
+from commerce_agent.domain.services.shipping.rules import DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.value_objects.delivery import Location
 from shared.kernel.money import Money
 
@@ -25,6 +29,7 @@ class VariantSpec(StrictModel):
     price: int
     """In minor units of the shop's currency: whole rupiah."""
     stock: int = 100
+    weight_grams: int = 0
 
 
 class ProductSpec(StrictModel):
@@ -41,10 +46,25 @@ class ProductSpec(StrictModel):
     def _has_one_variant(cls, fields: Any) -> Any:
         if not isinstance(fields, dict) or "variants" in fields:
             return fields
-        own = {name: fields[name] for name in ("sku", "price", "stock") if name in fields}
+        own = {
+            name: fields[name]
+            for name in ("sku", "price", "stock", "weight_grams")
+            if name in fields
+        }
         return {name: value for name, value in fields.items() if name not in own} | {
             "variants": [own]
         }
+
+
+class ZoneSpec(StrictModel):
+    name: str
+    places: tuple[str, ...]
+    fee: int
+    fee_per_kg: int = 0
+
+    def zone(self) -> Zone:
+        area = Area.parse(self.places)
+        return Zone(name=self.name, area=area, fee=self.fee, fee_per_kg=self.fee_per_kg)
 
 
 class ShippingSpec(StrictModel):
@@ -56,6 +76,24 @@ class ShippingSpec(StrictModel):
     """Latitude and longitude."""
     by_kilometres: Mapping[float, int] = Field(default_factory=dict)
     """Fees by maximum distance in kilometres."""
+    area: tuple[str, ...] = ()
+    outside: OutsideArea = OutsideArea.DECLINE
+    zones: tuple[ZoneSpec, ...] = ()
+    lead_minutes: int | None = None
+    """If set, customers can choose a time."""
+    like_demo: bool = False
+    """Take the demo shop's zones, couriers and lead time instead."""
+
+    def delivery_rules(self) -> DeliveryRules:
+        if self.like_demo:
+            return DEMO_DELIVERY
+        return DeliveryRules(
+            area=Area.parse(self.area),
+            outside=self.outside,
+            zones=tuple(each.zone() for each in self.zones),
+            takes_times=self.lead_minutes is not None,
+            lead_time=timedelta(minutes=self.lead_minutes or 0),
+        )
 
 
 class ShopSpec(StrictModel):
@@ -122,6 +160,7 @@ def _demo_shop() -> ShopSpec:
         address=shop.address,
         hours=shop.hours,
         policies=shop.policies,
+        shipping=ShippingSpec(origin=SHOP_LOCATION, like_demo=True),
         synonyms=shop.synonyms,
         faq=dict(shop.faq),
         vouchers={
@@ -136,7 +175,13 @@ def _demo_shop() -> ShopSpec:
                 description=product.description,
                 options=product.options,
                 variants=tuple(
-                    VariantSpec(sku=v.sku, name=v.name, price=v.price, stock=v.stock)
+                    VariantSpec(
+                        sku=v.sku,
+                        name=v.name,
+                        price=v.price,
+                        stock=v.stock,
+                        weight_grams=v.weight_grams,
+                    )
                     for v in product.variants
                 ),
             )
@@ -157,6 +202,7 @@ def _draft(product: ProductSpec) -> ProductDraft:
                 name=variant.name,
                 price=Money(variant.price, "IDR"),
                 on_hand=variant.stock,
+                weight_grams=variant.weight_grams,
             )
             for variant in product.variants
         ],

@@ -54,6 +54,8 @@ from commerce_agent.application.services.payments.reconciliation_service import 
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
+from commerce_agent.application.services.shipping.settings import DeliverySettings
+from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.lease import LeaseKeeper
 from commerce_agent.application.services.turns.limits import TurnLimits
@@ -67,6 +69,7 @@ from commerce_agent.domain.services.turn_rules import BufferRule
 from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
+from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.email.smtp import SmtpMailer
 from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
@@ -310,6 +313,8 @@ async def _open_agent(
         if guards is None:
             publisher = BreakerStatusPublisher(cache, models.circuits, "commerce-agent")
             await opened.enter_async_context(publisher.kept())
+        couriers = await opened.enter_async_context(aclosing(HttpCourierGateways.of(settings)))
+        uow = partial(SqlUnitOfWork, database)
         yield shop_agent(
             database,
             conversations,
@@ -319,6 +324,7 @@ async def _open_agent(
                 models.caller, executors, media=open_media(settings.http.media_dir, settings.bucket)
             ),
             embedder=embedder,
+            shipping=ShippingService(uow, DeliverySettings(uow, keys, couriers)),
         )
 
 
@@ -329,6 +335,7 @@ def shop_agent(
     setups: LLMSettingsSource,
     build_runner: Callable[[Mapping[str, ToolExecutor]], AgentRunner],
     embedder: Embedder | None = None,
+    shipping: ShippingService | None = None,
 ) -> ShopAgent:
     """Build the agent and its tools. ``build_runner`` creates the loop that calls the model."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
@@ -348,6 +355,7 @@ def shop_agent(
         places=SqlLocationFinder(database),
         map_links=HttpMapLinkResolver(),
         stock_requests=StockRequestService(uow, conversations.announcements),
+        shipping=shipping,
         knowledge=KnowledgeTools(
             KnowledgeSearch(SqlKnowledgeIndex(database), semantic),
             QuestionService(uow, conversations.announcements),

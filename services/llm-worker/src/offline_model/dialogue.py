@@ -46,7 +46,7 @@ _LABELS = {
     "reply language": "language",
     "conversation": "state",
 }
-_BLOCKS = ("🛒", "🧾", "✅", "📦", "💳", "⏳", "⚠", "Balas *", "Reply *")
+_BLOCKS = ("🛒", "🧾", "✅", "📦", "💳", "⏳", "⚠", "🚚", "📍", "🕒", "Balas *", "Reply *")
 """Prefixes of the basket, recap and payment blocks that tools render."""
 _MAX_HISTORY = 12
 """The number of earlier customer messages searched to resolve "it"."""

@@ -34,6 +34,7 @@ from tests.integration.commerce_agent.conversations.conftest import (
 from tests.integration.commerce_agent.payments.conftest import an_account
 from tests.support import rows
 from tests.support.coffee_shop import a_menu
+from tests.support.fake_biteship import sandbox_shipping
 from tests.support.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.postgres import TestDatabase
 from tests.support.scripted_agent import ScriptedAgent
@@ -100,6 +101,7 @@ def open_shop(
                 gateways,
                 SqlLLMSettingsSource(work.database, keys),
                 partial(CRMLangGraphRunner, caller),
+                shipping=sandbox_shipping(work.database, keys),
             )
             servers = FakeServers()
             yield Desk(

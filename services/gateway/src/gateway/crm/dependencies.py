@@ -44,6 +44,7 @@ from commerce_agent.application.services.payments.payment_account_service import
 )
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
+from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
@@ -226,6 +227,10 @@ async def get_customer_service(request: Request) -> CustomerService:
 
 async def get_customer_queries(request: Request) -> CustomerQueries:
     return get_container(request).customer_queries
+
+
+async def get_shipping_service(request: Request) -> ShippingService:
+    return get_container(request).shipping
 
 
 async def get_order_service(request: Request) -> OrderService:
@@ -414,6 +419,7 @@ ProductImages = Annotated[ProductImageService, Depends(get_product_images)]
 Customers = Annotated[CustomerService, Depends(get_customer_service)]
 CustomerList = Annotated[CustomerQueries, Depends(get_customer_queries)]
 Orders = Annotated[OrderService, Depends(get_order_service)]
+Shipping = Annotated[ShippingService, Depends(get_shipping_service)]
 OrderList = Annotated[OrderQueries, Depends(get_order_queries)]
 LiveEvents = Annotated[LiveStream, Depends(get_live_stream)]
 Inbox = Annotated[InboxService, Depends(get_inbox_service)]

@@ -21,6 +21,7 @@ from offline_model.parsing.sentences import is_question
 from offline_model.pending_questions import Choice
 from offline_model.policy import addresses as places
 from offline_model.policy import basket as baskets
+from offline_model.policy import shipping
 from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket
 from offline_model.policy.basket_sources import start_basket
 from offline_model.policy.change_collector import ChangeCollector
@@ -69,6 +70,9 @@ class Sale:
         if self._may_consent():
             self._placed.propose_consent()
         if self._has_agreed():
+            return
+        if self._is_about_shipping():
+            self.taken.update(range(len(self._dialogue.incoming)))
             return
         started = start_basket(self._dialogue, self._tools, self._order)
         if started is not None:
@@ -124,6 +128,13 @@ class Sale:
             }
         self._order.questions(plan)
         self._order.repeat(still_open)
+
+    def _is_about_shipping(self) -> bool:
+        """Answer a message about the fee, the courier, the place or the time, and nothing else."""
+        if self._placed.confirmed is None and (args := shipping.checkout_answer(self._dialogue)):
+            self._quote(None, "", **args)
+            return True
+        return shipping.answer_rate_question(self._dialogue, self._tools, self._order)
 
     def _as_confirmation(self, change: Change, basket: Basket) -> Change:
         """Read "betul 3" as no change if a line has that quantity."""
@@ -312,10 +323,11 @@ class Sale:
         shown = [each for each in self._tools.results if baskets.basket_of(each) is not None]
         self._order.block(shown[-1] if shown else None)
 
-    def _quote(self, wanted: Destination | None, note: str) -> None:
-        args: dict[str, Any] = {}
+    def _quote(self, wanted: Destination | None, note: str, **args: Any) -> None:
         if wanted is not None:
             args["delivery"] = wanted.method
+            if wanted.is_known and shipping.was_offered_last_address(self._dialogue):
+                args["delivery"] = "last_address"
             if wanted.address:
                 args["address"] = wanted.address
         if note:
@@ -335,6 +347,10 @@ class Sale:
             self._order.closes = True
 
     def _not_quoted(self, quote: Result, wanted: Destination | None) -> None:
+        if quote.block:  # the platform has worded the question
+            self._order.block(quote)
+            self._order.closes = True
+            return
         if quote.error != "order_incomplete":
             self._order.refused(quote)
             return

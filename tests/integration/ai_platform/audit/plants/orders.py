@@ -143,3 +143,21 @@ async def a_share_has_no_refund(story: Story) -> set[str]:
         story.order,
     )
     return {f"order:{story.order}"}
+
+
+@plant("shipping-quote-misused")
+async def its_quote_is_for_another_address(story: Story) -> set[str]:
+    await story.db.execute(
+        """UPDATE orders SET delivery = '{"method": "shipping", "address": "Jayapura",
+           "quote": {"address": "Bandung", "fee": 1}}'"""
+    )
+    return {f"order:{story.order}"}
+
+
+@plant("order-time-past")
+async def it_was_placed_for_a_time_long_past(story: Story) -> set[str]:
+    await story.db.execute(
+        """UPDATE orders SET confirmed_at = platform_now(),
+           delivery = '{"method": "pick_up", "scheduled_for": "2020-01-01T10:00:00+07:00"}'"""
+    )
+    return {f"order:{story.order}"}

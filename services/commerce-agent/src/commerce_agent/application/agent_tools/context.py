@@ -17,8 +17,11 @@ from commerce_agent.application.ports.shop_agent import (
     PendingRecap,
 )
 from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.services.shipping.rules import DeliveryRules
 from commerce_agent.domain.value_objects.block import Block, Question
+from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.facts import NO_FACTS, Fact, TurnFacts
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
@@ -58,6 +61,10 @@ class AgentContext:
     history: tuple[HistoryMessage, ...] = ()
     """The messages before them, the shop's included."""
     payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
+    delivery: DeliveryRules = field(default_factory=DeliveryRules)
+    opening_hours: BusinessHours = field(default_factory=BusinessHours)
+    last_delivery: Delivery | None = None
+    """Where the customer's latest shipped order went."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

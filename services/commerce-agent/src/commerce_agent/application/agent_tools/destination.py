@@ -1,7 +1,7 @@
 """Resolves an order's delivery from tool arguments, shared locations and the customer's profile."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.free_text import is_harmless, validate_free_text
@@ -13,6 +13,7 @@ from commerce_agent.application.ports.locations import (
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.order import OrderIncomplete
 from commerce_agent.domain.services.customer_texts.orders import point_text
+from commerce_agent.domain.services.shipping.places import complete_address
 from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.delivery import (
     PICK_UP,
@@ -20,6 +21,9 @@ from commerce_agent.domain.value_objects.delivery import (
     DeliveryMethod,
     Location,
 )
+
+LAST_ADDRESS = "last_address"
+"""The delivery method that ships to where the customer's last order went."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,21 +44,38 @@ class DeliveryResolver:
     ) -> Delivery | None:
         """Return the order's delivery details, or ``None`` if none were given yet.
 
-        Makes network calls to resolve short map links.
+        Recipient, time and quote are kept. Makes network calls to resolve short map links.
 
         Raises:
             UnsafeFreeText: the model made up part of the address.
             OrderIncomplete: the order is to be shipped but has no address.
         """
+        found = await self._destination(context, before, method, address)
+        if found is None or before is None:
+            return found
+        return replace(before, method=found.method, address=found.address, location=found.location)
+
+    async def _destination(
+        self,
+        context: AgentContext,
+        before: Delivery | None,
+        method: str | None,
+        address: str | None,
+    ) -> Delivery | None:
         if method == DeliveryMethod.PICK_UP:
             return PICK_UP
+        if method == LAST_ADDRESS and context.last_delivery and not address:
+            return context.last_delivery
         old = before.address if before else ""
-        if method is None and address is None and before == PICK_UP:
+        is_pick_up = before is not None and before.method is DeliveryMethod.PICK_UP
+        if method is None and address is None and is_pick_up:
             return before
         place = await self.places.latest(context.tenant_id, context.conversation_id)
         if method is None and address is None and before is None and place is None:
             return None
         text = validate_free_text(context, address) if address else old
+        if address and context.delivery.needs_place:
+            text = complete_address(old, text)
         point = await self._point(place)
         if (
             point is not None
@@ -63,6 +84,8 @@ class DeliveryResolver:
             and not _is_same_address(text, old)
         ):
             point = None  # the pin belongs to the previous address
+        elif point is None and before and text == old:
+            point = before.location  # it may come from an earlier order
         text = text or await self._profile_address(context) or _pin_label(context, place)
         if not text:
             raise OrderIncomplete(

@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.vouchers import discount_facts
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.services.customer_texts.delivery import last_address_text, time_text
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
     cancelled_text,
@@ -68,7 +69,7 @@ def basket(context: AgentContext, order: Order) -> ToolOutcome:
         context,
         {"order": order_data(context, order)},
         [order],
-        Block(name=BASKET_BLOCK, text=basket_text(order, context.language) if order.lines else ""),
+        Block(name=BASKET_BLOCK, text=_basket_text(context, order) if order.lines else ""),
         state=ConversationState.ORDERING if order.lines else ConversationState.BROWSING,
     )
 
@@ -201,6 +202,14 @@ def order_facts(order: Order) -> Iterator[Fact]:
             yield Fact(FactKind.ORDER_NUMBER, number.lower())
 
 
+def _basket_text(context: AgentContext, order: Order) -> str:
+    """Format the basket. Until it has a destination, offer the customer's last address."""
+    text = basket_text(order, context.language)
+    if order.delivery is None and context.last_delivery is not None:
+        return f"{text}\n\n{last_address_text(context.last_delivery, context.language)}"
+    return text
+
+
 def _outcome(
     context: AgentContext,
     data: dict[str, Any],
@@ -241,7 +250,9 @@ def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
     is_pick_up = order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
     if is_pick_up or not (order.is_open and order.lines):
         return None
-    return until_free_shipping(order.subtotal, context.shipping)
+    return until_free_shipping(
+        order.subtotal, context.shipping, has_zones=context.delivery.has_fees
+    )
 
 
 def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
@@ -282,6 +293,10 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         )
     if (place := order.delivery) is not None:
         card["delivery"] = {"method": place.method.value, "address": place.address}
+        if place.recipient_name:
+            card["delivery"]["recipient"] = place.recipient_name
+        if place.scheduled_for is not None:
+            card["delivery"]["time"] = time_text(place.scheduled_for, context.language)
     if order.note:
         card["note"] = order.note
     return card

@@ -1,13 +1,19 @@
 """Agent tools for the customer's basket and orders."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from commerce_agent.application.agent_tools import order_results
+from commerce_agent.application.agent_tools import order_results, shipping_results
 from commerce_agent.application.agent_tools.basket_lines import WantedLine, choose_line
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
+from commerce_agent.application.agent_tools.delivery_details import (
+    fits_recap,
+    time_in,
+    with_recipient,
+    with_time,
+)
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.proposed_consent import (
@@ -15,13 +21,18 @@ from commerce_agent.application.agent_tools.proposed_consent import (
     NotAgreed,
     ProposedConsent,
 )
+from commerce_agent.application.agent_tools.shipping import ShippingTools
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.shop_agent import PendingRecap
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem
-from commerce_agent.application.services.orders.order_service import CUSTOMER, OrderService
+from commerce_agent.application.services.orders.order_service import (
+    CUSTOMER,
+    OrderPreview,
+    OrderService,
+)
 from commerce_agent.domain.entities.order import (
     RECAP_TTL,
     NotForSale,
@@ -33,7 +44,7 @@ from commerce_agent.domain.entities.order import (
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.option_choice import OptionRequest
-from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Invalid
 
@@ -74,6 +85,7 @@ class OrderTools:
     products: ProductQueries
     destinations: DeliveryResolver
     consent: ProposedConsent = field(default_factory=ProposedConsent)
+    shipping: ShippingTools | None = None
 
     async def create_order(self, context: AgentContext) -> None:
         """Raises `Fenced`."""
@@ -159,8 +171,12 @@ class OrderTools:
         note: str | None = None,
         voucher: str | None = None,
         payment: str | None = None,
+        courier: str | None = None,
+        recipient: str | None = None,
+        recipient_phone: str | None = None,
+        time: str | None = None,
     ) -> ToolOutcome | None:
-        """Show the recap and ask the customer to confirm it.
+        """Show the recap and ask the customer to confirm it, or ask what its delivery lacks.
 
         Raises `NoOrder`, `UnsafeFreeText`, and as `OrderService.show` does. The delivery details
         are saved even if `OrderService.show` fails.
@@ -175,6 +191,9 @@ class OrderTools:
             context, draft.delivery, method=delivery, address=address
         )
         note = None if note is None else validate_free_text(context, note)
+        destination = with_recipient(context, destination, recipient, recipient_phone)
+        details = with_time(context, destination, note, time, draft.note)
+        destination, note = details.delivery, details.note
         if destination != draft.delivery or note is not None:
             await self.orders.set_delivery(
                 context.tenant_id, draft.id, destination, note=note, fence=context.effect()
@@ -184,12 +203,9 @@ class OrderTools:
                 return refusal
             if destination is None:  # show the discount now; the recap needs the delivery
                 return order_results.basket(context, await self._draft(context))
-        await self.orders.show(
-            context.tenant_id,
-            draft.id,
-            effect=context.change(partial(order_results.recap, context)),
-        )
-        return None
+        if details.is_time_unclear:
+            return shipping_results.time_unclear(context, draft)
+        return await self._show(context, draft.id, courier=courier)
 
     async def confirm_order(
         self, context: AgentContext, *, consent: str | None = None
@@ -211,6 +227,9 @@ class OrderTools:
         try:
             is_plain_yes = context.agreed is not None
             note = "" if is_plain_yes else await self.consent.verify(context, asked, order, consent)
+            time = time_in(context, note)
+            if time and not fits_recap(context, order, time):
+                return await self.quote_total(context, time=time.isoformat())
             is_requoted = _was_only_quoted_again(context, asked, order)
             await self.orders.confirm(
                 context.tenant_id,
@@ -220,18 +239,15 @@ class OrderTools:
                 asked_in=asked.reply_id if is_requoted else None,
                 note=note,
                 effect=context.change(partial(order_results.placed, context)),
+                scheduled_for=time,
             )
         except OutOfStock as error:
             return order_results.insufficient_stock(order, error)
         except AnswersSomethingElse as error:
             ask_again = partial(order_results.recap_after_refusal, context, error)
-            await self.orders.show(context.tenant_id, order.id, effect=context.change(ask_again))
+            return await self._show(context, order.id, tell=ask_again)
         except (RecapOutdated, VoucherRefused):
-            await self.orders.show(
-                context.tenant_id,
-                order.id,
-                effect=context.change(partial(order_results.recap, context)),
-            )
+            return await self._show(context, order.id)
         return None
 
     async def cancel_order(self, context: AgentContext, *, order: str | None = None) -> None:
@@ -259,9 +275,11 @@ class OrderTools:
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
         """Raises `NoOrder`, `UnknownOrder`."""
-        return order_results.one_order(
-            context, await self.customer_orders.find(context, order, None)
-        )
+        found = await self.customer_orders.find(context, order, None)
+        outcome = order_results.one_order(context, found)
+        if self.shipping is None:
+            return outcome
+        return await self.shipping.with_tracking(context, found, outcome)
 
     async def get_customer_orders(self, context: AgentContext) -> ToolOutcome:
         return order_results.several_orders(context, await self.customer_orders.placed(context))
@@ -269,6 +287,21 @@ class OrderTools:
     @property
     def _vouchers(self) -> VoucherTools:
         return VoucherTools(OrderAdjustmentService(self.orders.uow))
+
+    async def _show(
+        self,
+        context: AgentContext,
+        order_id: OrderId,
+        *,
+        tell: Callable[[OrderPreview], ToolOutcome] | None = None,
+        courier: str | None = None,
+    ) -> ToolOutcome | None:
+        effect = context.change(tell or partial(order_results.recap, context))
+        show = partial(self.orders.show, context.tenant_id, order_id, effect=effect)
+        if self.shipping is not None:
+            return await self.shipping.check_out(context, order_id, show, courier=courier)
+        await show()
+        return None
 
     async def _draft(self, context: AgentContext) -> Order:
         return await self.customer_orders.find(context, None, OrderStatus.DRAFT)

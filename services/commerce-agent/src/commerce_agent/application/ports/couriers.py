@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from commerce_agent.domain.services.shipping.couriers import Rate, RateProvider, Tracking
-from shared.kernel.errors import Invalid, NotFound, Unavailable
+from shared.kernel.errors import Conflict, Invalid, NotFound, Unavailable
 
 
 class CouriersUnavailable(Unavailable):
@@ -21,6 +21,11 @@ class CourierKeyRefused(Invalid):
 class TrackingNotFound(NotFound):
     code = "tracking_not_found"
     message = "The courier does not know this tracking number yet."
+
+
+class NotTrackable(Conflict):
+    code = "not_trackable"
+    message = "Tracking needs courier rates switched on, and a number such as JNE 0123456789."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

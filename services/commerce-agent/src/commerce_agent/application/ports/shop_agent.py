@@ -12,10 +12,13 @@ from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
 
 from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.services.shipping.rules import DeliveryRules
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.value_objects.block import Block as Block
 from commerce_agent.domain.value_objects.block import Question as Question
+from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.facts import NO_FACTS, TurnFacts
 from commerce_agent.domain.value_objects.facts import Fact as Fact
 from commerce_agent.domain.value_objects.facts import FactKind as FactKind
@@ -82,6 +85,8 @@ class ShopInfo:
     checking_model: str | None = None
     """The configuration of the model that checks the claims that code cannot."""
     payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
+    delivery: DeliveryRules = field(default_factory=DeliveryRules)
+    opening_hours: BusinessHours = field(default_factory=BusinessHours)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -92,6 +97,8 @@ class CustomerInfo:
     language: str | None = None
     has_address: bool = False
     note: str | None = None
+    last_delivery: Delivery | None = None
+    """The address and pin of their latest shipped order, for tools."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -17,6 +17,7 @@ from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW, SaleOverview
+from commerce_agent.application.agent_tools.shipping import ShippingTools
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.locations import LocationFinder, MapLinkResolver
 from commerce_agent.application.ports.shop_agent import (
@@ -34,7 +35,9 @@ from commerce_agent.application.services.follow_ups.stock_requests import StockR
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.domain.services.shipping.offer import NoShippingRate
 from llm_worker.application.ports.llm_settings import (
     LLMSettingsSource,
     TenantLLMSettings,
@@ -72,6 +75,7 @@ class ChatbotOrchestrator:
         conversations: ConversationService,
         knowledge: KnowledgeTools | None = None,
         stock_requests: StockRequestService | None = None,
+        shipping: ShippingService | None = None,
     ) -> None:
         self._llm_settings = setups
         self._catalogue = CatalogueTools(
@@ -80,12 +84,15 @@ class ChatbotOrchestrator:
         self._customers = CustomerTools(customers)
         customer_orders = CustomerOrders(order_queries)
         self._payments = PaymentTools(payments, customer_orders)
+        questions = knowledge.questions if knowledge else None
+        self._shipping = shipping and ShippingTools(shipping, customer_orders, products, questions)
         self._orders = OrderTools(
             orders=orders,
             customer_orders=customer_orders,
             products=products,
             destinations=DeliveryResolver(customers, places, map_links),
             consent=ProposedConsent(search),
+            shipping=self._shipping,
         )
         self._sources = BasketSources(orders, customer_orders)
         self._current_orders = CurrentOrders(customer_orders.orders)
@@ -117,6 +124,7 @@ class ChatbotOrchestrator:
             "send_product_image": self._catalogue.send_product_image,
             "search_knowledge": self._knowledge.search_knowledge,
             "ask_staff": self._knowledge.ask_staff,
+            "quote_shipping": self._shipping.quote_shipping if self._shipping else _no_rates,
             "label_conversation": self._helpdesk.label_conversation,
             "get_available_labels": self._helpdesk.get_available_labels,
             "remove_label": self._helpdesk.remove_label,
@@ -139,3 +147,7 @@ class ChatbotOrchestrator:
             "update_customer_profile": self._customers.update_customer_profile,
             "hand_over_to_human": self._hand_over.hand_over_to_human,
         }
+
+
+async def _no_rates(*_: object, **__: object) -> None:
+    raise NoShippingRate

@@ -335,6 +335,11 @@ class Order(Aggregate):
             self.delivery = delivery
             self._clear_recap()
 
+    def schedule(self, time: datetime) -> None:
+        """Record the time that the customer named with their yes, if the recap had none."""
+        if self.delivery is not None and self.delivery.scheduled_for is None:
+            self.delivery = replace(self.delivery, scheduled_for=time)
+
     def set_note(self, note: str) -> None:
         """Set the customer's note to the shop. Raises `OrderNotOpen`, `BadText`."""
         self._require_open()

@@ -199,12 +199,14 @@ def sum_of(charged: Iterable[Charge], *kinds: ChargeKind) -> int:
     return sum(each.amount.amount for each in charged if each.kind in kinds)
 
 
-def until_free_shipping(subtotal: Money, rule: ShippingRule) -> Money | None:
+def until_free_shipping(
+    subtotal: Money, rule: ShippingRule, *, has_zones: bool = False
+) -> Money | None:
     """Return the amount still needed for free shipping, or zero if it is reached.
 
     Returns ``None`` if shipping does not depend on the subtotal.
     """
-    if rule.free_from is None or not (rule.flat_fee or rule.tiers):
+    if rule.free_from is None or not (rule.flat_fee or rule.tiers or has_zones):
         return None
     return Money(max(0, rule.free_from - subtotal.amount), subtotal.currency)
 

@@ -68,6 +68,11 @@ class ShippingQuote:
     """The courier's code, such as ``jne``. Empty for a fee from the shop's table."""
     service: str = ""
 
+    @property
+    def code(self) -> str:
+        """The service's code, such as ``jne:reg``; empty for a fee from the shop's table."""
+        return f"{self.courier}:{self.service}" if self.courier else ""
+
     def fits(self, address: str, grams: int, at: datetime) -> bool:
         """Check that the quote is for this parcel and still valid."""
         return (address, grams) == (self.address, self.grams) and at < self.expires_at
@@ -103,6 +108,8 @@ class Delivery:
             object.__setattr__(self, "recipient_phone", parse_phone(self.recipient_phone))
         if self.scheduled_for is not None and self.scheduled_for.tzinfo is None:
             raise BadDelivery("scheduled_for needs a time zone")
+        if self.scheduled_for is not None and not 2000 <= self.scheduled_for.year < 3000:
+            raise BadDelivery("the year of scheduled_for is not valid")
 
     def agreed_details(self) -> list[object]:
         """List what a recap's hash covers beyond the address. Empty if there is nothing."""

@@ -6,7 +6,7 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.shop_agent import ShopInfo, Turn
 
-PROMPT_VERSION: Final = "shop-agent-5"
+PROMPT_VERSION: Final = "shop-agent-6"
 
 _LANGUAGE_NAMES: Final = {"id": "Indonesian (Bahasa Indonesia)", "en": "English"}
 
@@ -43,8 +43,8 @@ choices. Do not add more than is in stock.
 b. Add all lines with one add_to_order call, one line for each set of options. Ask only for options
 that are required. Repeating what is in the basket is not a new order.
 c. Once you know pick-up or the address, call quote_total, in the same response as the change to the
-basket. Otherwise ask which it is. Pass on wishes, names and times as the note. Do not ask how they
-will pay; pass it on if they say so.
+basket. Otherwise ask which it is. Pass on courier, recipient, time and wishes. Do not ask how
+they will pay; pass it on if they say so.
 d. On the last of these calls give your message as `reply`. If you are asked again after that, it
 was not sent: write it anew.
 e. After a yes to the recap, the system places the order and says how to pay. If it has not

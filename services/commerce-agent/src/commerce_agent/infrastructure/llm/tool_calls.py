@@ -171,6 +171,9 @@ class ToolCalls:
             heard=heard,
             history=turn.history,
             payment_settings=turn.shop.payment_settings,
+            delivery=turn.shop.delivery,
+            opening_hours=turn.shop.opening_hours,
+            last_delivery=turn.customer.last_delivery,
         )
 
 

@@ -60,6 +60,12 @@ SETTINGS: Final = {
             N_("Pick-up, delivery and fees"),
         ),
         Link(
+            "settings/delivery",
+            N_("Zones and couriers"),
+            Scope.TENANT_WRITE,
+            N_("Delivery area, courier rates and times"),
+        ),
+        Link(
             "settings/payment-methods",
             N_("Payment methods"),
             Scope.PAYMENT_ACCOUNTS_WRITE,

@@ -36,6 +36,8 @@ from gateway.interface.console.settings import (
     webhooks,
 )
 from gateway.interface.console.setup.routers import SETUP_ROUTERS
+from gateway.interface.console.shipping import orders as order_shipping
+from gateway.interface.console.shipping import settings as delivery_settings
 from gateway.interface.console.ticketing import boards, templates, ticket
 from gateway.interface.controllers import (
     agent_config_controller,
@@ -115,6 +117,8 @@ def include_routes(app: FastAPI) -> None:
         refund_items.router,
         vouchers.router,
         tax.router,
+        order_shipping.router,
+        delivery_settings.router,
         boards.router,
         templates.router,
         ticket.router,

@@ -39,6 +39,7 @@ from gateway.interface.controllers.crm.discounts import (
     voucher_controller,
 )
 from gateway.interface.controllers.crm.paying import collection_controller, method_controller
+from gateway.interface.controllers.crm.shipping import rates_controller, rules_controller
 
 CRM_ROUTERS = tuple(
     controller.router
@@ -52,6 +53,8 @@ CRM_ROUTERS = tuple(
         adjustment_controller,
         voucher_controller,
         tax_controller,
+        rules_controller,
+        rates_controller,
         payment_controller,
         manual_payment_controller,
         method_controller,

@@ -3,7 +3,7 @@
 from datetime import datetime, time, timedelta
 from typing import Annotated
 
-from pydantic import Field
+from pydantic import AwareDatetime, Field
 
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
@@ -198,13 +198,21 @@ class DeliveryBody(RequestBody):
     address: str = Field(default="", max_length=500)
     location: LocationBody | None = None
     note: str | None = Field(default=None, max_length=500, description="A note for the shop.")
+    recipient_name: str = Field(default="", max_length=100)
+    recipient_phone: str = Field(default="", max_length=40)
+    scheduled_for: AwareDatetime | None = Field(
+        default=None, description="Checked against opening hours and lead time by `show`."
+    )
 
     def delivery(self) -> Delivery:
-        """Build the delivery. Raises `BadText`, `BadDelivery`, `BadLocation`."""
+        """Build the delivery. Raises `BadText`, `BadDelivery`, `BadLocation`, `BadPhone`."""
         return Delivery(
             method=self.method,
             address=self.address,
             location=self.location.location() if self.location else None,
+            recipient_name=self.recipient_name,
+            recipient_phone=self.recipient_phone,
+            scheduled_for=self.scheduled_for,
         )
 
 
@@ -259,10 +267,22 @@ class LocationResponse(ResponseBody):
     longitude: float
 
 
+class ShippingQuoteResponse(ResponseBody):
+    code: str = Field(description="Such as `jne:reg`; empty for a fallback zone's fee.")
+    name: str
+    fee: int = Field(description="In minor units.")
+    grams: int
+    expires_at: datetime
+
+
 class OrderDeliveryResponse(ResponseBody):
     method: str
     address: str
     location: LocationResponse | None
+    recipient_name: str = ""
+    recipient_phone: str = ""
+    scheduled_for: datetime | None = None
+    quote: ShippingQuoteResponse | None = None
 
 
 class CancellationResponse(ResponseBody):

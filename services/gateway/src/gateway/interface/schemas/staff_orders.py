@@ -53,6 +53,9 @@ class OrderPlacement(RequestBody):
     customer_id: CustomerId
     items: list[ItemAdd] = Field(min_length=1, max_length=50)
     delivery: DeliveryBody
+    shipping_service: str | None = Field(
+        default=None, max_length=100, description="For an address that couriers serve: `jne:reg`."
+    )
     voucher_code: str | None = Field(default=None, max_length=64)
     payment_method: PaymentMethod | None = None
 

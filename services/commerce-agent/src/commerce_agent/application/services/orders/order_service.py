@@ -332,11 +332,13 @@ class OrderService:
         asked_in: ReplyId | None = None,
         note: str = "",
         effect: Effect[Order] | None = None,
+        scheduled_for: datetime | None = None,
     ) -> Order:
         """Confirm the order with the recap ``agreed``: reserve stock and assign the order number.
 
         ``in_chat`` marks a confirmation given in the chat. ``asked_in`` names the reply that the
-        customer answered, if the recap was rebuilt since. ``note`` is what they added to their yes.
+        customer answered, if the recap was rebuilt since. ``note`` is what they added to their yes,
+        and ``scheduled_for`` the time that it names.
 
         Raises:
             OrderNotFound, IllegalOrderTransition: there is nothing to confirm.
@@ -348,7 +350,15 @@ class OrderService:
             OrderNotChangeable, PaymentStillOpen: the order that it replaces cannot be cancelled.
         """
         attempt = partial(
-            self._confirm, tenant_id, order_id, agreed, in_chat, asked_in, note, effect
+            self._confirm,
+            tenant_id,
+            order_id,
+            agreed,
+            in_chat,
+            asked_in,
+            note,
+            effect,
+            scheduled_for,
         )
         try:
             return await attempt()
@@ -366,6 +376,7 @@ class OrderService:
         asked_in: ReplyId | None,
         note: str,
         effect: Effect[Order] | None,
+        scheduled_for: datetime | None,
     ) -> Order:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
@@ -378,6 +389,8 @@ class OrderService:
             if asked_in is not None:
                 order.record_recap_reply(asked_in, agreed)
             await confirm_order(uow, order, agreed, at=at, in_chat=in_chat, note=note)
+            if scheduled_for is not None:
+                order.schedule(scheduled_for)
             if effect is not None:
                 await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
             await uow.commit(journal_step_for(effect, order))

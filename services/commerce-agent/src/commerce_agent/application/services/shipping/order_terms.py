@@ -9,7 +9,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.services.shipping.routes import find_route, with_home_city
-from commerce_agent.domain.services.shipping.schedule import check_time
+from commerce_agent.domain.services.shipping.schedule import check_time, opening_hours
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from shared.kernel.errors import Conflict
@@ -45,7 +45,11 @@ async def add_shipping_terms(
         return terms
     rules, basic = tenant.delivery, tenant.selling.shipping
     if delivery.scheduled_for is not None:
-        check_time(delivery.scheduled_for, tenant.business_hours, rules.lead_time, at)
+        hours = opening_hours(tenant.business_hours, tenant.profile.hours)
+        check_time(delivery.scheduled_for, hours, rules.lead_time, at)
+        # The same moment, in the time zone in which the customer reads it.
+        local = delivery.scheduled_for.astimezone(hours.zone)
+        order.delivery = delivery = replace(delivery, scheduled_for=local)
     if delivery.method is DeliveryMethod.PICK_UP or order.adjustments.shipping_fee is not None:
         order.set_delivery(replace(delivery, quote=None))
         return terms

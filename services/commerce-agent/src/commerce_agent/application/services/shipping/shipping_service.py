@@ -93,6 +93,7 @@ class ShippingService:
             grams=grams,
             rates=tuple(rates[:1] if is_free else rates),  # the shop pays for the cheapest only
             at=at,
+            currency=tenant.currency,
             place=place,
             is_free=is_free,
         )

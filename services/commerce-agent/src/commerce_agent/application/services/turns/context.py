@@ -25,6 +25,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.payment_methods import payment_terms
 from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
+from commerce_agent.domain.services.shipping.schedule import opening_hours
 from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
     is_payment_proof,
@@ -224,7 +225,7 @@ def _build_turn(
 def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
     """Collect the shop details that prompts and templates may use."""
     profile, language = tenant.profile, tenant.language.value
-    delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language)
+    delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language, tenant.delivery)
     payment = payment_terms(tenant.payment_settings, tenant.currency, language)
     return ShopInfo(
         name=tenant.name,
@@ -241,6 +242,8 @@ def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
         hand_over_rules=profile.hand_over_rules,
         hand_over_words=profile.hand_over_words,
         shipping=tenant.selling.shipping,
+        delivery=tenant.delivery,
+        opening_hours=opening_hours(tenant.business_hours, profile.hours),
         checking_model=tenant.checking_model,
         payment_settings=tenant.payment_settings,
     )

@@ -9,6 +9,7 @@ from typing import Final
 from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
+from commerce_agent.domain.services.customer_texts.delivery import detail_lines
 from commerce_agent.domain.services.customer_texts.payment_methods import method_line, offer_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
 from commerce_agent.domain.services.payment_choice import PaymentOffer
@@ -180,7 +181,8 @@ def placed_text(order: Order, language: str, *, timezone: str, now: datetime) ->
     """Format an order confirmation: number, total and end of the stock reservation."""
     words = _words(language)
     text = words["placed"].format(number=order.number, total=format_money(order.total, language))
-    text = "\n".join((text, *_replaces(order, language)))
+    details = detail_lines(order.delivery, language) if order.delivery else ()
+    text = "\n".join((text, *_replaces(order, language), *details))
     if order.note:
         text = f"{text}\n{words['note'].format(note=order.note)}"
     if order.expires_at is None or order.payment_method is PaymentMethod.COD:
@@ -278,6 +280,7 @@ def _bill(order: Order, language: str) -> Iterator[str]:
     yield from _totals(order, language)
     if order.delivery is not None:
         yield _delivery(order.delivery, language)
+        yield from detail_lines(order.delivery, language)
     if order.payment_method is not None:
         yield method_line(order.payment_method, language)
     if order.note:

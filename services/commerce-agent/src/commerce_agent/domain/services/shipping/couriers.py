@@ -101,10 +101,13 @@ class Tracking:
 
 
 def matching_rates(wish: str, rates: Sequence[Rate]) -> list[Rate]:
-    """Return the rates that a code or the customer's words can mean: "JNE reg", "termurah"."""
+    """Return the rates that a code, a position or words such as "JNE reg" or "termurah" mean."""
     text = wish.strip().lower()
-    if exact := [each for each in rates if text in (each.code, each.name.lower())]:
+    numbered = enumerate(rates, start=1)
+    if exact := [r for n, r in numbered if text and text in (r.code, r.name.lower(), str(n))]:
         return exact
+    if re.fullmatch(r"\w+:[\w-]+", text):
+        return []  # the code of a service that is not offered
     words, courier = _words(text), find_courier(text)
     found = [each for each in rates if courier in ("", each.courier)]
     scores = [len(words & _service_words(each)) for each in found]

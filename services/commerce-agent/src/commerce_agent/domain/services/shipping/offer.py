@@ -7,6 +7,7 @@ from typing import Final
 from commerce_agent.domain.services.shipping.couriers import Rate, matching_rates
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
 from shared.kernel.errors import Invalid
+from shared.kernel.money import Money
 
 QUOTE_TTL: Final = timedelta(hours=6)
 
@@ -30,15 +31,16 @@ class ShippingOffer:
     address: str
     grams: int
     rates: tuple[Rate, ...]
+    currency: str
     at: datetime
     place: str = ""
     """Where the address was understood to be; empty if it does not matter."""
     is_free: bool = False
     """True if the shop pays the fee, because the goods reach its ``free_from``."""
 
-    def fee(self, rate: Rate) -> int:
+    def fee(self, rate: Rate) -> Money:
         """Return what the customer pays for a rate."""
-        return 0 if self.is_free else rate.fee
+        return Money(0 if self.is_free else rate.fee, self.currency)
 
     def choose(self, wish: str) -> ShippingQuote:
         """Take the rate that a code or the customer's words mean. Raises `ServiceUnclear`.

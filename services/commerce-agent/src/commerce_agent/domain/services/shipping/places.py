@@ -7,6 +7,7 @@ from functools import lru_cache
 from commerce_agent.domain.services.shipping.address_words import (
     AddressWords,
     Mention,
+    is_place_only,
     read_address,
 )
 from commerce_agent.domain.services.shipping.regions import (
@@ -50,6 +51,19 @@ def find_places(address: str) -> tuple[Place, ...]:
             for each in _villages(largest, words) or largest
         )
     )
+
+
+def complete_address(old: str, new: str) -> str:
+    """Join a street and its place if they came separately. Otherwise ``new`` replaces ``old``."""
+    before, now = find_places(old), find_places(new)
+    if not old or old.lower() in new.lower():
+        return new
+    if is_place_only(old):
+        return new if now else f"{new}, {old}"
+    narrows = not before or any(a.region.contains(b.region) for a in before for b in now)
+    if not (narrows and is_place_only(new)):
+        return new
+    return old if old.lower().endswith(new.lower()) else f"{old}, {new}"
 
 
 def _best(mentions: Sequence[Mention]) -> set[Region]:

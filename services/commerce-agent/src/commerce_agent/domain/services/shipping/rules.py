@@ -96,6 +96,11 @@ class DeliveryRules:
         """True if it matters where an address is."""
         return self.has_fees or bool(self.area)
 
+    @property
+    def served_places(self) -> tuple[str, ...]:
+        """The delivery area or, without one, the places of the zones."""
+        return self.area.entries or tuple(e for zone in self.zones for e in zone.area.entries)
+
     def validate_places(self) -> None:
         """Check the names against the list of regions. Raises `UnknownPlace`, `AmbiguousPlace`."""
         for area in (self.area, *(each.area for each in self.zones)):

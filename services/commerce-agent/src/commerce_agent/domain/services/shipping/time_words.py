@@ -19,7 +19,7 @@ _IN_A_WHILE: Final = re.compile(
 _PERIOD: Final = r"pagi|siang|sore|malam|am|pm|morning|afternoon|evening|tonight"
 _CLOCK: Final = re.compile(
     r"(?:\b(?P<lead>jam|jm|pukul|pkl|at|by|around)\.? ?)?(?P<half>(?:setengah|stgh) )?"
-    r"(?<![\d.,:/])(?P<hour>\d{1,2})(?:[.:](?P<minute>[0-5]\d)(?::00)?)?(?![\d/]|[.,:]\d)"
+    r"(?<![\d.,:/+])(?P<hour>\d{1,2})(?:[.:](?P<minute>[0-5]\d)(?::00)?)?(?![\d/]|[.,:]\d)"
     rf"(?:-?an\b)?(?P<period> ?(?:{_PERIOD}|wib|wita?|o'?clock)\b)?"
 )
 _DAYS_AHEAD: Final = (
@@ -46,12 +46,31 @@ _DATES: Final = tuple(
         r"\b(?:tanggal|tgl)\.? ?(?P<day>\d{1,2})\b",
     )
 )
+_TIME_WORD: Final = re.compile(
+    rf"{_PERIOD}|{_MONTH}|{'|'.join((*_WEEKDAYS, *(names for names, _ in _DAYS_AHEAD)))}"
+    r"|(?:di)?(?:ambil|kirim|antar|anter|jemput)(?:in|kan|nya)?|pick|pickup|up|collect|deliver(?:y|ed)?"
+    r"|jam|jm|pukul|pkl|setengah|stgh|se?jam|satu|menit|mnt|lagi|hari|ini|tanggal|tgl|wib|wita?|an"
+    r"|se[cg]e(?:patnya|ra)|sekarang|asap|now|sekitar|kira|saya|aku|sendiri|mau|tolong|sampai|ya|aja"
+    r"|saja|deh|kak|buat|untuk|for|at|by|around|on|in|it|i|ll|will|please|hours?|min(?:ute)?s?|o|clock|th|st|nd|rd"
+)
 _UNREAD: Final = re.compile(r"\b(?:minggu depan|bulan depan|next (?:week|month)|kemarin)\b")
 
 
 def means_at_once(text: str) -> bool:
     """Check for "secepatnya" and the like, which ask for no particular time."""
     return bool(_AT_ONCE.search(text.lower())) and not re.search(r"\d", text)
+
+
+def is_only_time(text: str) -> bool:
+    """Check that a text says nothing but when, as "diambil besok jam 10 ya" does."""
+    return all(map(_TIME_WORD.fullmatch, re.findall(r"[a-z]+", text.lower())))
+
+
+def names_day(text: str) -> bool:
+    """Check for a date, a weekday or a word such as "besok"."""
+    days = "|".join((*_WEEKDAYS, *(names for names, _ in _DAYS_AHEAD)))
+    words = text.lower()
+    return any(each.search(words) for each in _DATES) or bool(re.search(rf"\b(?:{days})\b", words))
 
 
 def read_time(text: str, hours: BusinessHours, now: datetime) -> datetime | None:

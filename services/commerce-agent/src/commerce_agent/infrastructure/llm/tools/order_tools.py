@@ -78,7 +78,7 @@ class RemoveFromOrder(BasketChange):
 
 
 class QuoteTotal(BasketChange):
-    delivery: Literal["shipping", "pick_up"] | None = None
+    delivery: Literal["shipping", "pick_up", "last_address"] | None = None
     address: Annotated[
         str | None, Field(max_length=500, description="All of it, as the customer wrote it")
     ] = None
@@ -86,7 +86,7 @@ class QuoteTotal(BasketChange):
         str | None,
         Field(
             max_length=500,
-            description="Wishes, recipient and time, in their words. Replaces the earlier note",
+            description="Other wishes, in their words. Replaces the earlier note",
         ),
     ] = None
     voucher: Annotated[
@@ -94,6 +94,12 @@ class QuoteTotal(BasketChange):
     ] = None
     payment: Annotated[
         str | None, Field(max_length=100, description="How they want to pay, in their words")
+    ] = None
+    courier: Annotated[str | None, Field(max_length=100, description="Such as JNE REG")] = None
+    recipient: Annotated[str | None, Field(max_length=100)] = None
+    recipient_phone: Annotated[str | None, Field(max_length=40)] = None
+    time: Annotated[
+        str | None, Field(max_length=100, description="Their words, such as besok jam 10")
     ] = None
 
 
@@ -175,11 +181,18 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         note: str | None = None,
         voucher: str | None = None,
         payment: str | None = None,
+        **details: str | None,
     ) -> ToolOutcome | None:
         """Work out fees and total and ask the customer to agree: when they have chosen, and again
         after every change. Give each argument only when they said it."""
         return await executors["quote_total"](
-            context, delivery=delivery, address=address, note=note, voucher=voucher, payment=payment
+            context,
+            delivery=delivery,
+            address=address,
+            note=note,
+            voucher=voucher,
+            payment=payment,
+            **details,
         )
 
     @tool(args_schema=ConfirmOrder)

@@ -17,6 +17,7 @@ from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_to
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
 from commerce_agent.infrastructure.llm.tools.payment_tools import payment_tools
+from commerce_agent.infrastructure.llm.tools.shipping_tools import shipping_tools
 
 _CATALOGUE = ("search_products", "get_product_details", "check_stock", "send_product_image")
 _BASKET = ("add_to_order", "update_order_item", "remove_from_order", "quote_total")
@@ -25,7 +26,8 @@ _PAYMENT = ("initiate_payment", "check_payment_status")
 _CUSTOMER = ("get_customer_profile", "update_customer_profile")
 _TICKETS = ("create_ticket", "get_ticket_status")
 _LABELS = ("label_conversation", "get_available_labels", "remove_label")
-_STAFF = ("search_knowledge", "ask_staff", *_TICKETS, *_LABELS, "hand_over_to_human")
+_QUESTIONS = ("search_knowledge", "quote_shipping", "ask_staff")
+_STAFF = (*_QUESTIONS, *_TICKETS, *_LABELS, "hand_over_to_human")
 """Allowed in every state: a complaint can come at any time."""
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
@@ -130,6 +132,7 @@ class ToolRegistry:
             *knowledge_tools(executors),
             *order_tools(executors),
             *payment_tools(executors),
+            *shipping_tools(executors),
             *label_tools(executors),
             *customer_tools(executors),
             *hand_over_tools(executors),

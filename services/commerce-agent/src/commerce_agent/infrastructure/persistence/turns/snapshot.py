@@ -30,6 +30,7 @@ from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId,
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
+from commerce_agent.infrastructure.persistence.shipping.delivery_rows import to_delivery
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
 from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
@@ -143,6 +144,13 @@ _IS_OVER_BUDGET = f"""
         AND u.day = CAST(moment.now AT TIME ZONE shop.timezone AS date)
     WHERE b.tenant_id = c.tenant_id AND {BUDGET_SPENT_SQL}
 """
+_LAST_DELIVERY = """
+    SELECT jsonb_build_object('method', 'shipping', 'address', o.delivery->'address',
+                              'location', o.delivery->'location')
+    FROM orders o WHERE o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id
+      AND o.confirmed_at IS NOT NULL AND o.delivery->>'method' = 'shipping'
+    ORDER BY o.created_at DESC LIMIT 1
+"""
 _SNAPSHOT = Prepared(
     f"""
     WITH moment AS MATERIALIZED (SELECT platform_now() AS now),
@@ -151,6 +159,7 @@ _SNAPSHOT = Prepared(
            t.id AS turn_id, t.discards,
            customer.name AS customer_name, customer.language AS customer_language,
            coalesce(customer.address, '') <> '' AS has_address, customer.note,
+           ({_LAST_DELIVERY}) AS last_delivery,
            ({_WAITING}) AS waiting, ({_PENDING_RECAP}) AS asked,
            CASE WHEN stamp.value IS DISTINCT FROM CAST(:known AS text) THEN ({_HISTORY}) END
                AS history,
@@ -201,6 +210,7 @@ class SqlTurnSnapshotReader:
                 name=row["customer_name"],
                 language=row["customer_language"],
                 has_address=row["has_address"],
+                last_delivery=to_delivery(row["last_delivery"]),
                 note=row["note"],
             ),
             open_turn=_open_turn(row),

@@ -34,6 +34,7 @@ from gateway.interface.console.discounts.fields import AdjustmentForm
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import send_payment_link
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.shipping.orders import DeliveryDetailsForm, details_of
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
@@ -53,7 +54,7 @@ class CustomerForm(FormModel):
     phone: str | None = Field(default=None, max_length=40)
 
 
-class OrderForm(AdjustmentForm):
+class OrderForm(AdjustmentForm, DeliveryDetailsForm):
     order_id: OrderId
     """Chosen when the form is drawn, so that sending it twice places one order."""
     customer: CustomerId
@@ -215,7 +216,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         replaces=form.replaces,
         payment_method=form.payment_method,
     )
-    new = form.adjust(view, new)
+    new, _offer = await form.with_details(view, form.adjust(view, new))
     if form.replaces is not None:
         await _close_replaced(view, form, form.replaces)
     try:
@@ -288,6 +289,7 @@ def _starting_form(
         address=(delivery.address if delivery else "") or address or "",
         location=f"{point.latitude:.6f}, {point.longitude:.6f}" if point else "",
         note=basket.note if basket else "",
+        **details_of(delivery),
         voucher=voucher.code if (voucher := basket and basket.adjustments.voucher) else "",
     )
 
@@ -298,9 +300,9 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
     products = await view.container.product_queries.get_many(view.tenant_id, product_ids)
     variants = {variant.id: (each, variant) for each in products for variant in each.variants}
     items = [each for each in items if each.variant_id in variants]
-    quote, problem = None, ""
+    quote, offer, problem = None, None, ""
     if items:
-        # The fee does not depend on the address, which may not be typed yet.
+        # A flat fee needs no address, which may not be typed yet.
         addressed = form.model_copy(update={"address": form.address or "-", "reason": "-"})
         new = NewOrder(
             customer_id=form.customer,
@@ -311,6 +313,7 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
         )
         try:
             new = addressed.adjust(view, replace(new, delivery=addressed.delivery()))
+            new, offer = await addressed.with_details(view, new)
             quote = await view.container.staff_orders.quote(view.tenant_id, new)
         except FieldError as error:
             problem = error.message
@@ -325,4 +328,4 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
         product, variant = variants[item.variant_id]
         held = replaced.units_of(variant.id) if replaced and not replaced.is_test else 0
         lines.append(Line(product, variant, item, units[variant.id], variant.stock + held))
-    return {"lines": lines, "quote": quote, "problem": problem}
+    return {"lines": lines, "quote": quote, "offer": offer, "problem": problem}

@@ -1,5 +1,6 @@
 """Routes for orders, from the draft basket through confirmation to delivery."""
 
+from dataclasses import replace
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
@@ -8,6 +9,7 @@ from fastapi.responses import StreamingResponse
 from commerce_agent.application.ports.sheets import SheetFormat
 from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
@@ -96,9 +98,12 @@ async def place_order(
 
     Returns the errors of adding an item, `show` and `confirm`, and then changes nothing.
     """
-    return await get_container(request).staff_orders.place(
-        tenant, body.new_order(), actor=caller.name
-    )
+    container, new = get_container(request), body.new_order()
+    if body.shipping_service is not None and new.delivery.method is DeliveryMethod.SHIPPING:
+        offer = await container.shipping.offer(tenant, new.delivery, new.items)
+        quote = offer.choose(body.shipping_service)
+        new = replace(new, delivery=replace(new.delivery, quote=quote))
+    return await container.staff_orders.place(tenant, new, actor=caller.name)
 
 
 @router.get(

@@ -1,0 +1,103 @@
+"""Adds the recipient and the time to a delivery, from the customer's words."""
+
+import re
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from commerce_agent.application.agent_tools.context import AgentContext
+from commerce_agent.application.agent_tools.free_text import UnsafeFreeText, validate_free_text
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.shipping.schedule import TimeNotAvailable, check_time
+from commerce_agent.domain.services.shipping.time_words import (
+    is_only_time,
+    means_at_once,
+    names_day,
+    read_time,
+)
+from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.phone import parse_phone
+
+_SIGNIFICANT_DIGITS = 8
+
+
+@dataclass(frozen=True, slots=True)
+class DeliveryDetails:
+    delivery: Delivery | None
+    note: str | None
+    """``None`` leaves the order's note as it is."""
+    is_time_unclear: bool = False
+
+
+def with_recipient(
+    context: AgentContext, delivery: Delivery | None, name: str | None, phone: str | None
+) -> Delivery | None:
+    """Set the name and the phone number that are given. Raises `UnsafeFreeText`, `BadPhone`."""
+    if delivery is None:
+        return None
+    if name is not None:
+        delivery = replace(delivery, recipient_name=validate_free_text(context, name))
+    if phone and parse_phone(phone)[-_SIGNIFICANT_DIGITS:] not in re.sub(
+        r"\D", "", context.written
+    ):
+        raise UnsafeFreeText
+    return delivery if phone is None else replace(delivery, recipient_phone=phone)
+
+
+def with_time(
+    context: AgentContext, delivery: Delivery | None, note: str | None, time: str | None, saved: str
+) -> DeliveryDetails:
+    """Set the time. ``saved`` is the order's note so far. Raises `UnsafeFreeText`.
+
+    If the shop takes times, one in the note counts too, so that it is always checked. If it does
+    not, words without an hour, such as "sore", go into the note.
+    """
+    if delivery is None:
+        return DeliveryDetails(delivery, note)
+    if note and context.delivery.takes_times:
+        parts = [each.strip() for each in note.split(";")]
+        times = [each for each in parts if _is_time(context, each)]
+        note = "; ".join(each for each in parts if each not in times)
+        time = time or next(reversed(times), None)
+    if not time:
+        return DeliveryDetails(delivery, note)
+    moment = read_time(
+        _with_day(context, delivery, time, note or saved), context.opening_hours, context.now
+    )
+    if moment is not None or means_at_once(time):
+        return DeliveryDetails(replace(delivery, scheduled_for=moment), note)
+    if context.delivery.takes_times:
+        return DeliveryDetails(delivery, note, is_time_unclear=True)
+    rest, wish = saved if note is None else note, validate_free_text(context, time)
+    return DeliveryDetails(delivery, rest if wish in rest else f"{rest}; {wish}".removeprefix("; "))
+
+
+def time_in(context: AgentContext, remarks: str) -> datetime | None:
+    """Return the time among the remarks that came with a yes, if the shop takes times."""
+    parts = remarks.split(", ") if context.delivery.takes_times else ()
+    times = (read_time(e, context.opening_hours, context.now) for e in parts if is_only_time(e))
+    return next(filter(None, times), None)
+
+
+def fits_recap(context: AgentContext, order: Order, time: datetime) -> bool:
+    """Check that a time is available, and that the recap names no other."""
+    try:
+        check_time(time, context.opening_hours, context.delivery.lead_time, context.now)
+    except TimeNotAvailable:
+        return False
+    return order.delivery is not None and order.delivery.scheduled_for in (None, time)
+
+
+def _with_day(context: AgentContext, delivery: Delivery, time: str, note: str) -> str:
+    """Add the day to a bare hour: that of the order's time, or one in the note ("buat besok")."""
+    if names_day(time):
+        return time
+    if delivery.scheduled_for is not None and delivery.scheduled_for > context.now:
+        return f"{delivery.scheduled_for:%Y-%m-%d} {time}"
+    days = [each for each in note.split(";") if is_only_time(each) and names_day(each)]
+    return " ".join((*days[-1:], time))
+
+
+def _is_time(context: AgentContext, text: str) -> bool:
+    """Check that a text is a time with an hour, or "secepatnya", and nothing else."""
+    has_hour = read_time(text, context.opening_hours, context.now) is not None
+    return is_only_time(text) and (has_hour or means_at_once(text))

@@ -1,0 +1,172 @@
+"""Localized texts about delivery: its details, shipping rates, questions and tracking."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime
+from typing import Final
+from zoneinfo import ZoneInfo
+
+from babel.dates import format_datetime
+from babel.numbers import format_decimal
+
+from commerce_agent.domain.services.shipping.couriers import COURIERS, Rate, Tracking
+from commerce_agent.domain.services.shipping.offer import ShippingOffer
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+
+_MAX_EVENTS: Final = 3
+_TEXTS: Final = {
+    "id": {
+        "recipient": "Penerima: {who}",
+        "collector": "Diambil oleh: {who}",
+        "time": "Waktu: {time}",
+        "clock": "EEEE d MMM, HH.mm",
+        "last_address": "📍 Alamat terakhir: {address}\nBalas *alamat sama* untuk kirim ke sana.",
+        "rates": "🚚 *Ongkir{place}* ({weight} kg)",
+        "to": " ke {place}",
+        "free": "tanpa ongkir",
+        "days": "{span} hari",
+        "hours": "{span} jam",
+        "estimate": "Ongkir pastinya mengikuti alamat lengkap dan berat pesanan.",
+        "which_service": "Mau pakai kurir yang mana?",
+        "which_place": "📍 Alamatnya di kecamatan dan kota mana?",
+        "which_destination": "📍 Tujuannya kecamatan dan kota mana?",
+        "or_postal_code": "Kode pos juga bisa.",
+        "choices": "Maksudnya:",
+        "outside": "📍 Maaf, alamat itu di luar area pengiriman kami.",
+        "area": "Kami mengirim ke: {area}.",
+        "pick_up": "Pesanan juga bisa diambil di toko.",
+        "staff_asked": "🚚 Ongkir ke alamat itu perlu dicek dulu. Sudah kami tanyakan ke staf.",
+        "too_soon": "🕒 Maaf, waktunya terlalu dekat. Paling cepat {time}.",
+        "closed": "🕒 Maaf, toko tutup pada waktu itu. Buka lagi {time}.",
+        "too_far_ahead": "🕒 Maaf, waktunya terlalu jauh. Pesanan bisa siap mulai {time}.",
+        "time_unclear": "🕒 Kami perlu jam yang pasti, misalnya besok jam 10.",
+        "which_time": "Mau jam berapa? Bisa juga balas *secepatnya*.",
+        "no_tracking": "Posisi paket belum bisa dilacak sekarang.",
+        "waiting": "menunggu dijemput kurir",
+        "in_transit": "dalam perjalanan",
+        "delivered": "sudah sampai",
+        "on_hold": "tertahan",
+        "returning": "dikembalikan ke toko",
+        "failed": "pengiriman gagal",
+        "unknown": "kabar terakhir",
+    },
+    "en": {
+        "recipient": "Recipient: {who}",
+        "collector": "Picked up by: {who}",
+        "time": "Time: {time}",
+        "clock": "EEEE d MMM, HH:mm",
+        "last_address": "📍 Last address: {address}\nReply *same address* to ship there.",
+        "rates": "🚚 *Shipping{place}* ({weight} kg)",
+        "to": " to {place}",
+        "free": "free",
+        "days": "{span} days",
+        "hours": "{span} hours",
+        "estimate": "The exact fee depends on the full address and the order's weight.",
+        "which_service": "Which courier would you like?",
+        "which_place": "📍 Which district and city is the address in?",
+        "which_destination": "📍 Which district and city would it go to?",
+        "or_postal_code": "A postal code works too.",
+        "choices": "Do you mean:",
+        "outside": "📍 Sorry, that address is outside our delivery area.",
+        "area": "We deliver to: {area}.",
+        "pick_up": "You can also pick your order up at the shop.",
+        "staff_asked": "🚚 We need to check the fee for that address, and have asked our staff.",
+        "too_soon": "🕒 Sorry, that is too soon. The earliest is {time}.",
+        "closed": "🕒 Sorry, the shop is closed then. It opens again {time}.",
+        "too_far_ahead": "🕒 Sorry, that is too far ahead. It can be ready from {time}.",
+        "time_unclear": "🕒 We need an exact time, such as tomorrow at 10.",
+        "which_time": "What time would you like? You can also reply *asap*.",
+        "no_tracking": "The parcel cannot be tracked right now.",
+        "waiting": "waiting for the courier",
+        "in_transit": "on its way",
+        "delivered": "delivered",
+        "on_hold": "on hold",
+        "returning": "going back to the shop",
+        "failed": "delivery failed",
+        "unknown": "latest news",
+    },
+}
+
+
+def detail_lines(delivery: Delivery, language: str) -> Iterator[str]:
+    """Yield the recipient and the time, if the order has them."""
+    words = _words(language)
+    if who := ", ".join(filter(None, (delivery.recipient_name, delivery.recipient_phone))):
+        key = "collector" if delivery.method is DeliveryMethod.PICK_UP else "recipient"
+        yield words[key].format(who=who)
+    if delivery.scheduled_for is not None:
+        yield words["time"].format(time=time_text(delivery.scheduled_for, language))
+
+
+def time_text(moment: datetime, language: str) -> str:
+    """Format a time in its own time zone, such as "Sabtu 26 Des, 15.00"."""
+    locale = language if language in _TEXTS else "id"
+    return format_datetime(moment.replace(tzinfo=None), _words(language)["clock"], locale=locale)
+
+
+def last_address_text(delivery: Delivery, language: str) -> str:
+    return _words(language)["last_address"].format(address=" ".join(delivery.address.split()))
+
+
+def offer_text(offer: ShippingOffer, language: str, *, asks: bool) -> str:
+    """Format the rates. With ``asks`` it ends with a question, otherwise as an estimate."""
+    words = _words(language)
+    place = words["to"].format(place=offer.place) if offer.place else ""
+    weight = format_decimal(offer.grams / 1000, locale="en" if language == "en" else "id")
+    lines = [words["rates"].format(place=place, weight=weight)]
+    for number, rate in enumerate(offer.rates, start=1):
+        amount = offer.fee(rate)
+        fee = format_money(amount, language) if amount.amount else words["free"]
+        line = f"{rate.name} – {fee}{_duration(rate, language)}" if rate.name else fee
+        lines.append(f"{number}. {line}" if len(offer.rates) > 1 else line)
+    return "\n".join((*lines, words["which_service" if asks else "estimate"]))
+
+
+def place_question(choices: Sequence[str], language: str, *, is_estimate: bool) -> str:
+    words = _words(language)
+    question = words["which_destination" if is_estimate else "which_place"]
+    listed = [words["choices"], *(f"• {each}" for each in choices)] if choices else []
+    return "\n".join((f"{question} {words['or_postal_code']}", *listed))
+
+
+def outside_text(area: Sequence[str], language: str, *, has_pick_up: bool) -> str:
+    words = _words(language)
+    served = words["area"].format(area="; ".join(area)) if area else ""
+    return " ".join(filter(None, (words["outside"], served, has_pick_up and words["pick_up"])))
+
+
+def staff_asked_text(language: str) -> str:
+    return _words(language)["staff_asked"]
+
+
+def time_question(reason: str, earliest: datetime | None, language: str) -> str:
+    """Explain why a time was not taken, and ask for another."""
+    words = _words(language)
+    problem = words[reason].format(time=earliest and time_text(earliest, language))
+    return f"{problem} {words['which_time']}"
+
+
+def tracking_text(tracking: Tracking | None, language: str, timezone: str) -> str:
+    """Format the courier's status and its latest events; for ``None``, that there are none."""
+    words = _words(language)
+    if tracking is None:
+        return f"🚚 {words['no_tracking']}"
+    events = (
+        f"• {time_text(each.at.astimezone(ZoneInfo(timezone)), language)}: {each.note}"
+        for each in tracking.events[:_MAX_EVENTS]
+    )
+    courier = COURIERS.get(tracking.courier, tracking.courier)
+    return "\n".join((f"🚚 *{courier}*: {words[tracking.status]}", *events))
+
+
+def _duration(rate: Rate, language: str) -> str:
+    if rate.hours is None:
+        return ""
+    in_days = all(each % 24 == 0 for each in rate.hours)
+    span = "–".join(dict.fromkeys(str(each // 24 if in_days else each) for each in rate.hours))
+    text = _words(language)["days" if in_days else "hours"].format(span=span)
+    return f" ({text.removesuffix('s') if span == '1' else text})"
+
+
+def _words(language: str) -> dict[str, str]:
+    return _TEXTS.get(language, _TEXTS["id"])

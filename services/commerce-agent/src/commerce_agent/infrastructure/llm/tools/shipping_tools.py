@@ -1,0 +1,33 @@
+"""The shipping tool. Its docstring is prompt text."""
+
+from collections.abc import Mapping
+from typing import Annotated
+
+from langchain_core.tools import BaseTool, tool
+from pydantic import Field
+
+from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
+from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments
+
+
+class QuoteShipping(ToolArguments):
+    place: Annotated[
+        str, Field(min_length=1, max_length=500, description="District and city, or postal code")
+    ]
+    product: Handle | None = None
+    quantity: Annotated[int, Field(ge=1, le=100_000)] = 1
+
+
+def shipping_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
+    """Build the shipping tool, bound to its executor."""
+
+    @tool(args_schema=QuoteShipping)
+    async def quote_shipping(
+        context: AgentContext, place: str, product: str | None = None, quantity: int = 1
+    ) -> ToolOutcome | None:
+        """Tell whether the shop ships to a place and for what fee. It needs no basket."""
+        return await executors["quote_shipping"](
+            context, place=place, product=product, quantity=quantity
+        )
+
+    return [quote_shipping]
