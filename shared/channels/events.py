@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from typing import Any
+from uuid import UUID
 
 from shared.channels.addresses import ChatAddress
 
@@ -38,7 +39,10 @@ class ChannelEvent:
     """Base class of all channel events."""
 
     session: str
-    """The WAHA session or Meta's phone number id, by which the channel is found."""
+    """The WAHA session or Meta's phone number id, by which the channel is found.
+
+    An event about a whole business account carries that account's id.
+    """
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -60,7 +64,7 @@ class MessageEvent(ChannelEvent):
     content: Mapping[str, Any] = field(default_factory=dict)
     """``media {path, mimetype, filename, size}``, ``latitude longitude name address``,
     ``contacts [{name, phones}]``, ``row_id title``, ``order {id, item_count, total, currency}``,
-    ``kind title``, ``quoted {id, text}``; plain JSON values."""
+    ``kind title``, ``quoted {id, text}``, ``referral {source_url, headline, …}``; plain JSON."""
     reply_to: str | None = None
     """Native id of the quoted message."""
     sent_at: datetime | None = None
@@ -131,6 +135,42 @@ class AckEvent(ChannelEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class StatusEvent(AckEvent):
+    """A receipt that settles a send: it proves that the message went out, or that it failed."""
+
+    send_id: UUID | None = None
+    """The send, if the provider returned the id that it was given."""
+    error_code: str | None = None
+    """The reason for level -1."""
+    error_detail: str | None = None
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AddressChangedEvent(ChannelEvent):
+    """A customer moved their WhatsApp account to a new number or user id."""
+
+    chat: ChatAddress
+    """The new address."""
+    alternate: str
+    """The previous address."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class MarketingPreferenceEvent(ChannelEvent):
+    """A customer stopped or resumed the shop's marketing messages in WhatsApp itself."""
+
+    chat: ChatAddress
+    allowed: bool
+    alternate: str | None = None
+    sent_at: datetime | None = None
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class TemplatesChangedEvent(ChannelEvent):
+    """The provider approved, rejected, paused or reclassified a message template."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class SessionStatusEvent(ChannelEvent):
     """A session's status changed, and with it the state of its channel."""
 
@@ -138,6 +178,8 @@ class SessionStatusEvent(ChannelEvent):
     """Lower case: ``working``, ``scan_qr_code``, ``starting``, ``stopped``, ``failed``…"""
     phone: str | None = None
     """The shop's own number in E.164, where it is known."""
+    problem: str | None = None
+    """The reason for ``failed``, as a stable code."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -31,6 +31,14 @@ def hmac_sha512_matches(secret: str, body: bytes, signature: str | None) -> bool
     return hmac.compare_digest(hmac_sha512(secret, body), signature.strip().lower())
 
 
+def hub_signature_matches(secret: str, body: bytes, signature: str | None) -> bool:
+    """Verify Meta's ``X-Hub-Signature-256`` in constant time: ``sha256=`` and the HMAC in hex."""
+    if not signature or not signature.isascii():
+        return False
+    expected = "sha256=" + hmac.new(secret.encode(), body, "sha256").hexdigest()
+    return hmac.compare_digest(expected, signature.strip().lower())
+
+
 def new_standard_secret() -> str:
     """Generate a Standard Webhooks secret: ``whsec_`` and 256 random bits in base64."""
     return _WHSEC + base64.b64encode(secrets.token_bytes(_WHSEC_BYTES)).decode()

@@ -8,6 +8,7 @@
 Webhook bodies are built by `tests.support.meta_webhooks`.
 """
 
+import hmac
 import re
 from collections import deque
 from dataclasses import dataclass
@@ -24,6 +25,7 @@ APP_SECRET = "0123456789abcdef0123456789abcdef"
 VERIFY_TOKEN = "test-verify-token"
 PHONE_NUMBER_ID = "106540352242922"
 BUSINESS_ACCOUNT_ID = "102290129340398"
+PIN = "246810"
 DISPLAY_NUMBER = "6281100000001"
 
 _MEGABYTES = {
@@ -116,6 +118,8 @@ class FakeMeta(FakeServer):
             return 200, self.media[call.query["mid"]][0]
         version, *steps = call.path.strip("/").split("/")
         require(re.fullmatch(r"v\d+\.\d+", version), "Unknown path components.", 2500)
+        proof = hmac.new(APP_SECRET.encode(), self.key.encode(), "sha256").hexdigest()
+        require(call.query.get("appsecret_proof", proof) == proof, "Invalid appsecret_proof.")
         return 200, self.route(call, steps)
 
     def route(self, call: ProviderCall, steps: list[str]) -> Json:
@@ -128,6 +132,10 @@ class FakeMeta(FakeServer):
                 return self._mark(call.json) if "status" in call.json else self._send(call.json)
             case "POST", "number", ["media"]:
                 return self._upload(call)
+            case "POST", "number", ["register"]:
+                require(call.json["pin"] == PIN, "Two step verification PIN mismatch.", 133005)
+                self.platform_type = "CLOUD_API"
+                return {"success": True}
             case "GET", "number", []:
                 return self._number()
             case "GET", "media", []:

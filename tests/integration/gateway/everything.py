@@ -95,6 +95,7 @@ BODIES: dict[str, Any] = {
     "/ticket-boards": {"name": "X"},
     "/ticket-templates": {"name": "X", "subject": "X"},
     "/whatsapp/send": {"text": "X"},
+    "/register": {"pin": "246810"},
     "/pairing-code": {"phone": "+628123456789"},
     "/passkey": {"id": "X", "rawId": "X", "response": {}},
     "/webhook-endpoints": {"url": "https://example.com"},

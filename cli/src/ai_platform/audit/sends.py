@@ -103,6 +103,27 @@ RULES = (
             """,
     ),
     Rule(
+        name="send-repeated-blindly",
+        promise="Nothing is sent again through the Cloud API, which cannot be asked for a message.",
+        query="""
+            SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
+                   'repeated after an unknown outcome' AS detail
+            FROM sends s JOIN channels h ON h.tenant_id = s.tenant_id AND h.id = s.channel_id
+            WHERE s.tenant_id = ANY(:tenants) AND s.resent AND h.kind = 'whatsapp_cloud'
+            """,
+    ),
+    Rule(
+        name="send-against-status",
+        promise="A finished Cloud API send has the state that Meta's status reported.",
+        query="""
+            SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
+                   s.state || ' although its status is ' || s.ack AS detail
+            FROM sends s JOIN channels h ON h.tenant_id = s.tenant_id AND h.id = s.channel_id
+            WHERE s.tenant_id = ANY(:tenants) AND h.kind = 'whatsapp_cloud'
+              AND (s.state = 'sent' AND s.ack < 0 OR s.state = 'failed' AND s.ack >= 2)
+            """,
+    ),
+    Rule(
         name="send-to-no-person",
         promise="Nothing is sent to groups, status updates, newsletters or the shop's own number.",
         query="""
@@ -112,7 +133,7 @@ RULES = (
             JOIN conversations c ON c.tenant_id = s.tenant_id AND c.id = s.conversation_id
             JOIN channels h ON h.tenant_id = s.tenant_id AND h.id = s.channel_id
             WHERE s.tenant_id = ANY(:tenants)
-              AND (c.address !~ '^[0-9]+@(c[.]us|lid)$'
+              AND (c.address !~ '^([0-9]+@(c[.]us|lid)|[A-Z]{2}[.][0-9A-Za-z.]+@user)$'
                    OR split_part(c.address, '@', 1) = ltrim(h.phone, '+'))
             """,
     ),

@@ -16,7 +16,7 @@ from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
 from commerce_agent.application.ports.callbacks import CallbackSender
-from commerce_agent.application.ports.channel_files import ChannelFiles
+from commerce_agent.application.ports.channel_files import ChannelFiles, ChannelFilesByKind
 from commerce_agent.application.ports.channel_server import ChannelServers
 from commerce_agent.application.ports.embeddings import Embedder
 from commerce_agent.application.ports.payment_accounts import PaymentGateways
@@ -91,10 +91,13 @@ from commerce_agent.infrastructure.transcription.open import open_transcriber
 from commerce_agent.infrastructure.waha.channel_files import StoredChannelFiles
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
+from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
+from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
 from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
+from shared.channels.capabilities import ChannelKind
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
 from shared.media.open import open_media
@@ -106,6 +109,7 @@ from shared.security.crypto import KeyRing, WeakKey
 if TYPE_CHECKING:
     from llm_worker.infrastructure.llm.guards import ResilienceState
 
+_META_DOWNLOAD_TIMEOUT: Final = timedelta(seconds=45)
 _WAHA_LOOKUP_TIMEOUT: Final = timedelta(seconds=10)
 """Timeout of one WAHA request for identities or history."""
 
@@ -251,7 +255,7 @@ def assemble(
             messages=messages,
             files=AttachmentDownloader(
                 uow=uow,
-                files=files or StoredChannelFiles(waha, work.database),
+                files=files or _channel_files(waha, work.database),
                 store=media,
                 announcements=announcements,
                 transcribes=transcriber is not None,
@@ -361,4 +365,12 @@ def shop_agent(
             QuestionService(uow, conversations.announcements),
         ),
         conversations=conversations,
+    )
+
+
+def _channel_files(waha: WahaChannelServers, database: Database) -> ChannelFiles:
+    stored = StoredChannelFiles(waha, database)
+    cloud = CloudChannelFiles(GraphClients(waha.keys, waha.allow_hosts, _META_DOWNLOAD_TIMEOUT))
+    return ChannelFilesByKind(
+        {ChannelKind.WAHA: stored, ChannelKind.SIMULATOR: stored, ChannelKind.WHATSAPP_CLOUD: cloud}
     )

@@ -30,6 +30,7 @@ from commerce_agent.application.queries.webhook_delivery_queries import WebhookD
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.channels.cloud_setup import CloudSetup
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -195,6 +196,8 @@ class WebhookServices:
     webhook_deliveries: WebhookDeliveries
     webhook_endpoints: WebhookEndpoints
     webhook_secrets: WebhookSecrets
+    cloud_webhook_access: WebhookAccess = added_service()
+    cloud_setup: CloudSetup = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -11,11 +11,13 @@ import uvicorn
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 
+from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX
 from gateway.bootstrap import build
 from gateway.container import Container
 from gateway.interface import error_pages, openapi
 from gateway.interface.console.access import SignedOut, redirect_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
+from gateway.interface.controllers.whatsapp_cloud.webhook import CloudWebhook
 from gateway.interface.fast_path.protocol import FastPathHttp
 from gateway.interface.fast_path.submit_job import JobFastPath
 from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
@@ -75,6 +77,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
     webhooks = {
         webhook_controller.PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,
+        CLOUD_WEBHOOK_PREFIX: CloudWebhook(),
     }
     pages = PageLanguage(Compression(StreamGuard(api)))
     return _WebhookRouter(webhooks, RequestContext(RequestLimits(pages)))

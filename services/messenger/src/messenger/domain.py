@@ -85,6 +85,14 @@ class OutgoingMessage:
         return self.is_broadcast and self.age < _MAX_YIELD
 
     @property
+    def is_confirmed(self) -> bool:
+        """True if a status webhook has proved that the message went out.
+
+        Where a send may be repeated, an echo may be that of an earlier call and proves less.
+        """
+        return self.echoed_id is not None and not self.capabilities.read_back
+
+    @property
     def repeatable(self) -> bool:
         """True if the message may be resent after an unknown outcome.
 

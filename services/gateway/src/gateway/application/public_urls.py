@@ -5,7 +5,10 @@ from dataclasses import dataclass
 from commerce_agent.application.ports.payment_accounts import webhook_path
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from gateway.application.ports.simulated_phone import SimulatedShop
+from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId
+
+CLOUD_WEBHOOK_PREFIX = "/v1/crm/webhook/whatsapp-cloud/"
 
 
 @dataclass(frozen=True, slots=True)
@@ -14,8 +17,10 @@ class PublicAddresses:
 
     base_url: str
 
-    def webhook(self, tenant_id: TenantId, channel_id: ChannelId) -> str:
-        """Return the URL that WAHA posts a channel's events to."""
+    def webhook(self, tenant_id: TenantId, channel_id: ChannelId, kind: str = "waha") -> str:
+        """Return the URL that a channel's provider posts its events to."""
+        if kind == ChannelKind.WHATSAPP_CLOUD:
+            return f"{self.base_url}{CLOUD_WEBHOOK_PREFIX}{tenant_id}/{channel_id}"
         return f"{self.base_url}/v1/crm/webhook/whatsapp/{tenant_id}/{channel_id}"
 
     def payment_webhook(self, account: PaymentAccount) -> str:

@@ -26,6 +26,7 @@ from commerce_agent.application.queries.voucher_queries import VoucherQueries
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.channels.cloud_setup import CloudSetup
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
@@ -187,6 +188,10 @@ async def get_tenant_queries(request: Request) -> TenantQueries:
 
 async def get_staff_service(request: Request) -> StaffService:
     return get_container(request).staff
+
+
+async def get_cloud_setup(request: Request) -> CloudSetup:
+    return get_container(request).cloud_setup
 
 
 async def get_channel_service(request: Request) -> ChannelService:
@@ -410,6 +415,7 @@ async def get_readiness(request: Request) -> ReadinessService:
 Tenants = Annotated[TenantService, Depends(get_tenant_service)]
 TenantList = Annotated[TenantQueries, Depends(get_tenant_queries)]
 Staff = Annotated[StaffService, Depends(get_staff_service)]
+CloudSetupDep = Annotated[CloudSetup, Depends(get_cloud_setup)]
 Channels = Annotated[ChannelService, Depends(get_channel_service)]
 ChannelList = Annotated[ChannelQueries, Depends(get_channel_queries)]
 Products = Annotated[ProductService, Depends(get_product_service)]

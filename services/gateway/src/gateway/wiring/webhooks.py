@@ -1,13 +1,17 @@
 """Incoming webhooks from WhatsApp and payment providers, and outgoing ones to integrators."""
 
+from datetime import timedelta
 from functools import partial
 
+from commerce_agent.application.services.channels.cloud_setup import CloudSetup
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebhookEndpoints
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from commerce_agent.infrastructure.persistence.webhooks.secrets import SqlWebhookSecrets
+from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
+from commerce_agent.infrastructure.whatsapp_cloud.numbers import GraphCloudNumbers
 from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
-from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
+from gateway.application.services.webhooks.whatsapp_signature import META_SIGNATURE, WebhookAccess
 from gateway.container import (
     WebhookServices,
 )
@@ -18,14 +22,22 @@ from shared.inbox import InboxWriter
 from shared.persistence.database import Database
 from shared.security.addresses import AllowedHosts
 
+_META_TIMEOUT = timedelta(seconds=8)
+
 
 def build_webhooks(
     resources: Resources, inbox: InboxWriter, webhook_database: Database
 ) -> WebhookServices:
     settings, database = resources.settings, resources.database
+    endpoints = SqlEndpointSource(webhook_database, resources.keys)
+    graph = GraphClients(resources.keys, settings.outbound_hosts, _META_TIMEOUT)
     return WebhookServices(
         inbox=inbox,
-        webhook_access=WebhookAccess(SqlEndpointSource(webhook_database, resources.keys)),
+        webhook_access=WebhookAccess(endpoints),
+        cloud_webhook_access=WebhookAccess(endpoints, scheme=META_SIGNATURE),
+        cloud_setup=CloudSetup(
+            partial(SqlUnitOfWork, database), resources.keys, GraphCloudNumbers(graph)
+        ),
         payment_webhook_access=PaymentWebhookAccess(
             StoredPaymentEndpoints(
                 partial(SqlUnitOfWork, webhook_database),

@@ -213,7 +213,7 @@ class SendHandler:
         raise Postpone(self.windows.unknown)
 
     async def _resolve(self, claim: Claim, send: OutgoingMessage) -> None:
-        if send.since_claim < self.windows.unknown:
+        if send.since_claim < self.windows.unknown and not send.is_confirmed:
             raise Postpone(self.windows.unknown - send.since_claim)
         channel = await self._open_if_possible(send)
         native_id = send.echoed_id or await self._find_in_history(send, channel)

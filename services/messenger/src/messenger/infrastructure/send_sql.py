@@ -121,7 +121,9 @@ OTHER_IDS = text(
 REPORT = text(
     """
     UPDATE channels SET state = :state, problem = :problem
-    WHERE tenant_id = :tenant AND id = :channel AND state <> :state RETURNING id
+    WHERE tenant_id = :tenant AND id = :channel
+      AND (state, problem) IS DISTINCT FROM (:state, CAST(:problem AS text))
+    RETURNING id
     """
 )
 

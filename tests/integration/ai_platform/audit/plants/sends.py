@@ -89,6 +89,16 @@ async def text_of_the_ai_was_repeated(story: Story) -> set[str]:
     return {f"send:{story.bubbles[0]}"}
 
 
+@plant("send-repeated-blindly")
+async def a_notification_was_repeated_through_the_cloud_api(story: Story) -> set[str]:
+    return await _on_cloud_api(story, "kind = 'notice', resent = true")
+
+
+@plant("send-against-status")
+async def a_send_that_meta_could_not_deliver_counts_as_sent(story: Story) -> set[str]:
+    return await _on_cloud_api(story, "ack = -1")
+
+
 @plant("send-to-no-person")
 async def bubbles_went_to_a_group(story: Story) -> set[str]:
     return await _to(story, "120363041234567890@g.us")
@@ -108,6 +118,15 @@ async def bubbles_went_to_a_newsletter(story: Story) -> set[str]:
 async def bubbles_went_to_the_shop_itself(story: Story) -> set[str]:
     await story.db.execute("UPDATE channels SET phone = '+628111000111'")
     return await _to(story, "628111000111@c.us")
+
+
+async def _on_cloud_api(story: Story, change: str) -> set[str]:
+    await story.db.execute(
+        "UPDATE channels SET kind = 'whatsapp_cloud', business_account_id = '1',"
+        " api_key_ciphertext = 'x', verify_token_ciphertext = 'x' WHERE kind = 'waha'"
+    )
+    await story.db.execute(f"UPDATE sends SET {change} WHERE id = $1", story.bubbles[1])
+    return {f"send:{story.bubbles[1]}"}
 
 
 async def _owner_changed(story: Story, name: str) -> set[str]:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import timedelta
 from typing import Final
 
@@ -10,6 +11,10 @@ from commerce_agent.application.ports.shop_agent import (
     HistoryMessage,
     PendingRecap,
     Question,
+)
+from commerce_agent.domain.services.customer_texts.recap_buttons import (
+    confirm_button_id,
+    is_recap_button,
 )
 from commerce_agent.domain.services.intents.cancellation import accepts_cancelling, asks_to_cancel
 from commerce_agent.domain.services.intents.consent import is_quote, refers_to_order
@@ -30,6 +35,8 @@ def confirmed_recap(
     asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]
 ) -> Question | None:
     """Return the recap if the messages are an unconditional yes to it. Code places that order."""
+    if asked is not None:
+        heard = [_confirm_tap_as_code(asked, each) for each in heard]
     if asked is None or not replies_to_recap(asked, heard):
         return None
     text = unquoted_customer_text(heard)
@@ -38,6 +45,15 @@ def confirmed_recap(
     text = without_method(text, asked.payment_method)
     is_yes = agrees(text, asked.question.recap.code, asked.delivery, asked.address)
     return asked.question if is_yes else None
+
+
+def unconfirming_tap(
+    asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]
+) -> str | None:
+    """Return the last button's id if the messages are recap taps that confirm nothing."""
+    if not heard or not all(is_recap_button(each.choice_id) for each in heard):
+        return None
+    return None if confirmed_recap(asked, heard) else heard[-1].choice_id
 
 
 def replies_to_recap(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) -> bool:
@@ -89,6 +105,18 @@ def agrees_to_cancel(
 def unquoted_customer_text(heard: Sequence[CustomerMessageStep]) -> str:
     """Return the customer's own words, without the messages they quote."""
     return "\n".join(without_quote(each.text) for each in heard)
+
+
+def _confirm_tap_as_code(asked: PendingRecap, step: CustomerMessageStep) -> CustomerMessageStep:
+    """Read a tap on this recap's Confirm button as its typed code. Any other tap is no text.
+
+    Only someone who received the recap has its button, so the tap counts as written after it.
+    """
+    if step.choice_id != confirm_button_id(asked.question):
+        return step
+    after = max(step.at, asked.at + timedelta.resolution)
+    code = asked.question.recap.code
+    return replace(step, content_type="text", text=code, reply_to=None, at=after)
 
 
 def _may_answer(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) -> bool:

@@ -26,6 +26,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
     placed_text,
     recap_text,
 )
+from commerce_agent.domain.services.customer_texts.recap_buttons import recap_buttons
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
 from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.reply_check import name_fact
@@ -86,6 +87,7 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         for change in shown.repriced
     ]
     old_prices = (change.line.unit_price for change in shown.repriced)
+    question = Question(order_id=order.id, recap=shown.recap)
     return _outcome(
         context,
         {
@@ -98,7 +100,8 @@ def recap(context: AgentContext, shown: OrderPreview) -> ToolOutcome:
         Block(
             name=BASKET_BLOCK,
             text=recap_text(order, shown.repriced, context.language, shown.payment),
-            question=Question(order_id=order.id, recap=shown.recap),
+            question=question,
+            choices=recap_buttons(question, context.language),
         ),
         state=ConversationState.CHECKOUT,
         more=[Fact(FactKind.AMOUNT, str(price.amount)) for price in old_prices],

@@ -1,7 +1,11 @@
-"""Ingestion of WAHA events: each is applied once, in one transaction with its inbox row."""
+"""Ingestion of channel webhooks: each event is applied once, in a transaction of its own.
+
+The last event of a body commits together with the inbox row. If a worker dies before that, the
+earlier events are applied again, which changes nothing.
+"""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Final
 from uuid import UUID
@@ -15,38 +19,45 @@ from commerce_agent.application.services.channels.secrets import (
     PREVIOUS_WEBHOOK_SECRET,
     ChannelSecrets,
 )
+from commerce_agent.application.services.inbound.address_changes import follow_address_change
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
 from commerce_agent.application.services.inbound.result import (
     IngestResult,
     ignored,
+    overall_result,
     parked,
     stored_result,
 )
+from commerce_agent.application.services.inbound.send_statuses import apply_status
 from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelKind, ChannelState
+from commerce_agent.domain.entities.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.alias_rules import addresses_of, needs_look_up
 from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
 from shared.channels.addresses import phone_of
 from shared.channels.events import (
     AckEvent,
+    AddressChangedEvent,
     ChannelEvent,
     EditedEvent,
     IgnoredEvent,
+    MarketingPreferenceEvent,
     MessageEvent,
     ReactionEvent,
     RevokedEvent,
     SessionStatusEvent,
+    StatusEvent,
+    TemplatesChangedEvent,
 )
 from shared.channels.json_fields import Unreadable
+from shared.channels.webhooks import parse_webhook
 from shared.kernel.errors import Conflict, DomainError, Unavailable
 from shared.kernel.ids import InboxId
 from shared.messaging.port import Claim
 from shared.security.crypto import KeyRing
-from shared.waha.parsing import parse_event
 
 log = structlog.get_logger()
 
@@ -69,9 +80,31 @@ class _EventOrigin:
     """True if no customer has this address yet."""
 
 
+@dataclass(frozen=True, slots=True)
+class _Batch:
+    """The progress through the events of one inbox row."""
+
+    claim: Claim
+    arrival: ReceivedEvent
+    size: int
+    results: list[IngestResult] = field(default_factory=list)
+
+    @property
+    def is_at_last_event(self) -> bool:
+        return len(self.results) == self.size - 1
+
+    async def commit(self, uow: UnitOfWork, result: IngestResult) -> None:
+        """Commit the current event, and with the last one the inbox row and its task."""
+        if self.is_at_last_event:
+            overall = overall_result([*self.results, result])
+            await uow.inbox.settle(self.arrival.id, overall.state, overall.reason)
+            uow.tx.finish_with_commit(self.claim)
+        await uow.commit()
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WAMessageHandler:
-    """Processes stored WAHA webhooks (``inbox.waha``)."""
+    """Processes the stored webhooks of all channels (``inbox.waha``, ``inbox.whatsapp_cloud``)."""
 
     uow: UnitOfWorkFactory
     keys: KeyRing
@@ -95,8 +128,6 @@ class WAMessageHandler:
                 await uow.commit()
                 return
         result = await self._process(claim, arrival)
-        if result.conversation_id is not None:
-            await self.announcements.conversation_changed(claim.tenant_id, result.conversation_id)
         log_event = log.warning if result.state is InboxState.PARKED else log.debug
         log_event(
             "event_settled",
@@ -112,33 +143,38 @@ class WAMessageHandler:
 
     async def _process(self, claim: Claim, arrival: ReceivedEvent) -> IngestResult:
         try:
-            event = parse_event(arrival.body)
+            events = parse_webhook(arrival.source, arrival.body)
         except Unreadable as error:
-            return await self._settle(claim, parked(error.code))
+            return await self._without_effect(_Batch(claim, arrival, 1), parked(error.code))
+        batch = _Batch(claim, arrival, len(events))
+        for event in events:
+            result = await self._process_event(batch, event)
+            batch.results.append(result)
+            if result.conversation_id is not None:
+                await self.announcements.conversation_changed(
+                    claim.tenant_id, result.conversation_id
+                )
+        return overall_result(batch.results)
+
+    async def _process_event(self, batch: _Batch, event: ChannelEvent) -> IngestResult:
         if isinstance(event, IgnoredEvent):
-            return await self._settle(claim, ignored(event.reason))
-        origin = await self._find_origin(claim, arrival, event)
+            return await self._without_effect(batch, ignored(event.reason))
+        origin = await self._find_origin(batch.claim, batch.arrival, event)
         if origin is None:
-            return await self._settle(claim, parked("no_channel"))
+            return await self._without_effect(batch, parked("no_channel"))
         addresses, look_up_failed = await self._addresses(origin, event)
         for _ in range(_MAX_ATTEMPTS):
             try:
-                return await self._store(
-                    claim, arrival, event, origin.channel, addresses, look_up_failed
-                )
+                return await self._store(batch, event, origin.channel, addresses, look_up_failed)
             except Conflict:  # a row changed concurrently: retry
                 continue
         raise StoreConflict
 
-    async def _settle(self, claim: Claim, result: IngestResult) -> IngestResult:
-        async with self.uow(claim.tenant_id) as uow:
-            await self._settle_and_commit(uow, claim, result)
+    async def _without_effect(self, batch: _Batch, result: IngestResult) -> IngestResult:
+        if batch.is_at_last_event:
+            async with self.uow(batch.claim.tenant_id) as uow:
+                await batch.commit(uow, result)
         return result
-
-    async def _settle_and_commit(self, uow: UnitOfWork, claim: Claim, result: IngestResult) -> None:
-        await uow.inbox.settle(_inbox_id(claim), result.state, result.reason)
-        uow.tx.finish_with_commit(claim)
-        await uow.commit()
 
     async def _find_origin(
         self, claim: Claim, arrival: ReceivedEvent, event: ChannelEvent
@@ -154,7 +190,7 @@ class WAMessageHandler:
             if endpoint is None:
                 return None
             channel: Channel | None = endpoint
-            if endpoint.session != event.session:
+            if not endpoint.is_named(event.session):
                 channel = self._channel_sharing_secret(
                     tenant, endpoint, await uow.channels.all(), event.session
                 )
@@ -172,7 +208,7 @@ class WAMessageHandler:
         secrets = ChannelSecrets.of(tenant, self.keys)
         accepted = _accepted_secrets(secrets, endpoint)
         for channel in channels:
-            if channel.session == session and _accepted_secrets(secrets, channel) & accepted:
+            if channel.is_named(session) and _accepted_secrets(secrets, channel) & accepted:
                 return channel
         return None
 
@@ -200,18 +236,17 @@ class WAMessageHandler:
 
     async def _store(
         self,
-        claim: Claim,
-        arrival: ReceivedEvent,
+        batch: _Batch,
         event: ChannelEvent,
         channel: Channel,
         addresses: tuple[str, ...],
         look_up_failed: bool,
     ) -> IngestResult:
-        async with self.uow(claim.tenant_id) as uow:
-            result = await self._apply(uow, channel, arrival, event, addresses)
+        async with self.uow(channel.tenant_id) as uow:
+            result = await self._apply(uow, channel, batch.arrival, event, addresses)
             if look_up_failed:
                 await uow.tx.enqueue(repair_task(channel.id, delay=_LOOKUP_RETRY_DELAY))
-            await self._settle_and_commit(uow, claim, result)
+            await batch.commit(uow, result)
         return result
 
     async def _apply(
@@ -223,7 +258,7 @@ class WAMessageHandler:
         addresses: tuple[str, ...],
     ) -> IngestResult:
         # Otherwise an alert would open a chat, and the AI's reply to its answer could alert again.
-        is_real_chat = addresses and channel.kind is ChannelKind.WAHA
+        is_real_chat = addresses and not channel.capabilities.simulated
         if is_real_chat and await uow.alert_phones.includes(addresses):
             return ignored("alert_phone")
         match event:
@@ -237,10 +272,18 @@ class WAMessageHandler:
                 return await self.changes.revoke(uow, channel, event, addresses)
             case ReactionEvent():
                 return await self.changes.react(uow, channel, event, addresses)
+            case StatusEvent() if result := await apply_status(uow, channel, event):
+                return result
             case AckEvent():
                 return await self.changes.acknowledge(uow, channel, event)
             case SessionStatusEvent():
                 return await _session_status(uow, channel, event)
+            case AddressChangedEvent():
+                return await follow_address_change(uow, channel, event)
+            case MarketingPreferenceEvent():
+                return ignored("not_used")
+            case TemplatesChangedEvent():
+                return ignored("not_used")
             case _:
                 return parked("unknown_event")
 
@@ -250,6 +293,8 @@ def _chat_addresses(event: ChannelEvent) -> tuple[str, str | None] | None:
     match event:
         case MessageEvent() | EditedEvent() | RevokedEvent() | ReactionEvent():
             return (event.chat, event.alternate) if event.chat else None
+        case MarketingPreferenceEvent():
+            return event.chat, event.alternate
     return None
 
 
@@ -259,8 +304,10 @@ async def _session_status(
     """Update the channel's state, and backfill a session that is working again."""
     state = ChannelState(event.status)
     current = await uow.channels.get(channel.id)
-    current.report_state(state, at=await uow.now(), phone=read_phone(event.phone))
-    if state is ChannelState.WORKING and current.kind is ChannelKind.WAHA:
+    current.report_state(
+        state, at=await uow.now(), phone=read_phone(event.phone), problem=event.problem
+    )
+    if state is ChannelState.WORKING and current.capabilities.history:
         await uow.tx.enqueue(repair_task(channel.id))
     return stored_result()
 

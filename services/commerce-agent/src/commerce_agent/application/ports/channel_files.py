@@ -1,9 +1,10 @@
 """Port for downloading attachments from a channel. Never called inside a transaction."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from shared.kernel.errors import NotFound
 
@@ -15,7 +16,7 @@ class FileGone(NotFound):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileReference:
-    """Identifies an attachment: its message, and the path that the server reported."""
+    """Identifies an attachment: its message, and the path or media id that the server reported."""
 
     chat: str
     native_id: str
@@ -32,3 +33,13 @@ class ChannelFiles(Protocol):
             Unavailable: the failure is temporary.
         """
         ...
+
+
+@dataclass(frozen=True, slots=True)
+class ChannelFilesByKind:
+    """A `ChannelFiles` that delegates to the adapter of the channel's kind."""
+
+    adapters: Mapping[ChannelKind, ChannelFiles]
+
+    async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
+        return await self.adapters[channel.kind].fetch(tenant, channel, wanted)

@@ -35,6 +35,7 @@ class ReceivedEvent:
     received_at: datetime
     is_settled: bool
     """True if it was already stored, ignored or parked."""
+    source: str = "waha"
 
     @property
     def from_gap_repair(self) -> bool:
@@ -50,8 +51,8 @@ class Inbox(Protocol):
         """Set an event's final state. Returns ``False`` if it was already settled."""
         ...
 
-    async def unsettled_of(self, customer_id: CustomerId) -> Sequence[bytes]:
-        """List the bodies of unsettled WAHA events that mention an address of this customer."""
+    async def unsettled_of(self, customer_id: CustomerId) -> Sequence[tuple[str, bytes]]:
+        """List source and body of the unsettled channel events that mention this customer."""
         ...
 
     async def put(self, endpoint_id: ChannelId, body: bytes) -> bool:

@@ -9,6 +9,7 @@ from typing import Any, Protocol
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId, TurnId
 from shared.channels.choices import Choices
+from shared.channels.events import StatusEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 
 
@@ -98,6 +99,26 @@ class SendStore(Protocol):
         self, channel_id: ChannelId, native_id: str, ack: int
     ) -> list[EchoedSend]:
         """Record a receipt; the highest level wins. Returns the matching sends, if any."""
+        ...
+
+    async def find_reported(self, channel_id: ChannelId, status: StatusEvent) -> EchoedSend | None:
+        """Find the claimed send that a status is about, by its own id or its WhatsApp id."""
+        ...
+
+    async def record_status(self, send_id: SendId, status: StatusEvent) -> bool:
+        """Apply a status, and return ``False`` if it tells nothing new.
+
+        Delivered and read outrank failed, which outranks sent. An unfinished send is woken so that
+        the messenger completes it, and one that was given up as unknown becomes sent.
+        """
+        ...
+
+    async def find_text(self, conversation_id: ConversationId, native_id: str) -> str | None:
+        """Return the text of the conversation's send with this WhatsApp id."""
+        ...
+
+    async def find_last_choices(self, conversation_id: ConversationId) -> Choices | None:
+        """Return the choices of the conversation's last sent message, if it has any."""
         ...
 
     async def echo(

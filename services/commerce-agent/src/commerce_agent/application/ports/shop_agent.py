@@ -171,6 +171,8 @@ class CustomerMessageStep:
     """The storage path of the attached image, for vision models."""
     cart: Cart | None = None
     """A catalogue cart, if the channel lists its items."""
+    choice_id: str | None = None
+    """The id of the button or list row that the customer chose."""
 
     @property
     def words(self) -> str:

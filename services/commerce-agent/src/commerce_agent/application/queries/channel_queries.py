@@ -40,12 +40,22 @@ class ChannelRow:
         return None if self.business_account_id is None else self.session
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChannelTraffic:
+    """Whether messages have ever passed through a channel, in each direction."""
+
+    has_received: bool
+    has_delivered: bool
+
+
 class ChannelQueries(Protocol):
     """Read-only queries on a tenant's channels."""
 
     async def get(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelRow:
         """Raises `ChannelNotFound`."""
         ...
+
+    async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic: ...
 
     async def list(
         self,

@@ -148,6 +148,10 @@ class Channel(Aggregate):
         """True if it runs on the platform's WAHA server, whose key the shop does not know."""
         return self.session.startswith(hosted_session_prefix(self.tenant_id))
 
+    def is_named(self, session: str) -> bool:
+        """Check whether an event with this session, number id or account id is for this channel."""
+        return session in (self.session, self.business_account_id)
+
     def update(
         self,
         *,

@@ -155,6 +155,8 @@ class SendProgressed(ConversationEvent):
 
     send_id: UUID
     ack: int | None = None
+    error_code: str | None = None
+    """The reason, if WhatsApp reported that the message could not be delivered."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.recap import Recap
+from shared.channels.choices import Choices
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -28,6 +29,8 @@ class Block:
     is_owed: bool = True
     """If true, the block is sent even if the model omits its placeholder."""
     question: Question | None = None
+    choices: Choices | None = None
+    """Buttons for the message that ends this block."""
 
     @property
     def mark(self) -> str:

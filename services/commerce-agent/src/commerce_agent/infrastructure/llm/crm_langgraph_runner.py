@@ -15,6 +15,7 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
+from commerce_agent.application.agent_tools.confirmation import unconfirming_tap
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.order_facts import CURRENT_ORDERS
 from commerce_agent.application.ports.shop_agent import (
@@ -28,6 +29,7 @@ from commerce_agent.application.ports.shop_agent import (
     ToolRequest,
     Turn,
 )
+from commerce_agent.domain.services.customer_texts.recap_buttons import reply_to_tap
 from commerce_agent.domain.services.customer_texts.system import please_type_line
 from commerce_agent.domain.services.guardrails.fallback_replies import (
     FallbackReason,
@@ -225,6 +227,8 @@ class _TurnLoop:
                 return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
             elif last is not None and is_answered_by_block(self._journal.steps):
                 return Draft(text="", blocks=self._blocks(), prompt_version=PROMPT_VERSION)
+            elif last is None and (line := self._reply_to_tap()):
+                return Draft(text=line, prompt_version=PROMPT_VERSION)
             elif self._is_over_limit():
                 return self._fallback_draft(FallbackReason.CAPS)
             else:
@@ -242,6 +246,12 @@ class _TurnLoop:
         """Return the tool call that a safety question, a cart or a payment proof calls for."""
         steps = self._journal.steps
         return safety_step(self._turn, steps) or cart_step(steps) or proof_step(steps)
+
+    def _reply_to_tap(self) -> str | None:
+        """Answer a tap on Change or on an outdated Confirm button, which needs no model."""
+        asked = self._turn.asked
+        tapped = unconfirming_tap(asked, list(view.customer_messages(self._journal.steps)))
+        return tapped and reply_to_tap(tapped, asked.question if asked else None, self._language)
 
     def _staff_request(self) -> ModelResponseStep | None:
         """Return a synthetic hand-over step if the customer asked for staff or used a set word."""

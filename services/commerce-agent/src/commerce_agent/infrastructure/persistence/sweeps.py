@@ -25,6 +25,7 @@ from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
 from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
+from shared.channels.capabilities import kinds_with
 from shared.jobs import dispatch_events_task
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, SendId, TenantId
 from shared.messaging.port import Task
@@ -198,8 +199,8 @@ _SHOPS_WITH_OLD_IMPORTS = text(
 ).bindparams(lifetime=IMPORT_LIFETIME)
 _CHANNELS = text(
     "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
-    " WHERE c.kind = 'waha' AND c.active AND t.status = 'active' ORDER BY c.tenant_id, c.id"
-)
+    " WHERE c.kind = ANY(:kinds) AND c.active AND t.status = 'active' ORDER BY c.tenant_id, c.id"
+).bindparams(kinds=kinds_with(lambda channel: channel.history))
 
 
 class SqlSweeper:

@@ -48,6 +48,7 @@ from shared.messaging.port import Claim, GiveUp, Handle, Route
 from shared.persistence.unit_of_work import Transaction
 
 INBOX_TASK: Final = "inbox.waha"
+CLOUD_INBOX_TASK: Final = "inbox.whatsapp_cloud"
 _TURN_MARGIN: Final = timedelta(seconds=90)
 """Added to the turn's own deadline, which fires first, so the task's deadline only ends a hang."""
 _FILE_DEADLINE: Final = timedelta(minutes=2)
@@ -84,7 +85,10 @@ def task_routes(
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
     due_follow_ups = FollowUpDispatcher(notices.uow, notices.announcements)
     return {
-        INBOX_TASK: Route(handle=messages.handle, give_up=_joined(join, messages.give_up)),
+        **dict.fromkeys(
+            (INBOX_TASK, CLOUD_INBOX_TASK),
+            Route(handle=messages.handle, give_up=_joined(join, messages.give_up)),
+        ),
         MEDIA_TASK: Route(
             handle=files.handle, give_up=_joined(join, files.give_up), deadline=_FILE_DEADLINE
         ),

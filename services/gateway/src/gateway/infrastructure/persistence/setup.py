@@ -40,7 +40,7 @@ _PROGRESS = text(
                    JOIN orders o ON o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id
                    WHERE n.tenant_id = t.id AND n.kind = 'simulator' AND o.status IN
                          ('paid', 'processing', 'shipped', 'delivered', 'refunded')) AS test_order,
-           EXISTS (SELECT FROM channels n WHERE n.tenant_id = t.id AND n.kind = 'waha'
+           EXISTS (SELECT FROM channels n WHERE n.tenant_id = t.id AND n.kind <> 'simulator'
                    AND n.active AND n.state = 'working') AS whatsapp
     FROM tenants t WHERE t.id = :tenant
     """

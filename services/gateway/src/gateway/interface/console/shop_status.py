@@ -33,4 +33,4 @@ async def load_status(container: Container, caller: Caller, tenant_id: TenantId)
 
 def is_disconnected(channel: ChannelRow) -> bool:
     """Check whether a number that is switched on cannot send or receive."""
-    return channel.active and channel.kind != "simulator" and channel.state not in _NOT_DOWN
+    return channel.active and not channel.capabilities.simulated and channel.state not in _NOT_DOWN

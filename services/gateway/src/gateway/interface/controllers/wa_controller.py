@@ -47,14 +47,19 @@ async def send_whatsapp_message(
     `channel_needed` if `channel_id` is omitted and the shop does not have exactly one active
     channel.
     """
+    choices = body.offered()
     if body.conversation_id is not None:
         conversation, sent = await sending.to_conversation(
-            tenant, ConversationId(body.conversation_id), body.text, actor=caller.name
+            tenant,
+            ConversationId(body.conversation_id),
+            body.text,
+            actor=caller.name,
+            choices=choices,
         )
     else:
         via = ChannelId(body.channel_id) if body.channel_id else None
         conversation, sent = await sending.to_phone(
-            tenant, body.to or "", body.text, via=via, actor=caller.name
+            tenant, body.to or "", body.text, via=via, actor=caller.name, choices=choices
         )
     return SentMessageResponse(conversation_id=conversation, send_ids=list(sent))
 

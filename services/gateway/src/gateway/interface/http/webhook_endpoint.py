@@ -16,6 +16,7 @@ from uuid import UUID
 import orjson
 from starlette.exceptions import HTTPException
 from starlette.requests import HTTPConnection
+from starlette.responses import Response
 from starlette.types import Message, Receive, Scope, Send
 
 from gateway.container import Container
@@ -108,6 +109,7 @@ class WebhookEndpoint(ABC):
     """
 
     route: ClassVar[str]
+    max_body_bytes: ClassVar[int] = MAX_BODY_BYTES
 
     def __init__(
         self, room: TenantBulkhead | None = None, *, patience: timedelta = _TIMEOUT
@@ -138,6 +140,10 @@ class WebhookEndpoint(ABC):
     ) -> InboxEvent:
         """Verify the signature and build the event to store. Raises `BadSignature`."""
 
+    async def answer_other_method(self, scope: Scope, to: WebhookTarget) -> Response:
+        """Answer a request that is not a POST."""
+        raise HTTPException(405, "Webhooks must use POST.", {"allow": "POST"})
+
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         began = perf_counter()
         try:
@@ -145,7 +151,8 @@ class WebhookEndpoint(ABC):
                 raise scope["state"]["refusal"]
             address = self.address(scope["path"])
             if scope["method"] != "POST":
-                raise HTTPException(405, "Webhooks must use POST.", {"allow": "POST"})
+                response = await self.answer_other_method(scope, address)
+                return await response(scope, receive, send)
             self.room.enter(address.tenant_id)
             try:
                 await self._accept(scope, receive, address)
@@ -172,7 +179,7 @@ class WebhookEndpoint(ABC):
         body: bytes | None = None
         try:
             async with asyncio.timeout(self._timeout_seconds):
-                body = await _read_body(content_length, receive)
+                body = await _read_body(content_length, receive, self.max_body_bytes)
                 event = await self.event(container, address, headers, body)
                 await get_crm_publisher(HTTPConnection(scope)).publish_webhook_task(event)
         except TimeoutError as error:
@@ -191,9 +198,9 @@ async def _send_error(scope: Scope, receive: Receive, send: Send) -> None:
     await errors.response(errors.error_response(error, scope), scope)(scope, receive, send)
 
 
-async def _read_body(content_length: str, receive: Receive) -> bytes:
-    if content_length.isdecimal() and int(content_length) > MAX_BODY_BYTES:
-        raise ContentTooLarge(MAX_BODY_BYTES)
+async def _read_body(content_length: str, receive: Receive, limit: int) -> bytes:
+    if content_length.isdecimal() and int(content_length) > limit:
+        raise ContentTooLarge(limit)
     chunks: list[bytes] = []
     size = 0
     while True:
@@ -202,8 +209,8 @@ async def _read_body(content_length: str, receive: Receive) -> bytes:
             raise ClientGone
         chunk: bytes = message.get("body", b"")
         size += len(chunk)
-        if size > MAX_BODY_BYTES:
-            raise ContentTooLarge(MAX_BODY_BYTES)
+        if size > limit:
+            raise ContentTooLarge(limit)
         chunks.append(chunk)
         if not message.get("more_body", False):
             return b"".join(chunks)

@@ -54,6 +54,7 @@ from gateway.interface.controllers import (
     wa_controller,
     webhook_delivery_controller,
 )
+from gateway.interface.controllers.whatsapp_cloud import setup as cloud_setup
 from gateway.interface.mcp.endpoint import mcp_route
 from gateway.interface.routes.crm_routes import CRM_ROUTERS
 from gateway.interface.sandbox import page as sandbox_page
@@ -72,6 +73,7 @@ def include_routes(app: FastAPI) -> None:
         *CRM_ROUTERS,
         stream_controller.router,
         wa_controller.router,
+        cloud_setup.router,
         webhook_delivery_controller.router,
         llm_config_controller.router,
         llm_preset_controller.router,

@@ -1,24 +1,69 @@
 """Request and response schemas for channels."""
 
-from typing import Literal
+from datetime import datetime, timedelta
+from typing import Annotated, Any, Literal
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel.ids import ChannelId
 
+MetaId = Annotated[str, Field(pattern=r"^[0-9]{1,32}$")]
+MetaSecret = Annotated[str, Field(pattern=r"^[ -~]{1,500}$")]
 
-class ChannelCreate(RequestBody):
-    kind: Literal["waha", "simulator"]
+
+class CloudFields(RequestBody):
+    """The settings of a `whatsapp_cloud` channel. The three secrets are never returned."""
+
+    phone_number_id: MetaId | None = Field(default=None, description="Not the phone number.")
+    business_account_id: MetaId | None = None
+    access_token: MetaSecret | None = Field(
+        default=None, repr=False, description="A system user's token."
+    )
+    app_secret: MetaSecret | None = Field(
+        default=None, repr=False, description="It signs Meta's webhooks."
+    )
+    verify_token: MetaSecret | None = Field(
+        default=None,
+        repr=False,
+        description="Any text. Enter it at Meta together with `webhook_url`.",
+    )
+
+    def settings(self, given: dict[str, Any]) -> dict[str, Any]:
+        """Rename the given fields to the arguments of `ChannelService`."""
+        renamed = {"phone_number_id": "session", "access_token": "api_key"}
+        values = {name: value for name, value in given.items() if name not in renamed}
+        return values | {new: given[old] for old, new in renamed.items() if given.get(old)}
+
+
+class ChannelCreate(CloudFields):
+    """A channel. Only `whatsapp_cloud` takes Meta's ids and secrets, and it needs all five."""
+
+    kind: Literal["waha", "simulator", "whatsapp_cloud"]
     name: str = Field(max_length=100)
     session: str = Field(default="default", max_length=54, description="WAHA's session name.")
-    base_url: str | None = Field(default=None, max_length=500, description="The WAHA server's URL.")
+    base_url: str | None = Field(
+        default=None,
+        max_length=500,
+        description="The WAHA server's URL, or a replacement for https://graph.facebook.com.",
+    )
     api_key: str | None = Field(
         default=None, max_length=500, description="The WAHA server's API key."
     )
 
+    @model_validator(mode="after")
+    def _require_fields_of_kind(self) -> "ChannelCreate":
+        is_cloud = self.kind == "whatsapp_cloud"
+        wrong = [
+            name for name in CloudFields.model_fields if (getattr(self, name) is None) is is_cloud
+        ]
+        if wrong:
+            verb = "needs" if is_cloud else "takes no"
+            raise ValueError(f"a {self.kind} channel {verb} {', '.join(wrong)}")
+        return self
 
-class ChannelUpdate(RequestBody):
+
+class ChannelUpdate(CloudFields):
     """Changes to a channel. Omitted fields keep their values."""
 
     name: str | None = Field(default=None, max_length=100)
@@ -26,6 +71,18 @@ class ChannelUpdate(RequestBody):
     base_url: str | None = Field(default=None, max_length=500)
     api_key: str | None = Field(default=None, max_length=500)
     active: bool | None = None
+
+
+class CapabilitiesResponse(ResponseBody):
+    """What the channel's kind supports."""
+
+    buttons: bool = Field(description="Otherwise choices are sent as numbered text.")
+    templates: bool
+    service_window: timedelta | None = Field(
+        description="Time after the customer's last message in which free text can be sent."
+    )
+    history: bool = Field(description="Messages that were missed during an outage are recovered.")
+    ban_risk: bool
 
 
 class ChannelResponse(ResponseBody):
@@ -43,10 +100,19 @@ class ChannelResponse(ResponseBody):
     is_test: bool = Field(default=False, description="Orders placed here are test orders.")
     version: int
     webhook_url: str = ""
+    phone_number_id: str | None = None
+    business_account_id: str | None = None
+    webhook_verified_at: datetime | None = Field(
+        default=None, description="When Meta completed the webhook handshake."
+    )
+    problem: str | None = Field(default=None, description="Why a Cloud API number has `failed`.")
+    capabilities: CapabilitiesResponse | None = None
 
 
 class ChannelCreated(ChannelResponse):
-    webhook_secret: str = Field(description="The HMAC key for WAHA. Shown only once.")
+    webhook_secret: str = Field(
+        description="The HMAC key for WAHA, shown only once. Empty for `whatsapp_cloud`."
+    )
 
 
 class NewSecret(ResponseBody):

@@ -106,6 +106,12 @@ class MessageBody(RequestBody):
         default=None, description="An audio file, video or document."
     )
     cart: CartBody | None = None
+    choice_id: str | None = Field(
+        default=None,
+        min_length=1,
+        max_length=200,
+        description="Taps one of a message's `content.choices`. Give its title as `text`.",
+    )
 
     @model_validator(mode="after")
     def _require_one_content(self) -> "MessageBody":
@@ -116,6 +122,8 @@ class MessageBody(RequestBody):
         ]
         if len(given) != 1:
             raise ValueError("give exactly one of text, location, image, file and cart")
+        if self.choice_id is not None and self.text is None:
+            raise ValueError("choice_id needs the title as text")
         if self.text is not None and not self.text.strip():
             raise ValueError("text must not be blank")
         return self
@@ -131,7 +139,7 @@ class MessageBody(RequestBody):
         if self.file is not None:
             data = _base64(self.file.data)
             return simulator_service.File(data, self.file.name, self.file.caption)
-        return simulator_service.Text(self.text or "")
+        return simulator_service.Text(self.text or "", self.choice_id)
 
 
 def _base64(data: str) -> str:

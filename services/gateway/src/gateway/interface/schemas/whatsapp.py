@@ -6,6 +6,7 @@ from uuid import UUID
 from pydantic import ConfigDict, Field, model_validator
 
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.channels.choices import Choice, Choices
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 
 Text = Annotated[str, Field(min_length=1, max_length=4096)]
@@ -48,6 +49,12 @@ class QrResponse(ResponseBody):
     data: str = Field(description="Base64.")
 
 
+class ChoiceBody(RequestBody):
+    id: str = Field(max_length=200, description="Returned as `content.row_id` of the answer.")
+    title: str = Field(max_length=24)
+    description: str = Field(default="", max_length=72)
+
+
 class SendBody(RequestBody):
     """A message to an existing conversation, or to a phone number, which finds or opens one."""
 
@@ -58,6 +65,20 @@ class SendBody(RequestBody):
         description="Used with `to`. Optional if the shop has exactly one active channel.",
     )
     text: Text
+    choices: list[ChoiceBody] = Field(
+        default=[],
+        max_length=10,
+        description="Up to three short titles go as buttons, others as a list. A channel without "
+        "buttons sends numbered lines.",
+    )
+    list_label: str = Field(
+        default="Menu", max_length=20, description="The button that opens a list."
+    )
+
+    def offered(self) -> Choices | None:
+        """Return the choices, if any. Raises `BadChoices`."""
+        options = tuple(Choice(**each.model_dump()) for each in self.choices)
+        return Choices(options, self.list_label) if options else None
 
     @model_validator(mode="after")
     def _one_recipient(self) -> "SendBody":

@@ -31,6 +31,7 @@ from commerce_agent.domain.events.conversation_events import StaffReplied
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId, UserId
 from commerce_agent.domain.value_objects.phone import parse_phone
+from shared.channels.choices import Choices
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id
 
 _MAX_CAPTION_LENGTH: Final = 1024
@@ -123,7 +124,13 @@ class ConversationService:
         return sent
 
     async def send_notice(
-        self, tenant_id: TenantId, conversation_id: ConversationId, text: str, *, actor: str
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        text: str,
+        *,
+        actor: str,
+        choices: Choices | None = None,
     ) -> tuple[SendId, ...]:
         """Send a notification. The owner and the pending messages stay unchanged.
 
@@ -134,7 +141,7 @@ class ConversationService:
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            sent = await notify(uow, conversation, text, author=actor)
+            sent = await notify(uow, conversation, text, author=actor, choices=choices)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return sent

@@ -1,6 +1,6 @@
 """Ingestion of customer messages: stores each one once and schedules the AI's turn."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.ports.inbox import ReceivedEvent
@@ -19,6 +19,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
 from commerce_agent.application.services.inbound.ratings import find_rating_answer, record_rating
+from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.tasks.attachments import schedule_download
 from commerce_agent.application.tasks.turns import turn_task
@@ -130,6 +131,7 @@ class CustomerMessageIngestor:
         await correct_early_auto_replies(
             uow, conversation, chat_line(message_id, event, arrival), now=now
         )
+        event = replace(event, content=await resolve_references(uow, channel, conversation, event))
         sent_at = effective_sent_at(event, arrival)
         wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
         wants_marketing = False if wanted is False else parse_marketing_keyword(event.text)

@@ -1,5 +1,6 @@
 """The result of ingesting an inbox event."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from commerce_agent.application.ports.inbox import InboxState
@@ -27,3 +28,9 @@ def ignored(reason: str) -> IngestResult:
 
 def parked(reason: str) -> IngestResult:
     return IngestResult(InboxState.PARKED, reason)
+
+
+def overall_result(results: Sequence[IngestResult]) -> IngestResult:
+    """Return the result that stands for all events of a body: parked, else stored, else ignored."""
+    order = (InboxState.PARKED, InboxState.STORED, InboxState.IGNORED)
+    return min(results, key=lambda result: order.index(result.state))

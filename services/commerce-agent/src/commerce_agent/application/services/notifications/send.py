@@ -1,5 +1,7 @@
 """Sends notifications to customers without changing the conversation's owner."""
 
+from dataclasses import replace
+
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -7,6 +9,7 @@ from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.ids import ReplyId
+from shared.channels.choices import Choices
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import SendId, new_id
 
@@ -23,6 +26,7 @@ async def notify(
     *,
     author: str | None,
     reply_id: ReplyId | None = None,
+    choices: Choices | None = None,
 ) -> tuple[SendId, ...]:
     """Queue a notification in the conversation. The caller commits.
 
@@ -33,6 +37,7 @@ async def notify(
         NothingToSend: the text is empty.
     """
     parts = split_into_parts(text)
+    parts[-1] = replace(parts[-1], choices=choices)
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,

@@ -7,7 +7,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from shared.channels.events import MessageEvent
 from shared.channels.json_fields import Unreadable
-from shared.waha.parsing import parse_event
+from shared.channels.webhooks import parse_webhook
 
 MAX_STORE_WAIT: Final = timedelta(seconds=45)
 """Counted from the first unanswered message, so that a stuck event cannot silence a chat."""
@@ -25,12 +25,12 @@ async def has_unstored_messages(
     if since is None or now - since > MAX_STORE_WAIT:
         return False
     bodies = await uow.inbox.unsettled_of(conversation.customer_id)
-    return any(_is_customer_message(body) for body in bodies)
+    return any(_has_customer_message(source, body) for source, body in bodies)
 
 
-def _is_customer_message(body: bytes) -> bool:
+def _has_customer_message(source: str, body: bytes) -> bool:
     try:
-        event = parse_event(body)
+        events = parse_webhook(source, body)
     except Unreadable:
         return False
-    return isinstance(event, MessageEvent) and not event.from_me
+    return any(isinstance(event, MessageEvent) and not event.from_me for event in events)

@@ -1,5 +1,7 @@
 """Commits a draft as the turn's reply, provided that the conversation has not changed."""
 
+from dataclasses import replace
+
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.shop_agent import Draft
 from commerce_agent.application.ports.turn_store import TurnOutcome
@@ -14,7 +16,9 @@ from commerce_agent.domain.services.text.blocks import insert_blocks
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.services.turn_rules import FAILED_TURNS_BEFORE_HAND_OVER
+from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.ids import ReplyId
+from shared.channels.choices import MAX_BODY_LENGTH
 from shared.kernel.ids import new_id
 from shared.messaging.port import Claim
 
@@ -106,7 +110,23 @@ async def _link_recaps(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None
 def _message_parts(draft: Draft) -> list[MessagePart]:
     text = insert_blocks(to_whatsapp(draft.text), draft.blocks)
     texts = [MessagePart(body=body) for body in split_message(text)]
+    for block in draft.blocks:
+        _attach_choices(texts, block)
     images = [MessagePart(media={"type": "image", "path": path}) for path in draft.images]
     if not texts and not images:
         raise EmptyDraft
     return [*texts, *images]
+
+
+def _attach_choices(parts: list[MessagePart], block: Block) -> None:
+    """Put a block's buttons on the part with its last line. A part too long for them is split."""
+    if block.choices is None:
+        return
+    ending = block.text.strip().rpartition("\n")[2]
+    for index, part in reversed(list(enumerate(parts))):
+        if (start := part.body.rfind(ending)) >= 0:
+            cut = part.body.rfind("\n", 0, start) + 1 if len(part.body) > MAX_BODY_LENGTH else 0
+            parts[index] = replace(part, body=part.body[cut:], choices=block.choices)
+            if cut:
+                parts.insert(index, MessagePart(body=part.body[:cut].rstrip()))
+            return

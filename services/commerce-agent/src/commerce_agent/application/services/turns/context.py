@@ -159,6 +159,7 @@ def _message_step(message: PendingMessage) -> CustomerMessageStep:
         content_type="text" if transcript_of(message.content) else content_type,
         reply_to=message.reply_to,
         cart=Cart.find(message.content),
+        choice_id=message.content.get("row_id"),
         picture=message.content.get("file", {}).get("path")
         if message.content_type == "image"
         else None,

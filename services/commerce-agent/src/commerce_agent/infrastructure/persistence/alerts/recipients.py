@@ -11,6 +11,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Role, Viewer, Visibility
+from shared.channels.capabilities import kinds_with
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
@@ -29,9 +30,10 @@ _RECIPIENTS: Final = text(
     """
 )
 _SENDING_CHANNEL: Final = text(
-    "SELECT id FROM channels WHERE tenant_id = :tenant AND kind = 'waha' AND active"
+    "SELECT id FROM channels WHERE tenant_id = :tenant AND kind = ANY(:kinds) AND active"
     " AND state = 'working' ORDER BY id LIMIT 1"
-)
+).bindparams(kinds=kinds_with(lambda each: not each.simulated and each.service_window is None))
+"""An alert is free text, so it needs a real number without a service window."""
 # A chat may come under a hidden address alone, if a customer record links it to the number.
 _IS_ALERT_PHONE: Final = Prepared(
     """

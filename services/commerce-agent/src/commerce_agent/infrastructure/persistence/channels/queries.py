@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, select, text
 
-from commerce_agent.application.queries.channel_queries import ChannelRow
+from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic
 from commerce_agent.application.queries.page import (
     Page,
     decode_cursor,
@@ -20,6 +20,17 @@ from shared.persistence.database import Database
 from shared.persistence.tables import channels
 from shared.persistence.unit_of_work import Transaction
 
+_TRAFFIC = text(
+    """
+    SELECT EXISTS (SELECT FROM messages WHERE tenant_id = :tenant AND channel_id = :channel
+                   AND direction = 'in') AS has_received,
+           EXISTS (SELECT FROM conversations c
+                   JOIN sends s ON s.tenant_id = c.tenant_id AND s.conversation_id = c.id
+                   WHERE c.tenant_id = :tenant AND c.channel_id = :channel AND s.ack >= 2)
+               AS has_delivered
+    """
+)
+
 
 class SqlChannelQueries:
     """SQL implementation of `ChannelQueries`. Each call is its own transaction."""
@@ -32,6 +43,12 @@ class SqlChannelQueries:
         if not found:
             raise ChannelNotFound
         return found[0]
+
+    async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic:
+        async with Transaction(self._database, tenant_id) as tx:
+            values = {"tenant": tenant_id, "channel": channel_id}
+            row = (await tx.connection.execute(_TRAFFIC, values)).one()
+        return ChannelTraffic(has_received=row.has_received, has_delivered=row.has_delivered)
 
     async def list(
         self,

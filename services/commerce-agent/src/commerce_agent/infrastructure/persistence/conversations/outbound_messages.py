@@ -15,7 +15,10 @@ from commerce_agent.application.ports.send_store import (
 )
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
+from commerce_agent.infrastructure.persistence.conversations import send_status_sql as status_sql
 from shared.channels.capabilities import capabilities_of
+from shared.channels.choices import Choices
+from shared.channels.events import StatusEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
 from shared.messaging.port import Queue, Task
 from shared.persistence.driver.prepared import Prepared
@@ -223,6 +226,49 @@ class SqlSendStore:
             .limit(1)
         )
         return found
+
+    async def find_reported(self, channel_id: ChannelId, status: StatusEvent) -> EchoedSend | None:
+        return await self._echoed(
+            status_sql.FIND, channel=channel_id, send=status.send_id, native=status.native_id
+        )
+
+    async def record_status(self, send_id: SendId, status: StatusEvent) -> bool:
+        values = {
+            "tenant": self._tenant_id,
+            "send": send_id,
+            "native": status.native_id,
+            "level": status.level,
+            "code": status.error_code,
+            "detail": status.error_detail,
+        }
+        statement = status_sql.RECORD_FAILURE if status.level < 0 else status_sql.RECORD_PROGRESS
+        row = (await self._connection.execute(statement, values)).one_or_none()
+        if row is not None and row.may_be_waiting:
+            await self._tx.enqueue(send_task(send_id, row.conversation_id, row.seq))
+        return row is not None
+
+    async def find_text(self, conversation_id: ConversationId, native_id: str) -> str | None:
+        found: str | None = await self._connection.scalar(
+            select(sends.c.body).where(
+                sends.c.tenant_id == self._tenant_id,
+                sends.c.conversation_id == conversation_id,
+                sends.c.native_id == native_id,
+            )
+        )
+        return found
+
+    async def find_last_choices(self, conversation_id: ConversationId) -> Choices | None:
+        stored = await self._connection.scalar(
+            select(sends.c.choices)
+            .where(
+                sends.c.tenant_id == self._tenant_id,
+                sends.c.conversation_id == conversation_id,
+                sends.c.state == "sent",
+            )
+            .order_by(sends.c.seq.desc())
+            .limit(1)
+        )
+        return Choices.from_json(stored) if stored else None
 
     async def echo(
         self, channel_id: ChannelId, native_id: str, *, call_window: timedelta

@@ -71,7 +71,10 @@ _THREAD = f"""
     FROM messages m WHERE m.tenant_id = :tenant AND m.conversation_id = {{conversation}}
     UNION ALL
     SELECT s.id, 'out', {_FROM_US}, 'message',
-           coalesce(s.media->>'type', 'text'), s.body, coalesce(s.media, '{{{{}}}}'),
+           coalesce(s.media->>'type', 'text'), s.body,
+           coalesce(s.media, CASE WHEN s.choices->>'numbered' = 'true'
+                             THEN jsonb_build_object('choices', s.choices->'options') END,
+                    '{{{{}}}}'),
            s.state, s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
            s.error_code, CASE s.state WHEN 'failed' THEN s.error_detail END,
            false, s.created_at, NULL, NULL, s.created_at

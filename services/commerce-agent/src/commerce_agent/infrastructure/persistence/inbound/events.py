@@ -13,6 +13,7 @@ from commerce_agent.application.ports.inbox import (
     ReceivedEvent,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
+from shared.channels.webhooks import SOURCES
 from shared.kernel.ids import ChannelId, InboxId, new_id
 from shared.messaging.port import Queue, Task
 from shared.persistence.driver.prepared import Prepared
@@ -35,7 +36,7 @@ _UNSETTLED = Prepared(
         SELECT body, source FROM inbox_events WHERE tenant_id = :tenant AND state = 'received'
         ORDER BY received_at LIMIT 1000
     ) AS unsettled
-    WHERE source = 'waha' AND EXISTS (
+    WHERE source = ANY(CAST(:sources AS text[])) AND EXISTS (
         SELECT FROM customer_aliases a WHERE a.tenant_id = :tenant AND a.customer_id = :customer
         AND position(convert_to(split_part(a.address, '@', 1), 'UTF8') IN unsettled.body) > 0)
     LIMIT 100
@@ -68,6 +69,7 @@ class SqlInbox:
             headers=row.headers,
             received_at=row.received_at,
             is_settled=row.state != "received",
+            source=row.source,
         )
 
     async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
@@ -82,9 +84,10 @@ class SqlInbox:
         )
         return result.rowcount == 1
 
-    async def unsettled_of(self, customer_id: CustomerId) -> Sequence[bytes]:
-        values = {"tenant": self._tx.tenant_id, "customer": customer_id}
-        return [row["body"] for row in await _UNSETTLED.fetch(self._tx.connection, values)]
+    async def unsettled_of(self, customer_id: CustomerId) -> Sequence[tuple[str, bytes]]:
+        values = {"tenant": self._tx.tenant_id, "customer": customer_id, "sources": SOURCES}
+        rows = await _UNSETTLED.fetch(self._tx.connection, values)
+        return [(row["source"], row["body"]) for row in rows]
 
     async def put(self, endpoint_id: ChannelId, body: bytes) -> bool:
         inbox_id = InboxId(new_id())

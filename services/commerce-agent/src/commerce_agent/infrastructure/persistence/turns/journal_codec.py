@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.facts import TurnFacts
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.recap import Recap
+from shared.channels.choices import Choices
 from shared.kernel.cart import Cart
 
 _FACTS = TypeAdapter(TurnFacts)
@@ -54,6 +55,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             "reply_to": step.reply_to,
             "picture": step.picture,
             **(step.cart.content() if step.cart else {}),
+            **({"choice_id": step.choice_id} if step.choice_id else {}),
         }
     if isinstance(step, ModelResponseStep):
         return {
@@ -102,6 +104,7 @@ def from_json(kind: str, body: dict[str, Any]) -> JournalStep:
             reply_to=body["reply_to"],
             picture=body.get("picture"),
             cart=Cart.find(body),
+            choice_id=body.get("choice_id"),
         )
     if kind == "model":
         calls = tuple(ToolRequest(**call) for call in body["tool_calls"])
@@ -153,6 +156,7 @@ def _block_to_json(block: Block) -> dict[str, Any]:
         "text": block.text,
         "is_owed": block.is_owed,
         "question": question and [str(question.order_id), question.recap.digest],
+        **({"choices": block.choices.to_json()} if block.choices else {}),
     }
 
 
@@ -164,6 +168,7 @@ def _block_from_json(body: dict[str, Any]) -> Block:
         is_owed=body["is_owed"],
         question=question
         and Question(order_id=OrderId(UUID(question[0])), recap=Recap(question[1])),
+        choices=Choices.from_json(body["choices"]) if "choices" in body else None,
     )
 
 

@@ -1,6 +1,7 @@
 """HMAC signature verification for WhatsApp webhooks."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from datetime import timedelta
 from time import monotonic
 
@@ -8,7 +9,7 @@ from gateway.application.ports.webhook_endpoints import Endpoint, EndpointSource
 from gateway.application.ttl_cache import TtlCache
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import ChannelId, TenantId
-from shared.security.signatures import hmac_sha512_matches
+from shared.security.signatures import hmac_sha512_matches, hub_signature_matches
 
 SECRET_CACHE_TTL = timedelta(seconds=10)
 SECRET_RELOAD_INTERVAL = timedelta(seconds=1)
@@ -16,6 +17,18 @@ SECRET_RELOAD_INTERVAL = timedelta(seconds=1)
 
 SIGNATURE_LENGTH = 128
 """Hexadecimal digits of an HMAC-SHA512."""
+
+
+@dataclass(frozen=True, slots=True)
+class SignatureScheme:
+    """How a provider signs its webhooks."""
+
+    length: int
+    matches: Callable[[str, bytes, str | None], bool]
+
+
+WAHA_SIGNATURE = SignatureScheme(SIGNATURE_LENGTH, hmac_sha512_matches)
+META_SIGNATURE = SignatureScheme(len("sha256=") + 64, hub_signature_matches)
 
 
 class UnknownEndpoint(NotFound):
@@ -31,7 +44,14 @@ class BadSignature(Unauthorized):
 class WebhookAccess:
     """A verifier of WhatsApp webhooks. It caches each tenant's secrets for ten seconds."""
 
-    def __init__(self, source: EndpointSource, *, now: Callable[[], float] = monotonic) -> None:
+    def __init__(
+        self,
+        source: EndpointSource,
+        *,
+        now: Callable[[], float] = monotonic,
+        scheme: SignatureScheme = WAHA_SIGNATURE,
+    ) -> None:
+        self._scheme = scheme
         self._endpoints: TtlCache[TenantId, Sequence[Endpoint] | None] = TtlCache(
             source.of_tenant, ttl=SECRET_CACHE_TTL, now=now
         )
@@ -51,7 +71,7 @@ class WebhookAccess:
             BadSignature: the signature is missing or has the wrong length.
         """
         await self._get(tenant_id, channel_id)
-        if signature is None or len(signature.strip()) != SIGNATURE_LENGTH:
+        if signature is None or len(signature.strip()) != self._scheme.length:
             raise BadSignature
 
     async def verify(
@@ -63,11 +83,11 @@ class WebhookAccess:
             BadSignature: no secret matches, even after reloading them.
         """
         cached = self._endpoints.peek(tenant_id) or await self._endpoints.get(tenant_id)
-        signed_by = _signed_by(_choose(cached, channel_id), body, signature)
+        signed_by = self._signed_by(_choose(cached, channel_id), body, signature)
         if signed_by is None:
             reloaded = await self._reread(tenant_id)
             if reloaded is not cached:
-                signed_by = _signed_by(_choose(reloaded, channel_id), body, signature)
+                signed_by = self._signed_by(_choose(reloaded, channel_id), body, signature)
         if signed_by is None:
             raise BadSignature
         return signed_by
@@ -76,7 +96,9 @@ class WebhookAccess:
         self, tenant_id: TenantId, channel_id: ChannelId | None, body: bytes, signature: str | None
     ) -> ChannelId | None:
         """Verify against cached secrets only. ``None`` means undecided: fall back to `verify`."""
-        return _signed_by(_choose(self._endpoints.peek(tenant_id), channel_id), body, signature)
+        return self._signed_by(
+            _choose(self._endpoints.peek(tenant_id), channel_id), body, signature
+        )
 
     async def endpoint(self, tenant_id: TenantId, channel_id: ChannelId) -> Endpoint:
         """Return a channel's endpoint and secrets, so that the simulator can sign events.
@@ -103,6 +125,15 @@ class WebhookAccess:
     async def _reread(self, tenant_id: TenantId) -> Sequence[Endpoint] | None:
         return await self._endpoints.get_newer(tenant_id, SECRET_RELOAD_INTERVAL)
 
+    def _signed_by(
+        self, endpoints: Sequence[Endpoint], body: bytes, signature: str | None
+    ) -> ChannelId | None:
+        for endpoint in endpoints:
+            for secret in endpoint.secrets:
+                if self._scheme.matches(secret, body, signature):
+                    return endpoint.channel_id
+        return None
+
 
 def _choose(
     endpoints: Sequence[Endpoint] | None, channel_id: ChannelId | None
@@ -113,13 +144,3 @@ def _choose(
         if endpoint.channel_id.int == channel_id.int:  # faster than UUID.__eq__
             return (endpoint,)
     return ()
-
-
-def _signed_by(
-    endpoints: Sequence[Endpoint], body: bytes, signature: str | None
-) -> ChannelId | None:
-    for endpoint in endpoints:
-        for secret in endpoint.secrets:
-            if hmac_sha512_matches(secret, body, signature):
-                return endpoint.channel_id
-    return None

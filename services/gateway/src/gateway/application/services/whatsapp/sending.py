@@ -7,6 +7,7 @@ from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
+from shared.channels.choices import Choices
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
@@ -24,7 +25,14 @@ class WhatsAppSender:
     channels: ChannelQueries
 
     async def to_phone(
-        self, tenant_id: TenantId, phone: str, text: str, *, via: ChannelId | None, actor: str
+        self,
+        tenant_id: TenantId,
+        phone: str,
+        text: str,
+        *,
+        via: ChannelId | None,
+        actor: str,
+        choices: Choices | None = None,
     ) -> tuple[ConversationId, Sequence[SendId]]:
         """Send to a phone number, creating the customer and the conversation if needed.
 
@@ -35,16 +43,26 @@ class WhatsAppSender:
         """
         channel = via or await only_active_channel(self.channels, tenant_id)
         conversation = await self.conversations.open(tenant_id, channel, phone=phone)
-        return await self.to_conversation(tenant_id, conversation.id, text, actor=actor)
+        return await self.to_conversation(
+            tenant_id, conversation.id, text, actor=actor, choices=choices
+        )
 
     async def to_conversation(
-        self, tenant_id: TenantId, conversation_id: ConversationId, text: str, *, actor: str
+        self,
+        tenant_id: TenantId,
+        conversation_id: ConversationId,
+        text: str,
+        *,
+        actor: str,
+        choices: Choices | None = None,
     ) -> tuple[ConversationId, Sequence[SendId]]:
         """Send to an existing conversation.
 
         Raises `ConversationNotFound`, `RecipientOptedOut`, `NothingToSend`.
         """
-        sent = await self.conversations.send_notice(tenant_id, conversation_id, text, actor=actor)
+        sent = await self.conversations.send_notice(
+            tenant_id, conversation_id, text, actor=actor, choices=choices
+        )
         return conversation_id, sent
 
 

@@ -65,6 +65,8 @@ class BadFile(Invalid):
 @dataclass(frozen=True, slots=True)
 class Text:
     text: str
+    choice_id: str | None = None
+    """The id of the button or list row that was tapped; ``text`` is its title."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -216,7 +218,7 @@ class SimulatorService:
     ) -> tuple[MessageContent, Mapping[str, Any]]:
         """Return the message's content for the WAHA event and for the simulator's storage."""
         if isinstance(sent, Text):
-            return MessageContent(body=sent.text), {"type": "text"}
+            return MessageContent(body=sent.text, choice_id=sent.choice_id), {"type": "text"}
         if isinstance(sent, SentCart):
             stored = {"type": "order", **sent.cart.content()}
             return MessageContent(body=sent.note or None, cart=sent.cart), stored

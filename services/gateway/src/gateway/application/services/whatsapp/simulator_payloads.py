@@ -29,6 +29,7 @@ class MessageContent:
     media: MediaAttachment | None = None
     location: Mapping[str, Any] | None = None
     cart: Cart | None = None
+    choice_id: str | None = None
 
 
 def message_event(
@@ -61,6 +62,8 @@ def message_event(
     }
     if said.media is not None:
         payload["media"] = {**asdict(said.media), "error": None}
+    if said.choice_id is not None:
+        payload["_data"]["selectedButtonId"] = said.choice_id
     if said.location is not None:
         payload["location"] = {"live": False, **said.location}
     if said.cart is not None:

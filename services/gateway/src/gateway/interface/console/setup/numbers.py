@@ -8,6 +8,7 @@ from typing import Annotated, Final
 from urllib.parse import urlsplit
 
 from fastapi import Form, Response
+from fastapi.responses import RedirectResponse
 from pydantic import Field
 
 from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelNameTaken
@@ -82,9 +83,10 @@ class PhoneForm(FormModel):
 
 @router.get("")
 async def numbers_page(view: CurrentView) -> Response:
-    numbers = await view.container.channel_queries.list(view.tenant_id, kind="waha", limit=200)
+    channels = await view.container.channel_queries.list(view.tenant_id, limit=200)
+    numbers = [channel for channel in channels.data if not channel.capabilities.simulated]
     waha = None if view.region else await waha_state(view)
-    return await view.page("console/setup/numbers.html", numbers=numbers.data, waha=waha)
+    return await view.page("console/setup/numbers.html", numbers=numbers, waha=waha)
 
 
 @router.post("")
@@ -92,7 +94,7 @@ async def add_number(view: CurrentView, form: Annotated[NumberForm, Form()]) -> 
     """Add a number on the platform's WAHA server and open its page."""
     with errors_by_field(), errors_on("name", ChannelNameTaken):
         channel = await view.container.setup.numbers.add(
-            view.tenant_id, view.shop.slug, form.name or await _free_name(view)
+            view.tenant_id, view.shop.slug, form.name or await free_name(view)
         )
     return await _start_and_open(view, channel.id)
 
@@ -103,7 +105,7 @@ async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form(
         channel, _secret = await view.container.channels.create(
             view.tenant_id,
             kind=ChannelKind.WAHA,
-            name=form.name or await _free_name(view),
+            name=form.name or await free_name(view),
             session=form.session,
             base_url=form.base_url,
             api_key=form.api_key or None,
@@ -115,6 +117,8 @@ async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form(
 async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
     """Render a number's live state and the next step towards a linked phone."""
     channel = await view.container.channels.get(view.tenant_id, channel_id)
+    if channel.kind is ChannelKind.WHATSAPP_CLOUD:
+        return RedirectResponse(f"{_PATH}/cloud/{channel_id}", status_code=303)
     session = await _session(view, channel_id) if channel.active else _state("off")
     is_ours = channel.base_url == view.container.setup.numbers.server
     return await view.page(
@@ -188,7 +192,8 @@ async def change_number(
     return done(_("Number saved"), reload=True)
 
 
-async def _free_name(view: View) -> str:
+async def free_name(view: View) -> str:
+    """Return a name that none of the shop's numbers has."""
     taken = {channel.name for channel in await view.container.channels.list(view.tenant_id)}
     names = chain(["WhatsApp"], (f"WhatsApp {number}" for number in count(2)))
     return next(name for name in names if name not in taken)

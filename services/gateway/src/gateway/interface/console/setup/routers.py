@@ -3,6 +3,7 @@
 from gateway.interface.console.setup import (
     ai,
     checklist,
+    cloud_numbers,
     hours,
     numbers,
     payment_accounts,
@@ -13,5 +14,6 @@ from gateway.interface.console.setup import (
 SETUP_ROUTERS = (
     checklist.public,
     payment_methods.router,
+    cloud_numbers.router,  # before the route that would match "cloud" as a number's id
     *(module.router for module in (checklist, shop, hours, payment_accounts, numbers, ai)),
 )

@@ -4,7 +4,9 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
+from commerce_agent.application.queries.channel_queries import ChannelRow
 from commerce_agent.domain.entities.channel import ChannelKind
+from gateway.application.public_urls import PublicAddresses
 from gateway.crm.dependencies import Addresses, ChannelList, Channels, PathTenant
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -47,16 +49,17 @@ async def create_channel(
     """Create a channel for a WhatsApp number.
 
     Copy `webhook_url` and `webhook_secret` into WAHA's webhook settings; the secret is shown only
-    once. Returns 409 `channel_name_taken` if the shop already uses the name.
+    once. For `whatsapp_cloud`, give Meta the `webhook_url` and your `verify_token`, then call
+    `check`. Returns 409 `channel_name_taken` if the shop already uses the name.
     """
-    fields = body.model_dump(exclude={"kind"})
+    fields = body.settings(body.model_dump(exclude={"kind"}))
     channel, secret = await channels.create(tenant, kind=ChannelKind(body.kind), **fields)
     row = await rows.get(tenant, channel.id)
     set_etag(response, row.version)
     response.headers["location"] = f"/v1/crm/tenants/{tenant}/channels/{channel.id}"
     return ChannelCreated(
-        **vars(ChannelResponse.model_validate(row))
-        | {"webhook_url": addresses.webhook(tenant, channel.id), "webhook_secret": secret}
+        **vars(_to_response(row, tenant, addresses)),
+        webhook_secret="" if body.app_secret else secret,
     )
 
 
@@ -70,7 +73,7 @@ async def list_channels(
 ) -> PageOf[ChannelResponse]:
     """List the shop's channels, oldest first."""
     page = await rows.list(tenant, limit=limit, cursor=cursor)
-    return page_of(page, lambda row: _to_response(row, addresses.webhook(tenant, row.id)))
+    return page_of(page, lambda row: _to_response(row, tenant, addresses))
 
 
 @router.get("/{channel_id}")
@@ -84,7 +87,7 @@ async def get_channel(
     """Get a channel and its connection state."""
     row = await rows.get(tenant, channel_id)
     set_etag(response, row.version)
-    return _to_response(row, addresses.webhook(tenant, channel_id))
+    return _to_response(row, tenant, addresses)
 
 
 @router.patch("/{channel_id}", responses=errors(409, 412))
@@ -103,7 +106,8 @@ async def update_channel(
     `active: false` disables its webhook. Returns 409 `channel_name_taken` if the shop already uses
     the name.
     """
-    await channels.update(tenant, channel_id, **body.changes(), expected_version=expected)
+    changes = body.settings(body.changes())
+    await channels.update(tenant, channel_id, **changes, expected_version=expected)
     return await get_channel(channel_id, tenant, rows, addresses, response)
 
 
@@ -133,5 +137,6 @@ async def end_channel_secret_rotation(
     return await get_channel(channel_id, tenant, rows, addresses, response)
 
 
-def _to_response(row: object, webhook_url: str) -> ChannelResponse:
+def _to_response(row: ChannelRow, tenant: TenantId, addresses: PublicAddresses) -> ChannelResponse:
+    webhook_url = addresses.webhook(tenant, row.id, row.kind)
     return ChannelResponse.model_validate(row).model_copy(update={"webhook_url": webhook_url})

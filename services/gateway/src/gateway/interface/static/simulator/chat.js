@@ -9,8 +9,9 @@ const TYPING_ENDS = 25000;
 const $ = (id) => document.getElementById(id);
 
 export class ChatView {
-  constructor(api) {
+  constructor(api, onChoose) {
     this.api = api;
+    this.onChoose = onChoose;
     this.list = $("messages");
     this.thread = $("thread");
     this.rows = new Map();
@@ -125,9 +126,23 @@ export class ChatView {
     meta.append(time);
     if (message.from_customer) meta.append(ticks(message.status));
     bubble.append(meta);
+    if (message.content.choices) bubble.append(this.#choices(message.content.choices));
     row.append(bubble);
     row.dataset.status = message.status;
     return row;
+  }
+
+  // As on WhatsApp, the buttons of an old message can still be tapped.
+  #choices(choices) {
+    const group = tag("div", "choices");
+    for (const choice of choices) {
+      const button = tag("button", "choice", choice.title);
+      button.type = "button";
+      if (choice.description) button.append(tag("small", "", choice.description));
+      button.addEventListener("click", () => this.onChoose(choice));
+      group.append(button);
+    }
+    return group;
   }
 
   #tick(row, message) {

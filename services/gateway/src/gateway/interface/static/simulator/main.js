@@ -28,7 +28,7 @@ const PEOPLE_EVERY = 10000;
 
 const $ = (id) => document.getElementById(id);
 const api = new Api();
-const chat = new ChatView(api);
+const chat = new ChatView(api, (choice) => sendText(choice.title, choice.id));
 const people = new PeopleView($("people-list"), (customer) => open(customer.address));
 
 let shop = null;
@@ -143,9 +143,9 @@ async function send(message, shown) {
   }
 }
 
-function sendText(text) {
+function sendText(text, choiceId) {
   if (!text.trim()) return;
-  send({ text }, text).catch((error) => {
+  send({ text, choice_id: choiceId }, text).catch((error) => {
     toast(error.message);
     if (!$("text").value) $("text").value = text;
     grow();

@@ -1,0 +1,102 @@
+"""Setting up a Cloud API number: Meta's webhook handshake, the connection test and registration."""
+
+import hmac
+import re
+from dataclasses import dataclass
+from typing import Final
+
+from commerce_agent.application.ports.cloud_numbers import CloudNumbers, NumberCheck
+from commerce_agent.application.services.channels.secrets import ChannelSecrets
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.channel import Channel, ChannelState
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
+from shared.kernel.errors import Conflict, Forbidden, Invalid
+from shared.kernel.ids import ChannelId, TenantId
+from shared.security.crypto import KeyRing
+
+_PIN: Final = re.compile(r"[0-9]{6}")
+
+
+class HandshakeRefused(Forbidden):
+    code = "handshake_refused"
+    message = "The verify token is not the one saved for this number."
+
+
+class NotCloudNumber(Conflict):
+    code = "not_cloud_number"
+    message = "This number does not use Meta's Cloud API."
+
+
+class BadPin(Invalid):
+    code = "bad_pin"
+    message = "The PIN must be six digits."
+
+
+@dataclass(frozen=True, slots=True)
+class CloudSetup:
+    """Every method raises `ChannelNotFound`."""
+
+    uow: UnitOfWorkFactory
+    keys: KeyRing
+    meta: CloudNumbers
+
+    async def verify_token(self, tenant_id: TenantId, channel_id: ChannelId) -> str:
+        """Return the token to enter at Meta. Raises `NotCloudNumber`."""
+        tenant, channel = await self._load(tenant_id, channel_id)
+        return ChannelSecrets.of(tenant, self.keys).verify_token(channel) or ""
+
+    async def accept_handshake(
+        self, tenant_id: TenantId, channel_id: ChannelId, token: str
+    ) -> None:
+        """Record that Meta knows the webhook. Raises `HandshakeRefused`."""
+        async with self.uow(tenant_id) as uow:
+            channel = await uow.channels.get(channel_id)
+            secrets = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
+            saved = secrets.verify_token(channel)
+            if saved is None or not hmac.compare_digest(saved.encode(), token.encode()):
+                raise HandshakeRefused
+            channel.webhook_verified_at = channel.webhook_verified_at or await uow.now()
+            await uow.commit()
+
+    async def check(self, tenant_id: TenantId, channel_id: ChannelId) -> NumberCheck:
+        """Test the settings at Meta, subscribe to the account's events and store the result.
+
+        Raises:
+            NotCloudNumber: the channel is of another kind.
+            MetaUnavailable: nothing is stored.
+        """
+        result = await self.meta.connect(*await self._load(tenant_id, channel_id))
+        state = ChannelState.FAILED if result.problem else ChannelState.WORKING
+        async with self.uow(tenant_id) as uow:
+            channel = await uow.channels.get(channel_id)
+            channel.report_state(
+                state, at=await uow.now(), phone=_phone(result.phone), problem=result.problem
+            )
+            await uow.commit()
+        return result
+
+    async def register(self, tenant_id: TenantId, channel_id: ChannelId, pin: str) -> NumberCheck:
+        """Register the number with its two-step verification PIN, and test it. The PIN is not kept.
+
+        Raises `BadPin`, `NotCloudNumber`, `MetaRefused`, `MetaUnavailable`.
+        """
+        tenant, channel = await self._load(tenant_id, channel_id)
+        if not _PIN.fullmatch(pin):
+            raise BadPin
+        await self.meta.register(tenant, channel, pin)
+        return await self.check(tenant_id, channel_id)
+
+    async def _load(self, tenant_id: TenantId, channel_id: ChannelId) -> tuple[Tenant, Channel]:
+        async with self.uow(tenant_id) as uow:
+            tenant, channel = await uow.tenants.get(tenant_id), await uow.channels.get(channel_id)
+        if channel.business_account_id is None:
+            raise NotCloudNumber
+        return tenant, channel
+
+
+def _phone(displayed: str | None) -> Phone | None:
+    try:
+        return parse_phone("+" + displayed.removeprefix("+")) if displayed else None
+    except BadPhone:  # Meta's test numbers are outside the numbering plans
+        return None

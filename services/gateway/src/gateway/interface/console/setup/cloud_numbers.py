@@ -1,0 +1,126 @@
+"""``/console/settings/numbers/cloud``: connecting a number through Meta's Cloud API."""
+
+import secrets
+from typing import Annotated, Any, Final
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.services.channels.cloud_setup import BadPin
+from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelNameTaken
+from gateway.application.public_urls import PublicAddresses
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.setup.numbers import free_name
+from gateway.interface.console.setup.steps import is_from_setup
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from shared.kernel.ids import ChannelId
+from shared.whatsapp_cloud.errors import MetaRefused
+
+_PATH: Final = "/console/settings/numbers/cloud"
+router = console_router(_PATH, Scope.CHANNELS_WRITE)
+
+
+class CloudForm(FormModel):
+    name: str = Field(default="", max_length=100)
+    phone_number_id: str = Field(max_length=100)
+    business_account_id: str = Field(max_length=100)
+    access_token: str = Field(default="", max_length=500, repr=False)
+    app_secret: str = Field(default="", max_length=500, repr=False)
+    base_url: str = Field(default="", max_length=500)
+
+    def settings(self, *, needs_secrets: bool) -> dict[str, Any]:
+        """Return the filled-in fields as arguments of `ChannelService`. Raises `FieldError`."""
+        for field in ("phone_number_id", "business_account_id"):
+            value = getattr(self, field)
+            if not (value.isascii() and value.isdecimal()) or value[0] == "0" or len(value) > 32:
+                raise FieldError(field, _("Copy the ID from Meta. It is not the phone number."))
+        for field in ("access_token", "app_secret"):
+            value = getattr(self, field)
+            if (needs_secrets and not value) or not (value.isascii() and value.isprintable()):
+                raise FieldError(field, _("Paste it exactly as Meta shows it."))
+        given = {
+            "session": self.phone_number_id,
+            "business_account_id": self.business_account_id,
+            "api_key": self.access_token,
+            "app_secret": self.app_secret,
+            "base_url": self.base_url,
+        }
+        return {name: value for name, value in given.items() if value}
+
+
+class PinForm(FormModel):
+    pin: str = Field(max_length=20, repr=False)
+
+
+@router.get("")
+async def new_cloud_number_page(view: CurrentView) -> Response:
+    is_https = view.container.setup.address.is_https
+    return await view.page("console/setup/cloud_new.html", is_https=is_https)
+
+
+@router.post("")
+async def add_cloud_number(view: CurrentView, form: Annotated[CloudForm, Form()]) -> Response:
+    with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
+        channel, _secret = await view.container.channels.create(
+            view.tenant_id,
+            kind=ChannelKind.WHATSAPP_CLOUD,
+            name=form.name or await free_name(view),
+            verify_token=secrets.token_urlsafe(24),
+            **form.settings(needs_secrets=True),
+        )
+    return done(go_to=f"{_PATH}/{channel.id}" + ("?from=setup" if is_from_setup(view) else ""))
+
+
+@router.get("/{channel_id}")
+async def cloud_number_page(view: CurrentView, channel_id: ChannelId) -> Response:
+    """Render the remaining steps from what is stored. Only the test button calls Meta."""
+    container, tenant_id = view.container, view.tenant_id
+    channel = await container.channel_queries.get(tenant_id, channel_id)
+    addresses = PublicAddresses(container.settings.http.base_url)
+    return await view.page(
+        "console/setup/cloud_number.html",
+        channel=channel,
+        verify_token=await container.cloud_setup.verify_token(tenant_id, channel_id),
+        webhook_url=addresses.webhook(tenant_id, channel_id, channel.kind),
+        traffic=await container.channel_queries.traffic(tenant_id, channel_id),
+        is_https=container.setup.address.is_https,
+    )
+
+
+@router.post("/{channel_id}")
+async def change_cloud_number(
+    view: CurrentView, channel_id: ChannelId, form: Annotated[CloudForm, Form()]
+) -> Response:
+    with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
+        await view.container.channels.update(
+            view.tenant_id, channel_id, name=form.name or None, **form.settings(needs_secrets=False)
+        )
+    await view.container.cloud_setup.check(view.tenant_id, channel_id)
+    return done(_("Number saved"), reload=True)
+
+
+@router.post("/{channel_id}/check")
+async def check_cloud_connection(view: CurrentView, channel_id: ChannelId) -> Response:
+    result = await view.container.cloud_setup.check(view.tenant_id, channel_id)
+    return done() if result.problem else done(_("Meta accepts these details"))
+
+
+@router.post("/{channel_id}/register")
+async def register_with_pin(
+    view: CurrentView, channel_id: ChannelId, form: Annotated[PinForm, Form()]
+) -> Response:
+    try:
+        with errors_on("pin", BadPin):
+            await view.container.cloud_setup.register(view.tenant_id, channel_id, form.pin)
+    except MetaRefused as refusal:
+        raise FieldError("pin", refusal.detail) from refusal
+    return done()
+
+
+@router.post("/{channel_id}/switch-on")
+async def switch_cloud_number_on(view: CurrentView, channel_id: ChannelId) -> Response:
+    await view.container.channels.update(view.tenant_id, channel_id, active=True)
+    return done()

@@ -1,0 +1,257 @@
+"""Parse a Cloud API webhook into channel events.
+
+One body may hold many events, for several numbers. A member that cannot be read becomes an
+`IgnoredEvent`, so that it does not cost the others.
+"""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any, Final, NamedTuple
+from uuid import UUID
+
+from shared.channels.addresses import ChatAddress, of_phone, of_user_id
+from shared.channels.events import (
+    AddressChangedEvent,
+    ChannelEvent,
+    EditedEvent,
+    IgnoredEvent,
+    MarketingPreferenceEvent,
+    MessageEvent,
+    ReactionEvent,
+    RevokedEvent,
+    SessionStatusEvent,
+    StatusEvent,
+    TemplatesChangedEvent,
+)
+from shared.channels.json_fields import (
+    Unreadable,
+    as_dict,
+    as_list,
+    dig,
+    name,
+    read_json,
+    read_timestamp,
+    text,
+)
+from shared.whatsapp_cloud.contents import read_content
+from shared.whatsapp_cloud.errors import Failure, Remedy, classify
+
+_LEVELS: Final = {"failed": -1, "sent": 1, "delivered": 2, "read": 3, "played": 4}
+_PREFERENCES: Final = {"stop": False, "resume": True}
+_ACCOUNT_ENDED: Final = ("ACCOUNT_DELETED", "ACCOUNT_OFFBOARDED", "ACCOUNT_RESTRICTION")
+_MAX_ID_LENGTH: Final = 256
+_MAX_PUSH_NAME_LENGTH: Final = 100
+
+
+def parse_events(body: bytes) -> list[ChannelEvent]:
+    """Read a webhook body into at least one event, in the order given.
+
+    Raises:
+        Unreadable: it is not a webhook of a WhatsApp Business account.
+    """
+    envelope = read_json(body)
+    if envelope.get("object") != "whatsapp_business_account":
+        raise Unreadable("The body is not about a WhatsApp Business account")
+    events = [
+        event
+        for entry in as_list(envelope.get("entry"))
+        for change in as_list(dig(entry, "changes"))
+        for event in _Change.read(entry, change).events()
+    ]
+    return events or [IgnoredEvent(session="", reason="not_used", event="")]
+
+
+class _Person(NamedTuple):
+    """A customer's addresses: the phone number if it is visible, and the user id."""
+
+    chat: ChatAddress
+    alternate: str | None
+    name: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class _Change:
+    field: str
+    session: str
+    value: dict[str, Any]
+
+    @classmethod
+    def read(cls, entry: Any, change: Any) -> "_Change":
+        value = as_dict(dig(change, "value"))
+        session = name(dig(value, "metadata", "phone_number_id")) or name(dig(entry, "id"))
+        return cls(name(dig(change, "field")) or "", session or "", value)
+
+    def events(self) -> Iterator[ChannelEvent]:
+        match self.field:
+            case "messages":
+                yield from (self._message(each, own=False) for each in self._all("messages"))
+                for status in self._all("statuses"):
+                    yield from self._status(status)
+                yield from (self._error(classify(each)) for each in self._all("errors"))
+            case "smb_message_echoes":
+                yield from (self._message(each, own=True) for each in self._all("message_echoes"))
+            case "user_preferences":
+                yield from (self._preference(each) for each in self._all("user_preferences"))
+            case "message_template_status_update" | "template_category_update":
+                yield TemplatesChangedEvent(session=self.session)
+            case "account_update" if _ends_account(self.value):
+                yield self._channel_failed("account_restricted")
+            case _:
+                yield self._ignored("not_used")
+
+    def _message(self, message: dict[str, Any], *, own: bool) -> ChannelEvent:
+        side = "to" if own else "from"
+        person = self._person(message.get(side), message.get(f"{side}_user_id"))
+        native_id = _id(message.get("id"))
+        if message.get("group_id"):
+            return self._ignored("group")
+        if person is None or native_id is None:
+            return self._ignored("unknown_address" if native_id else "unreadable")
+        if person.chat == _address(dig(self.value, "metadata", "display_phone_number")):
+            return self._ignored("own_chat")
+        match message.get("type"):
+            case "reaction" | "edit" | "revoke":
+                return self._message_change(message, native_id, person, own=own)
+            case "system":
+                return self._system(as_dict(message.get("system")), person)
+            case "request_welcome":
+                return self._ignored("protocol")
+        content_type, body, content = read_content(message)
+        return MessageEvent(
+            session=self.session,
+            native_id=native_id,
+            chat=person.chat,
+            alternate=person.alternate,
+            sender=(_address(message.get("from")) or "me") if own else person.chat,
+            from_me=own,
+            source_is_api=False,
+            text=body,
+            content_type=content_type,
+            content=content,
+            reply_to=_id(dig(message, "context", "id")),
+            sent_at=read_timestamp(message.get("timestamp")),
+            push_name=None if own else person.name,
+        )
+
+    def _message_change(
+        self, message: dict[str, Any], native_id: str, person: _Person, *, own: bool
+    ) -> ChannelEvent:
+        kind, sent_at = message["type"], read_timestamp(message.get("timestamp"))
+        target = _id(dig(message, kind, "message_id|original_message_id"))
+        if target is None:
+            return self._ignored("target_unknown")
+        common: dict[str, Any] = {
+            "session": self.session,
+            "chat": person.chat,
+            "alternate": person.alternate,
+            "from_me": own,
+        }
+        if kind == "revoke":
+            return RevokedEvent(native_id=target, **common)
+        if kind == "edit":
+            _, body, _ = read_content(as_dict(dig(message, "edit", "message")))
+            return EditedEvent(native_id=target, text=body, sent_at=sent_at, **common)
+        emoji = text(dig(message, "reaction", "emoji"), 32)
+        return ReactionEvent(
+            native_id=native_id, target_id=target, emoji=emoji, sent_at=sent_at, **common
+        )
+
+    def _system(self, system: dict[str, Any], person: _Person) -> ChannelEvent:
+        new = _address(dig(system, "wa_id|new_wa_id"))
+        if new is None or new == person.chat:
+            new = of_user_id(system.get("user_id"))
+        if new is None or new in (person.chat, person.alternate):
+            return self._ignored("protocol")
+        return AddressChangedEvent(session=self.session, chat=new, alternate=person.chat)
+
+    def _status(self, status: dict[str, Any]) -> Iterator[ChannelEvent]:
+        native_id, level = _id(status.get("id")), _LEVELS.get(name(status.get("status")) or "")
+        if native_id is None or level is None or status.get("recipient_type") == "group":
+            yield self._ignored("ack_unknown")
+            return
+        person = self._person(status.get("recipient_id"), status.get("recipient_user_id"))
+        failure = classify(next(iter(as_list(status.get("errors"))), None)) if level < 0 else None
+        yield StatusEvent(
+            session=self.session,
+            native_id=native_id,
+            chat=person.chat if person else None,
+            from_me=True,
+            level=level,
+            send_id=_uuid(status.get("biz_opaque_callback_data")),
+            error_code=failure.reason if failure else None,
+            error_detail=failure.detail if failure else None,
+        )
+        if failure and _concerns_account(failure):
+            yield self._channel_failed(failure.reason)
+        if failure and person and failure.reason == "marketing_opt_out":
+            yield self._marketing(person, status, allowed=False)
+
+    def _error(self, failure: Failure) -> ChannelEvent:
+        """Read an error that belongs to no message."""
+        if _concerns_account(failure):
+            return self._channel_failed(failure.reason)
+        return self._ignored(f"meta_error_{failure.meta_code}")
+
+    def _preference(self, preference: dict[str, Any]) -> ChannelEvent:
+        person = self._person(preference.get("wa_id"), preference.get("user_id"))
+        allowed = _PREFERENCES.get(name(preference.get("value")) or "")
+        if person is None or allowed is None or preference.get("category") != "marketing_messages":
+            return self._ignored("not_used")
+        return self._marketing(person, preference, allowed=allowed)
+
+    def _marketing(self, person: _Person, source: dict[str, Any], *, allowed: bool) -> ChannelEvent:
+        return MarketingPreferenceEvent(
+            session=self.session,
+            chat=person.chat,
+            alternate=person.alternate,
+            allowed=allowed,
+            sent_at=read_timestamp(source.get("timestamp")),
+        )
+
+    def _person(self, raw_phone: Any, raw_user_id: Any) -> _Person | None:
+        """Identify a customer, completing their addresses from their entry in ``contacts``."""
+        phone, user = _address(raw_phone), of_user_id(raw_user_id) or of_user_id(raw_phone)
+        display_name = None
+        for contact in self._all("contacts"):
+            its_phone, its_user = _address(contact.get("wa_id")), of_user_id(contact.get("user_id"))
+            if (phone and phone == its_phone) or (user and user == its_user):
+                phone, user = phone or its_phone, user or its_user
+                display_name = name(dig(contact, "profile", "name|username"))
+                break
+        if (chat := phone or user) is None:
+            return None
+        short_name = display_name and display_name[:_MAX_PUSH_NAME_LENGTH].rstrip()
+        return _Person(chat, user if phone else None, short_name)
+
+    def _all(self, key: str) -> list[dict[str, Any]]:
+        return [as_dict(each) for each in as_list(self.value.get(key))]
+
+    def _channel_failed(self, problem: str) -> ChannelEvent:
+        return SessionStatusEvent(session=self.session, status="failed", problem=problem)
+
+    def _ignored(self, reason: str) -> ChannelEvent:
+        return IgnoredEvent(session=self.session, reason=reason, event=self.field)
+
+
+def _ends_account(update: dict[str, Any]) -> bool:
+    is_banned = dig(update, "ban_info", "waba_ban_state") == "DISABLE"
+    return is_banned or update.get("event") in _ACCOUNT_ENDED
+
+
+def _concerns_account(failure: Failure) -> bool:
+    return failure.remedy in (Remedy.ALERT, Remedy.HOLD)
+
+
+def _address(phone: Any) -> ChatAddress | None:
+    return of_phone(phone) if isinstance(phone, str) else None
+
+
+def _id(value: Any) -> str | None:
+    return text(value, _MAX_ID_LENGTH)
+
+
+def _uuid(value: Any) -> UUID | None:
+    try:
+        return UUID(value) if isinstance(value, str) else None
+    except ValueError:
+        return None

@@ -1,0 +1,132 @@
+"""A shop on the Cloud API: the gateway, the agent and the messenger around a fake Meta."""
+
+import asyncio
+from dataclasses import dataclass
+from datetime import timedelta
+from types import SimpleNamespace
+from typing import Any
+
+import httpx2
+import pytest_asyncio
+
+from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
+from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
+from messenger.bootstrap import make_routes
+from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings, WahaSettings
+from shared.messaging.port import Postpone, Queue
+from shared.security.crypto import KeyRing
+from shared.security.outbound import safe_transport
+from tests.integration.commerce_agent.agent.conftest import (  # noqa: F401
+    gateways,
+    open_shop,
+    provider,
+)
+from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.gateway.conftest import PEPPER, a_key, running
+from tests.support import fake_meta, rows
+from tests.support import meta_webhooks as hooks
+from tests.support.fake_meta import FakeMeta
+
+CREDENTIALS = {
+    "phone_number_id": fake_meta.PHONE_NUMBER_ID,
+    "business_account_id": fake_meta.BUSINESS_ACCOUNT_ID,
+    "access_token": fake_meta.ACCESS_TOKEN,
+    "app_secret": fake_meta.APP_SECRET,
+    "verify_token": fake_meta.VERIFY_TOKEN,
+}
+
+
+@dataclass
+class CloudShop:
+    desk: Desk
+    meta: FakeMeta
+    http: httpx2.AsyncClient
+    key: dict[str, str]
+    messenger: Any
+    channel: Any = None
+
+    @property
+    def db(self):
+        return self.desk.db
+
+    async def api(self, method, path="", **options):
+        """Call a route below the shop's channels, or any route given in full."""
+        base = "" if path.startswith("/v1") else f"/v1/crm/tenants/{self.desk.tenant}/channels"
+        return await self.http.request(method, base + path, headers=self.key, **options)
+
+    async def add_number(self, name="Resmi", **changes):
+        body = {"kind": "whatsapp_cloud", "name": name, "base_url": self.meta.url}
+        return await self.api("POST", json=body | CREDENTIALS | changes)
+
+    async def post(self, *changes):
+        """Deliver one webhook and let the agent do all that follows from it."""
+        body = hooks.body(*changes)
+        url = self.channel["webhook_url"]
+        response = await self.http.post(url, content=body, headers=hooks.signed(body))
+        assert response.status_code == 200, response.text
+        await self.desk.drain()
+
+    async def chat(self, *messages):
+        """Deliver messages and return the replies that Meta accepted."""
+        before = len(self.meta.sent)
+        await self.post(hooks.change(messages=list(messages)))
+        await self.send_all()
+        return self.meta.sent[before:]
+
+    async def notify(self, text="Pesanan siap", **more):
+        """Queue a notification and return its send id."""
+        body = {"to": f"+{hooks.PHONE}", "channel_id": self.channel["id"], "text": text} | more
+        response = await self.api("POST", "/v1/whatsapp/send", json=body)
+        assert response.status_code == 202, response.text
+        return response.json()["send_ids"][0]
+
+    async def send_all(self):
+        """Run the messenger until nothing is due."""
+        queue = self.desk.work.queue
+        while claims := await queue.claim(Queue.WA_MESSAGES, 1, wait=timedelta(0)):
+            try:
+                await self.messenger[claims[0].kind].handle(claims[0])
+            except Postpone as postponed:
+                await queue.release(claims[0], delay=postponed.delay)
+
+    async def send_row(self, send_id, *columns):
+        [row] = await self.db.fetch("SELECT * FROM sends WHERE id = $1", send_id)
+        return tuple(row[column] for column in columns)
+
+    async def channel_state(self):
+        channel = (await self.api("GET", f"/{self.channel['id']}")).json()
+        return channel["state"], channel["problem"]
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def meta():
+    async with FakeMeta() as server:
+        yield server
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shop(test_database, open_shop, meta, tmp_path):  # noqa: F811
+    hosts = (meta.host,)
+    settings = PlatformSettings(
+        database=test_database.settings,
+        security=SecuritySettings(
+            master_key=rows.MASTER_KEY, api_key_pepper=PEPPER, outbound_allow_hosts=hosts
+        ),
+        http=HttpSettings(media_dir=tmp_path),
+        waha=WahaSettings(send_pace_seconds=0),
+    )
+    files = CloudChannelFiles(GraphClients(KeyRing(rows.MASTER_KEY), hosts, timedelta(seconds=5)))
+    async with (
+        open_shop(media_dir=tmp_path, resources={"files": files}) as desk,
+        running(settings) as http,
+        safe_transport(hosts) as transport,
+    ):
+        messenger = make_routes(
+            settings, desk.work.database, desk.cache, transport, sleep=lambda _: asyncio.sleep(0)
+        )
+        key = await a_key(test_database, SimpleNamespace(id=desk.tenant))
+        opened = CloudShop(desk, meta, http, key, messenger)
+        created = await opened.add_number()
+        assert created.status_code == 201, created.text
+        opened.channel = created.json()
+        yield opened

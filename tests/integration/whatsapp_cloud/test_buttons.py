@@ -1,0 +1,70 @@
+"""Recap buttons, lists, and numbered text on a channel without buttons."""
+
+import json
+
+from tests.support.meta_webhooks import PHONE, tap, text
+
+CHOICES = [{"id": f"hari:{day}", "title": day} for day in ("Senin", "Selasa", "Rabu", "Kamis")]
+
+
+async def recap_buttons(shop, *messages):
+    for each in messages:
+        replies = await shop.chat(text(each))
+    recap = replies[-1]
+    assert "Balas *YA*" in recap.text
+    confirm, change = (each["reply"] for each in recap.json["interactive"]["action"]["buttons"])
+    return [
+        lambda button=button: tap(button["id"], button["title"], context={"id": recap.id})
+        for button in (confirm, change)
+    ]
+
+
+async def orders(shop):
+    return [tuple(row) for row in await shop.db.fetch("SELECT status, total FROM orders")]
+
+
+async def test_only_the_confirm_button_of_the_current_recap_places_the_order(shop):
+    old_confirm, change = await recap_buttons(
+        shop, "pesan 2 es kopi susu gula aren", "ambil sendiri"
+    )
+    assert [reply.text for reply in await shop.chat(change())] == [
+        "Baik, Kak. Apa yang mau diubah?"
+    ]
+    confirm, _ = await recap_buttons(shop, "tambah 1 es kopi susu gula aren", "ambil sendiri")
+
+    [refusal] = await shop.chat(old_confirm())
+    assert "ringkasan terbaru" in refusal.text
+    await shop.chat(old_confirm(), text("ya"))
+    assert [status for status, _ in await orders(shop)] == ["draft"]
+
+    await shop.chat(confirm())
+    placed = await orders(shop)
+    assert placed == [("confirmed", 75_000)]
+    [again] = await shop.chat(confirm())
+    assert "tidak ada pesanan baru" in again.text
+    assert await orders(shop) == placed
+
+
+async def test_a_typed_yes_still_places_the_order(shop):
+    await recap_buttons(shop, "pesan 2 es kopi susu gula aren", "ambil sendiri")
+    await shop.chat(text("ya"))
+    assert await orders(shop) == [("confirmed", 50_000)]
+
+
+async def test_choices_go_as_a_list_or_as_numbered_text_whose_number_is_understood(shop):
+    await shop.chat(text("halo"))
+    await shop.notify("Kapan diantar?", choices=CHOICES, list_label="Pilih hari")
+    await shop.send_all()
+    action = shop.meta.sent[-1].json["interactive"]["action"]
+    assert action == {"button": "Pilih hari", "sections": [{"rows": CHOICES}]}
+
+    on_waha = await shop.notify(
+        "Kapan diantar?", choices=CHOICES, channel_id=str(shop.desk.channel)
+    )
+    assert await shop.send_row(on_waha, "body") == (
+        "Kapan diantar?\n\n1. Senin\n2. Selasa\n3. Rabu\n4. Kamis",
+    )
+    await shop.desk.all_sent()
+    await shop.desk.hears("2", "5", chat=f"{PHONE}@c.us")
+    found = await shop.db.fetch("SELECT content FROM messages WHERE body IN ('2', '5') ORDER BY id")
+    assert [json.loads(row[0]).get("row_id") for row in found] == ["hari:Selasa", None]

@@ -1,0 +1,49 @@
+"""The set-up pages of a Cloud API number."""
+
+import re
+from types import SimpleNamespace
+
+from tests.integration.gateway.console.conftest import console_member, field_errors
+from tests.integration.whatsapp_cloud.conftest import CREDENTIALS
+from tests.support import meta_webhooks as hooks
+
+PAGE = "/console/settings/numbers/cloud"
+
+
+async def test_the_pages_lead_from_metas_details_to_a_delivered_reply(shop):
+    _, owner = await console_member(shop.db, SimpleNamespace(id=shop.desk.tenant))
+    owner["accept-language"] = "en"
+    await shop.db.execute("UPDATE tenants SET language = 'en'")
+    form = {name: value for name, value in CREDENTIALS.items() if name != "verify_token"}
+    form["base_url"] = shop.meta.url
+
+    async def post(path, **data):
+        return await shop.http.post(path, data=data, headers=owner)
+
+    async def page(path):
+        return (await shop.http.get(path, headers=owner)).text
+
+    assert "whatsapp_business_messaging" in await page(PAGE)
+    refused = await post(PAGE, **form | {"phone_number_id": "0812 3456"})
+    assert list(field_errors(refused)) == ["phone_number_id"]
+    await post(PAGE, **form | {"app_secret": "salah", "name": "Toko"})
+    shop.channel = (await shop.api("GET")).json()["data"][-1]
+    own = f"{PAGE}/{shop.channel['id']}"
+    assert own in await page("/console/settings/numbers")
+
+    await post(f"{own}/check")
+    assert "The app secret is not that of the app" in await page(own)
+    await post(own, **form | {"access_token": ""})
+    shown = await page(own)
+    assert shown.count("Not done yet") == 2
+    assert CREDENTIALS["access_token"] not in shown
+
+    token = re.search(r"Verify token</strong>.*?>([\w-]{32})<", shown, re.DOTALL)[1]
+    query = {"hub.mode": "subscribe", "hub.challenge": "7", "hub.verify_token": token}
+    assert (await shop.http.get(shop.channel["webhook_url"], params=query)).text == "7"
+    assert (await page(own)).count("Not done yet") == 1
+
+    [reply, *_] = await shop.chat(hooks.text("halo"))
+    assert "No reply has been delivered yet" in await page(own)
+    await shop.post(hooks.change(statuses=[hooks.status(reply.id, "delivered")]))
+    assert "The number is ready" in await page(own)

@@ -1,0 +1,74 @@
+"""Meta's webhooks, from the gateway to the stored message."""
+
+import json
+
+from tests.support import meta_webhooks as hooks
+from tests.support.fake_meta import DISPLAY_NUMBER
+from tests.support.meta_webhooks import PHONE, USER_ID, change, message, text
+
+JPEG = b"\xff\xd8\xff\xe0 a photo"
+
+
+async def stored(shop, column="body"):
+    query = f"SELECT {column} FROM messages ORDER BY sent_at, inbox_sequence, id"
+    return [row[0] for row in await shop.db.fetch(query)]
+
+
+async def test_a_body_with_many_events_is_stored_once_in_order_and_by_number(shop):
+    second = (await shop.add_number("Cabang", phone_number_id="777")).json()
+    first = change(messages=[text("satu"), {"broken": True}, text("dua"), text("tiga")])
+    await shop.post(
+        first,
+        change(number="777", messages=[text("cabang", sender="6281200000009")]),
+        change("calls"),
+    )
+    await shop.post(first, change(number="888", messages=[text("bukan nomor toko")]))
+
+    assert await stored(shop) == ["satu", "dua", "tiga", "cabang"]
+    assert str((await stored(shop, "channel_id"))[-1]) == second["id"]
+    assert await shop.desk.count("turns") == 2
+    settled = await shop.db.fetch("SELECT state, reason FROM inbox_events ORDER BY sequence")
+    assert [tuple(row) for row in settled] == [("stored", None), ("parked", "no_channel")]
+
+
+async def test_a_user_without_a_number_is_answered_and_recognised_when_it_appears(shop):
+    [reply, *_] = await shop.chat(text("halo", sender=None))
+    assert (reply.json["recipient"], "to" in reply.json) == (USER_ID, False)
+
+    contacts = [{"wa_id": PHONE, "user_id": USER_ID, "profile": {"name": "Ani"}}]
+    await shop.post(change(contacts=contacts, messages=[text("ini nomor saya")]))
+    moved = {"type": "user_changed_number", "wa_id": "6281299990000"}
+    await shop.post(change(messages=[message("system", moved)]))
+
+    assert [tuple(row) for row in await shop.db.fetch("SELECT name, phone FROM customers")] == [
+        ("Ani", f"+{PHONE}")
+    ]
+    assert await shop.db.fetchval("SELECT array_agg(address) FROM conversations") == [
+        "6281299990000@c.us"
+    ]
+
+
+async def test_media_is_fetched_by_id_and_the_token_stays_on_the_configured_server(shop):
+    photo = {"id": shop.meta.add_media(JPEG, "image/jpeg"), "mime_type": "image/jpeg"}
+    await shop.post(change(messages=[message("image", photo), message("image", {"id": "404"})]))
+    async with type(shop.meta)() as elsewhere:
+        shop.meta.media_url = elsewhere.url
+        await shop.post(change(messages=[message("image", photo)]))
+        assert elsewhere.calls == []
+
+    kept, *lost = [json.loads(content)["file"] for content in await stored(shop, "content")]
+    assert (kept["mimetype"], kept["size"]) == ("image/jpeg", len(JPEG))
+    assert lost == [{"problem": "file_gone"}] * 2
+
+
+async def test_a_quote_gets_its_text_and_a_reply_from_the_business_app_pauses_the_ai(shop):
+    [reply, *_] = await shop.chat(text("halo"))
+    assert shop.meta.read[0][0] == (await stored(shop, "native_id"))[0]
+    await shop.chat(text("maksudnya?", context={"id": reply.id}))
+    assert json.loads((await stored(shop, "content"))[-1])["quoted"]["text"] == reply.text
+
+    echo = hooks.text("Saya bantu ya", sender=DISPLAY_NUMBER, to=PHONE)
+    await shop.post(change("smb_message_echoes", message_echoes=[echo]))
+
+    assert await shop.db.fetchval("SELECT owner FROM conversations") == "paused"
+    assert await shop.chat(text("oke, ditunggu")) == []
