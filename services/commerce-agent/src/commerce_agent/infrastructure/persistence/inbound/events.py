@@ -32,7 +32,7 @@ A turn adds this to statements that it sends anyway, and searches the events onl
 """
 _UNSETTLED = Prepared(
     """
-    SELECT body FROM (
+    SELECT source, body FROM (
         SELECT body, source FROM inbox_events WHERE tenant_id = :tenant AND state = 'received'
         ORDER BY received_at LIMIT 1000
     ) AS unsettled
