@@ -4,6 +4,7 @@ import json
 
 from tests.support.meta_webhooks import PHONE, tap, text
 
+PRICE = 15000
 CHOICES = [{"id": f"hari:{day}", "title": day} for day in ("Senin", "Selasa", "Rabu", "Kamis")]
 
 
@@ -24,13 +25,11 @@ async def orders(shop):
 
 
 async def test_only_the_confirm_button_of_the_current_recap_places_the_order(shop):
-    old_confirm, change = await recap_buttons(
-        shop, "pesan 2 es kopi susu gula aren", "ambil sendiri"
-    )
+    old_confirm, change = await recap_buttons(shop, "pesan 2 kopi tubruk", "ambil sendiri")
     assert [reply.text for reply in await shop.chat(change())] == [
         "Baik, Kak. Apa yang mau diubah?"
     ]
-    confirm, _ = await recap_buttons(shop, "tambah 1 es kopi susu gula aren", "ambil sendiri")
+    confirm, _ = await recap_buttons(shop, "tambah 1 kopi tubruk", "ambil sendiri")
 
     [refusal] = await shop.chat(old_confirm())
     assert "ringkasan terbaru" in refusal.text
@@ -39,16 +38,16 @@ async def test_only_the_confirm_button_of_the_current_recap_places_the_order(sho
 
     await shop.chat(confirm())
     placed = await orders(shop)
-    assert placed == [("confirmed", 75_000)]
+    assert placed == [("confirmed", 3 * PRICE)]
     [again] = await shop.chat(confirm())
     assert "tidak ada pesanan baru" in again.text
     assert await orders(shop) == placed
 
 
 async def test_a_typed_yes_still_places_the_order(shop):
-    await recap_buttons(shop, "pesan 2 es kopi susu gula aren", "ambil sendiri")
+    await recap_buttons(shop, "pesan 2 kopi tubruk", "ambil sendiri")
     await shop.chat(text("ya"))
-    assert await orders(shop) == [("confirmed", 50_000)]
+    assert await orders(shop) == [("confirmed", 2 * PRICE)]
 
 
 async def test_choices_go_as_a_list_or_as_numbered_text_whose_number_is_understood(shop):
