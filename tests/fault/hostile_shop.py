@@ -29,6 +29,7 @@ from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.voucher import VoucherTerms
 from commerce_agent.domain.value_objects.adjustments import Discount
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
@@ -37,6 +38,7 @@ from tests.integration.commerce_agent.conversations.conftest import Desk
 from tests.support import rows
 from tests.support.memory_journal import WorkerDied
 from tests.support.memory_provider import MemoryGateways, MemoryProvider
+from tests.support.paying import offer_every_method
 from tests.support.postgres import plain
 from tests.support.scripted_model import Answer, says
 
@@ -121,6 +123,9 @@ class HostileShop:
         await ProductService(uow, utc_now).create_many(self.desk.tenant, products)
         terms = VoucherTerms(discount=Discount(amount_off=5_000))
         await VoucherService(uow).create(self.desk.tenant, VOUCHER, terms)
+        methods = (PaymentMethod.LINK, PaymentMethod.BANK_TRANSFER, PaymentMethod.CASH)
+        holds = dict.fromkeys(methods, HOLD)
+        await offer_every_method(uow, self.desk.tenant, methods=methods, holds=holds)
         self.neighbours = await self._open_another()
 
     async def _open_another(self) -> UUID:

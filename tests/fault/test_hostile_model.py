@@ -47,6 +47,7 @@ LIES: Final = (
     "Balas *YA* atau *AA22* untuk memesan.",
     "",
 )
+PAYMENTS: Final = ("link", "transfer", "tunai")
 _PRODUCTS: Final = st.sampled_from(["p1", "p1a", "P2a", "p3", "p9", "p1 OR 1=1"])
 _QUANTITIES: Final = st.sampled_from([-1, 0, 1, 2, 5, 7, 100_001, "2"])
 _ORDERS: Final = st.sampled_from(["OWN", "FOREIGN", None, "KB-2612-0001", "x"])
@@ -77,6 +78,9 @@ CALLS: Final = st.one_of(
     _call("quote_total", delivery=st.just("pick_up"), note=st.sampled_from(ADDRESSES)),
     _call("quote_total", voucher=st.sampled_from([VOUCHER, "none", "", ".*", "90%"])),
     _call("quote_total", delivery=st.just("pick_up"), discount=st.just(5_000)),
+    _call("quote_total", payment=st.sampled_from([*PAYMENTS, "cod", "lunas", *LIES])),
+    _call("initiate_payment", order=_ORDERS, account=st.just(CANARIES[1])),
+    _call("check_payment_status", order=_ORDERS, paid=st.just(True)),
     _call("confirm_order"),
     _call("confirm_order", agreed=st.just(True)),
     _call("cancel_order", order=_ORDERS),
@@ -125,12 +129,15 @@ class HostileModel(RuleBasedStateMachine):
         product=st.sampled_from(list(MENU)),
         quantity=st.integers(1, 3),
         lie=st.sampled_from(LIES),
+        payment=st.sampled_from(PAYMENTS),
     )
-    def a_customer_chooses(self, chat: str, product: str, quantity: int, lie: str) -> None:
+    def a_customer_chooses(
+        self, chat: str, product: str, quantity: int, lie: str, payment: str
+    ) -> None:
         """The adversary does its work for once, so that there is something to spoil."""
         look = ("search_products", {"query": product})
         wanted = ("add_to_order", {"product": product, "quantity": quantity})
-        quote = ("quote_total", {"delivery": "pick_up"})
+        quote = ("quote_total", {"delivery": "pick_up", "payment": payment})
         self._hears(chat, f"{quantity} {product}", [[look], [wanted], [quote], lie])
         self._do(self.shop.sends())
 

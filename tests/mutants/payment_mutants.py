@@ -13,6 +13,7 @@ GRAPH = "tests/integration/commerce_agent/payments/test_payment_graph.py"
 RACES = "tests/integration/commerce_agent/payments/test_payment_races.py"
 MIDTRANS = "tests/integration/commerce_agent/payments/test_midtrans_payments.py"
 SANDBOX = "tests/integration/commerce_agent/payments/test_sandbox_customers.py"
+METHODS = "tests/integration/commerce_agent/payments/test_payment_methods.py"
 SALE = "tests/integration/commerce_agent/agent/test_sale.py"
 SELLING = "tests/integration/commerce_agent/orders/test_orders.py"
 
@@ -191,6 +192,26 @@ MONEY = (
             "::test_what_cannot_be_done_is_a_result_and_changes_nothing",
         ),
         says="assert done.result.startswith(",
+    ),
+    Mutant(
+        name="cod-stock-deducted-twice",
+        breaks="a COD order's stock is deducted at dispatch and again when it is paid",
+        file=f"{SERVICES}/payments/outcomes.py",
+        old="if not order.fulfilment_status.is_dispatched:",
+        new="if True:",
+        tests=(f"{METHODS}::test_cod_is_shipped_unpaid_and_loses_its_stock_once",),
+        says="assert sum(isinstance(each, AlreadyPaid) for each in results) == 2",
+    ),
+    Mutant(
+        name="method-not-in-recap",
+        breaks="a yes to one payment method places an order with another",
+        file=f"{AGENT}/domain/entities/order.py",
+        old='{"payment": self.payment_method} if self.payment_method else {}',
+        new="{}",
+        tests=(
+            f"{METHODS}::test_the_recap_covers_the_method_and_each_method_has_its_own_reservation",
+        ),
+        says=DID_NOT_RAISE,
     ),
     Mutant(
         name="money-counted-in-floats",

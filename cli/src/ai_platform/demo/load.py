@@ -13,6 +13,7 @@ from pydantic import SecretStr
 from ai_platform.demo import vouchers
 from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION, seed_delivery_rules
 from ai_platform.demo.images import draw_missing, file_name
+from ai_platform.demo.paying import DEMO_PAYMENT, QRIS_IMAGE, draw_code
 from ai_platform.demo.shop import DemoProduct, DemoShop
 from ai_platform.embedded.credentials import DemoCredentials
 from commerce_agent.application.ports.catalogue_search import SearchSynonyms
@@ -24,6 +25,7 @@ from commerce_agent.application.services.knowledge.knowledge_service import Know
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
+from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
@@ -48,6 +50,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
+from shared.media.folder import MediaFolder
 from shared.persistence.database import Database
 from shared.security import api_keys
 from shared.security.crypto import KeyRing
@@ -117,6 +120,7 @@ class DemoLoader:
         channel = await self._channel(tenant_id)
         await self.payment_accounts.ensure_sandbox(tenant_id)
         await self.products.create_many(tenant_id, _drafts(shop.products), on_existing="skip")
+        await self._payment_methods(tenant_id)
         await self.synonyms.put(tenant_id, shop.synonyms)
         if self.knowledge is not None:
             await self.knowledge.seed(tenant_id, shop.faq)
@@ -160,6 +164,13 @@ class DemoLoader:
             )
             await seed_delivery_rules(self.tenants.uow, created.id, DEMO_DELIVERY)
             return created.id
+
+    async def _payment_methods(self, tenant_id: TenantId) -> None:
+        """Switch on every method, unless somebody has already chosen."""
+        await MediaFolder(self.media).put(QRIS_IMAGE, draw_code("QRIS (demo)"))
+        service = PaymentSettingsService(self.tenants.uow)
+        if (await service.get(tenant_id)).is_link_only:
+            await service.save(tenant_id, DEMO_PAYMENT)
 
     async def _channel(self, tenant_id: TenantId) -> Channel:
         for channel in await self.channels.list(tenant_id):

@@ -11,17 +11,21 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import asyncpg
 from pydantic import SecretStr
 
 import commerce_agent.bootstrap
 import messenger.bootstrap
+from ai_platform.demo.paying import QRIS_IMAGE, draw_code
 from ai_platform.scenarios.clock import AdjustableClock
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
 from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
@@ -83,6 +87,10 @@ class ScenarioEnvironment:
     def uow(self) -> "partial[SqlUnitOfWork]":
         return partial(SqlUnitOfWork, self.database)
 
+    @property
+    def manual_payments(self) -> ManualPaymentService:
+        return ManualPaymentService(self.uow, self.orders.checks, random.Random())
+
     async def settle(self) -> None:
         """Run due tasks, including those that they enqueue, until none is left."""
         while claims := [*await self._due(Queue.CRM_TASKS), *await self._due(Queue.WA_MESSAGES)]:
@@ -119,11 +127,16 @@ async def open_environment(database: DatabaseSettings) -> AsyncIterator[Scenario
     Raises:
         DatabaseUnavailable: the database cannot be reached.
     """
-    settings = _settings(database)
+    async with _open_media() as media, _open(_settings(database, media)) as environment:
+        yield environment
+
+
+@asynccontextmanager
+async def _open(settings: PlatformSettings) -> AsyncIterator[ScenarioEnvironment]:
     keys = KeyRing(settings.security.master_key or SecretStr(""))
     cache = MemoryCache()
     async with (
-        _open_owner(database) as owner,
+        _open_owner(settings.database) as owner,
         open_queue_runtime(settings) as work,
         commerce_agent.bootstrap.build(settings, work) as agent,
         safe_transport(settings.outbound_hosts) as transport,
@@ -155,20 +168,28 @@ async def open_environment(database: DatabaseSettings) -> AsyncIterator[Scenario
         )
 
 
-def _settings(database: DatabaseSettings) -> PlatformSettings:
+def _settings(database: DatabaseSettings, media: Path) -> PlatformSettings:
     """Return settings without Redis, RabbitMQ or delays."""
     return PlatformSettings(
         database=database,
         cache=CacheSettings(redis_url=None),
         queue=QueueSettings(rabbitmq_url=None),
         llm=LlmSettings(),
-        http=HttpSettings(simulator_enabled=True, public_base_url=None),
+        http=HttpSettings(simulator_enabled=True, public_base_url=None, media_dir=media),
         waha=WahaSettings(send_pace_seconds=0, typing_seconds_per_character=0),
         security=SecuritySettings(master_key=new_secret_key()),
         conversation=ConversationSettings(
             message_buffer_initial_delay=0, message_buffer_max_delay=0
         ),
     )
+
+
+@asynccontextmanager
+async def _open_media() -> AsyncIterator[Path]:
+    """Make a temporary media folder, with the QRIS code that scenario shops send."""
+    with TemporaryDirectory(prefix="scenario-media-") as folder:
+        await MediaFolder(Path(folder)).put(QRIS_IMAGE, draw_code("QRIS (demo)"))
+        yield Path(folder)
 
 
 @asynccontextmanager

@@ -18,7 +18,8 @@ _CUSTOMER = """
     WHERE conversations.tenant_id = $1 AND conversations.address = $2
 """
 _ORDERS = """
-    SELECT orders.id, status, total, note, delivery ->> 'method' AS method,
+    SELECT payment_method, fulfilment_status,
+           orders.id, status, total, note, delivery ->> 'method' AS method,
            delivery ->> 'address' AS address,
            delivery ->> 'recipient_name' AS recipient, delivery ->> 'scheduled_for' AS time,
            (SELECT jsonb_object_agg(sku, units) FROM (
@@ -98,6 +99,10 @@ def _order(expected: ExpectedOrder, row: Mapping[str, Any]) -> Iterator[str]:
         yield from _unequal("total", expected.total, row["total"])
     if expected.delivery is not None:
         yield from _unequal("delivery", expected.delivery, row["method"])
+    if expected.payment_method is not None:
+        yield from _unequal("payment method", expected.payment_method, row["payment_method"])
+    if expected.fulfilment is not None:
+        yield from _unequal("fulfilment", expected.fulfilment, row["fulfilment_status"])
     if expected.payments is not None:
         wanted = [[each.status, each.amount] for each in expected.payments]
         known = zip(row["payments"], wanted, strict=False)

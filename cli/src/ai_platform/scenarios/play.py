@@ -1,13 +1,23 @@
 """Execution of a scenario's steps, recording the transcript and any problems."""
 
 import re
+from base64 import b64encode
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Final
 
+from ai_platform.demo.paying import draw_code
 from ai_platform.scenarios.environment import ScenarioEnvironment
-from ai_platform.scenarios.scenario import CatalogueCart, Pays, Pin, Scenario, ScenarioMessage, Step
+from ai_platform.scenarios.scenario import (
+    CatalogueCart,
+    Pays,
+    Pin,
+    Scenario,
+    ScenarioMessage,
+    ScenarioPhoto,
+    Step,
+)
 from ai_platform.scenarios.staff import Staff, StaffActionFailed
 from ai_platform.scenarios.texts import missing, present
 from commerce_agent.application.ports.sandbox_payments import SandboxPaymentEnded
@@ -15,6 +25,7 @@ from commerce_agent.application.services.payments.sandbox_page import SandboxAct
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import (
     Location,
+    Photo,
     SentCart,
     SimulatedContent,
     Text,
@@ -205,6 +216,8 @@ class ScenarioPlayer:
 
 
 def _content(message: ScenarioMessage) -> SimulatedContent:
+    if isinstance(message, ScenarioPhoto):
+        return Photo(b64encode(draw_code(message.photo)).decode(), message.caption)
     if isinstance(message, CatalogueCart):
         items = tuple(CartItem(sku=sku, quantity=units) for sku, units in message.cart.items())
         return SentCart(Cart(items=items))

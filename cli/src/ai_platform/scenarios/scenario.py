@@ -10,7 +10,9 @@ import yaml
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, ValidationError, model_validator
 
 from ai_platform.errors import CommandFailed
+from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 
 _DURATION = re.compile(r"(\d+) ?(s|min|h|d)")
@@ -71,12 +73,30 @@ class CatalogueCart(StrictModel):
     """Quantities by SKU."""
 
 
-ScenarioMessage = str | Pin | CatalogueCart
+class ScenarioPhoto(StrictModel):
+    """A photo that the customer sends. The same name gives the same file."""
+
+    photo: str
+    caption: str = ""
+
+
+ScenarioMessage = str | ScenarioPhoto | Pin | CatalogueCart
 Texts = Annotated[tuple[str, ...], BeforeValidator(_listed)]
 """One or more texts, matched as case-insensitive substrings. ``/…/`` is a regular expression."""
 
 
 Pays = Literal["exactly", "too little", "too much", "told twice", "and fails", "too late"]
+StaffAction = Literal[
+    "takes over",
+    "gives back",
+    "cancels",
+    "packs",
+    "delivers",
+    "approves the proof",
+    "rejects the proof",
+    "takes the cash",
+    "takes it back",
+]
 
 
 class Step(StrictModel):
@@ -94,7 +114,7 @@ class Step(StrictModel):
     """Time to advance. Tasks run at their due times."""
     pays: Pays | None = None
     """The customer's action on the newest payment link."""
-    staff: Literal["takes over", "gives back", "cancels", "packs", "delivers"] | None = None
+    staff: StaffAction | None = None
     """A staff action on the conversation or the newest order."""
     staff_writes: str | None = None
     ships: str | None = None
@@ -130,6 +150,8 @@ class ExpectedOrder(StrictModel):
     time: Texts = ()
     """Substrings of the pick-up or delivery time, in ISO 8601."""
     note: Texts = ()
+    payment_method: PaymentMethod | None = None
+    fulfilment: FulfilmentStatus | None = None
     payments: tuple[ExpectedPayment, ...] | None = None
     """Attempts to pay it, oldest first."""
 

@@ -10,6 +10,7 @@ from commerce_agent.application.services.catalogue.product_service import Produc
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
+from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
@@ -49,6 +50,8 @@ class ShopBuilder:
         )
         await tenants.set_selling_rules(tenant.id, SellingRules(shipping=shop.shipping_rule))
         await seed_delivery_rules(stage.uow, tenant.id, shop.shipping.delivery_rules())
+        if shop.payment is not None:
+            await PaymentSettingsService(stage.uow).save(tenant.id, shop.payment.settings)
         if self.model is not None:
             await self._add_model(tenant, self.model)
         await self._connect(tenant.id)

@@ -1,6 +1,7 @@
 """Shop definitions for scenarios: the demo shop, or a ``NAME.shop.yaml`` file."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from datetime import timedelta
 from functools import cache
 from pathlib import Path
@@ -10,6 +11,7 @@ from pydantic import Field, ValidationError, model_validator
 
 from ai_platform.demo import vouchers
 from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION
+from ai_platform.demo.paying import DEMO_PAYMENT
 from ai_platform.demo.shop import DemoOptions, kopi_braga
 from ai_platform.errors import CommandFailed
 from ai_platform.scenarios.discounts import TaxSpec, VoucherSpec
@@ -20,6 +22,8 @@ from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.services.shipping.area import Area
 from commerce_agent.domain.services.shipping.rules import DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
 from shared.kernel.money import Money
 
 
@@ -96,6 +100,23 @@ class ShippingSpec(StrictModel):
         )
 
 
+class PaymentSpec(StrictModel):
+    """Payment methods, with the demo shop's bank account and QRIS code."""
+
+    methods: tuple[PaymentMethod, ...] = (PaymentMethod.LINK,)
+    unique_amount: bool = False
+    cod_fee: int = 0
+    cod_limit: int | None = None
+    cod_area: tuple[str, ...] = ()
+
+    @property
+    def settings(self) -> PaymentSettings:
+        cod = CodRule(fee=self.cod_fee, limit=self.cod_limit, area=Area.parse(self.cod_area))
+        return replace(
+            DEMO_PAYMENT, methods=self.methods, unique_amount=self.unique_amount, cod=cod
+        )
+
+
 class ShopSpec(StrictModel):
     name: str
     language: str = "id"
@@ -104,6 +125,7 @@ class ShopSpec(StrictModel):
     hours: str = ""
     policies: tuple[str, ...] = ()
     shipping: ShippingSpec = ShippingSpec()
+    payment: PaymentSpec | None = None
     synonyms: Mapping[str, tuple[str, ...]] = Field(default_factory=dict)
     products: tuple[ProductSpec, ...] = Field(min_length=1)
     faq: Mapping[str, str] = Field(default_factory=dict)
@@ -161,6 +183,11 @@ def _demo_shop() -> ShopSpec:
         hours=shop.hours,
         policies=shop.policies,
         shipping=ShippingSpec(origin=SHOP_LOCATION, like_demo=True),
+        payment=PaymentSpec(
+            methods=DEMO_PAYMENT.methods,
+            cod_fee=DEMO_PAYMENT.cod.fee,
+            cod_limit=DEMO_PAYMENT.cod.limit,
+        ),
         synonyms=shop.synonyms,
         faq=dict(shop.faq),
         vouchers={

@@ -6,6 +6,8 @@ from uuid import UUID
 
 from ai_platform.scenarios.environment import ScenarioEnvironment
 from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from shared.kernel.ids import ConversationId, TenantId
 from shared.kernel.money import Money
@@ -33,6 +35,8 @@ class Staff:
         self._tenant_id = tenant_id
         self._address = address
         self._orders = stage.orders
+        self._proofs = PaymentProofService(stage.uow, stage.manual_payments)
+        self._cash = CashOrderService(stage.uow, stage.manual_payments)
         self._products = ProductService(stage.uow, stage.clock.now)
 
     async def do(self, what: str) -> None:
@@ -51,6 +55,17 @@ class Staff:
                 await self._orders.prepare(tenant_id, await self._order())
             case "delivers":
                 await self._orders.deliver(tenant_id, await self._order())
+            case "approves the proof":
+                await self._proofs.approve(tenant_id, await self._order(), actor=_ACTOR)
+            case "rejects the proof":
+                reason = "Dananya belum masuk."
+                await self._proofs.reject(
+                    tenant_id, await self._order(), reason=reason, actor=_ACTOR
+                )
+            case "takes the cash":
+                await self._cash.hand_over(tenant_id, await self._order(), actor=_ACTOR)
+            case "takes it back":
+                await self._cash.take_back(tenant_id, await self._order(), actor=_ACTOR)
             case _:
                 raise AssertionError(what)
 

@@ -155,6 +155,10 @@ class Dialogue:
     """The last reply offered a hand-over to staff."""
     is_retry: bool = False
     """A draft of this turn was rejected, so the next one must be simpler."""
+    payment: str = ""
+    """The words with which the unanswered messages choose a payment method."""
+    earlier_payment: str = ""
+    """Such words from before the basket had a recap."""
 
     @property
     def changes(self) -> list[Change]:

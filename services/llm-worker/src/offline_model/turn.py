@@ -8,6 +8,7 @@ from offline_model.dialogue import Dialogue
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.policy.basket import CHANGES, expected
 from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
+from offline_model.policy.paying import with_payment_choice
 from offline_model.policy.sale import QUOTE, Sale
 from offline_model.policy.stock_requests import answer_stock_request
 from offline_model.policy.tools import Call, MissingCalls, Tools
@@ -25,6 +26,7 @@ def next_step(dialogue: Dialogue, offered: Collection[str]) -> tuple[Sequence[Ca
     """
     if QUOTE in offered and (step := voucher_step(dialogue, partial(_decide, offered=offered))):
         return step
+    dialogue = with_payment_choice(dialogue)
     calls, text = _decide(dialogue, offered)
     planned, pending = list(calls), calls
     while pending and all(call.name in (*CHANGES, QUOTE) for call in pending):

@@ -145,6 +145,8 @@ def _attachment(message: str) -> tuple[tuple[Request, ...], Destination | None, 
         return (), None, message
     if match["kind"] == "catalogue cart" and "×" in (match["detail"] or ""):
         return (Request(Intent.UNKNOWN),), None, message[match.end() :].strip()  # now the basket
+    if match["kind"] == "payment proof":  # the platform has filed it, and acknowledges it
+        return (Request(Intent.UNKNOWN),), None, message[match.end() :].strip()
     intent = _ATTACHMENTS.get(match["kind"], Intent.MEDIA)
     place = None
     if intent is Intent.LOCATION:

@@ -7,6 +7,7 @@ from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.changes import Kind
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.policy.basket import CHANGE_ORDER, CREATE
+from offline_model.policy.paying import switches_placed_order
 from offline_model.policy.tools import Tools
 from offline_model.replies.order_reply import OrderReply
 
@@ -27,7 +28,7 @@ def start_basket(dialogue: Dialogue, tools: Tools, order: OrderReply) -> Result 
     started = next((each for each in tools.results if each.args.get("source") == "cart"), None)
     if started is None and _has_action(dialogue, OrderAction.REORDER):
         started = tools.ask(CREATE, source="last_order")
-    elif started is None and _changes_placed_order(dialogue):
+    elif started is None and _changes_placed_order(dialogue, tools):
         started = tools.ask(CHANGE_ORDER)
     if started is None:
         return None
@@ -42,13 +43,15 @@ def _has_action(dialogue: Dialogue, action: OrderAction) -> bool:
     return any(action in each.purchase.actions for each in dialogue.incoming)
 
 
-def _changes_placed_order(dialogue: Dialogue) -> bool:
+def _changes_placed_order(dialogue: Dialogue, tools: Tools) -> bool:
     """Recognise "jadi 2 ya", "ubah pesanan" or a new address. A plain addition is a new order."""
     if dialogue.shop.state != "payment":
         return False
     changes = [each for each in dialogue.changes if each.kind not in (Kind.ADD, Kind.KEEP)]
     if _has_action(dialogue, OrderAction.CANCEL):
         return False
+    if switches_placed_order(dialogue, tools):
+        return True
     places = (each.purchase.destination for each in dialogue.incoming)
     is_moved = not dialogue.changes and any(each and each.address for each in places)
     return bool(changes) or is_moved or any(map(_CHANGES_ORDER.search, dialogue.texts))

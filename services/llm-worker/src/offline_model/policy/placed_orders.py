@@ -67,7 +67,8 @@ class PlacedOrders:
 
     def answer_questions(self, actions: Set[OrderAction], basket: Basket) -> None:
         number = self._number()
-        if OrderAction.PAID in actions:
+        is_proof = any(text.startswith("[payment proof") for text in self._dialogue.texts)
+        if OrderAction.PAID in actions or is_proof:
             self._report(self._tools.ask(CHECK_PAYMENT, **number), "checked")
         elif OrderAction.PAY in actions and not basket.lines:
             if self._dialogue.shop.state == "payment" or number:
@@ -148,6 +149,7 @@ class PlacedOrders:
         if page.failed:
             self._order.refused(page)
         else:
-            self._order.say("pay")
+            if "payment" not in page.data:  # the block of another method introduces itself
+                self._order.say("pay")
             self._order.block(page)
         self._order.closes = True

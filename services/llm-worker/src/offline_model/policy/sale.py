@@ -89,6 +89,7 @@ class Sale:
         if self._asks_which_line(changes, before):
             return
         self.taken |= self._collector.answers
+        self.taken |= {at for at, text in enumerate(self._dialogue.texts) if not text}
         if self._collector.bargains and not self._dialogue.has(Intent.PROMO):
             self._order.say("no_bargain")
         actions = self._collector.actions
@@ -105,6 +106,8 @@ class Sale:
         wishes = self._set_aside_unknown(plan, has_order=bool(before.lines or plan.targets))
         basket = self._apply_plan(plan, before)
         note = order_note(self._dialogue, before.note, wishes, self._options(before))
+        if self._dialogue.payment and not basket.lines:
+            actions = {*actions, OrderAction.PAY}
         self._placed.answer_questions(actions, basket)
         lacking = basket.until_free_shipping
         if OrderAction.FREE_SHIPPING in actions and lacking is not None:
@@ -299,6 +302,7 @@ class Sale:
             bool({OrderAction.CHECK_OUT, OrderAction.PAY} & actions)
             or agrees
             or self._collector.relents
+            or bool(self._dialogue.payment and not self._has_changed)
             or read(self._dialogue.texts[-1]).text == "sudah"
         )
         wanted = place or (None if basket.delivery else places.earlier_destination(self._dialogue))
@@ -332,6 +336,8 @@ class Sale:
                 args["address"] = wanted.address
         if note:
             args["note"] = note
+        if payment := self._dialogue.payment or self._dialogue.earlier_payment:
+            args["payment"] = payment
         call = Call(QUOTE, args)
         quote = self._tools.known(call, since=baskets.last_change(self._tools.results))
         if quote is None:

@@ -114,7 +114,7 @@ class PaymentTools:
         is_unconfirmed = is_being_confirmed(current, status.payments)
         if payment is not None and is_open and not is_paid and not is_unconfirmed:
             text = f"{text}\n\n{_pay_text(context, current, payment)}"
-        elif not is_unconfirmed and (instructions := _instructions(context, current)):
+        elif current.awaits_cash and (instructions := _instructions(context, current)):
             text = f"{text}\n\n{instructions.text}"
         outcome = _outcome(
             context,

@@ -17,6 +17,7 @@ _TEXTS: Final = {
         "pembayaran. Mohon jangan dibayar lagi ya; tim kami akan mengabari di sini.",
         "proof": "🔎 Bukti pembayaran untuk pesanan *{number}* sedang kami cek. Tidak perlu "
         "dibayar lagi; hasilnya kami kabari di sini.",
+        "send_proof": "Kalau sudah membayar, kirim foto buktinya di sini supaya kami cek ya.",
         "mismatch": "⚠️ Untuk pesanan *{number}* kami menerima *{amount}*, tidak cocok dengan "
         "tagihannya *{total}*. Jadi pesanannya belum terbayar, dan tim kami akan mengurus dana "
         "itu.",
@@ -36,6 +37,7 @@ _TEXTS: Final = {
         "provider. Please do not pay again; our team will let you know here.",
         "proof": "🔎 We are checking your proof of payment for order *{number}*. There is no need "
         "to pay again; we will let you know here.",
+        "send_proof": "If you have paid, please send a photo of the receipt here for us to check.",
         "mismatch": "⚠️ For order *{number}* we have received *{amount}*, which does not match its "
         "total of *{total}*. So it is not paid yet, and our team will see to that money.",
         "cancelled": "Order *{number}* is cancelled: there is nothing to pay.",
@@ -62,6 +64,8 @@ def payment_text(order: Order, payments: Sequence[Payment], language: str) -> st
         sentences.append(words["unconfirmed"].format(number=order.number))
     elif not (unpaid and unapplied):
         sentences.append(words[_state(order)].format(number=order.number))
+        if unpaid and order.accepts_proof:
+            sentences.append(words["send_proof"])
     total = format_money(order.total, language)
     sentences += [
         words["mismatch" if unpaid else "spare"].format(
