@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from tests.mutants.callback_mutants import CALLBACKS
+from tests.mutants.discount_mutants import DISCOUNTS
 from tests.mutants.edge_mutants import DOORS, TENANCY
 from tests.mutants.job_mutants import JOBS
 from tests.mutants.mutant import Mutant
@@ -20,6 +21,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Callbacks", CALLBACKS),
     ("Payment providers", PROVIDERS),
     ("Money and stock", MONEY),
+    ("Vouchers", DISCOUNTS),
     ("Between tenants", TENANCY),
     ("Webhooks and other input", DOORS),
 )

@@ -160,19 +160,21 @@ def _midnight(day: date | None, zone: ZoneInfo, *, days_later: int = 0) -> datet
 async def _form_page(view: View, overview: VoucherOverview | None) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     terms = overview.voucher.terms if overview else None
-    amounts = {
-        name: Money(value, view.shop.currency) if value else None
-        for name in ("amount_off", "max_discount", "min_spend")
-        for value in [terms and getattr(terms.discount, name)]
-    }
     return await view.page(
         "console/discounts/voucher.html",
         overview=overview,
         terms=terms,
-        amounts=amounts,
+        amounts=_amounts(terms, view.shop.currency),
         days=days_of(terms, view.zone),
         choices=await _product_choices(view, sorted(terms.discount.product_ids) if terms else []),
     )
+
+
+def _amounts(terms: VoucherTerms | None, currency: str) -> dict[str, Money | None]:
+    """Return the values of the form's money fields."""
+    names = ("amount_off", "max_discount", "min_spend")
+    values = {name: getattr(terms.discount, name) if terms else None for name in names}
+    return {name: Money(value, currency) if value else None for name, value in values.items()}
 
 
 async def _product_choices(
