@@ -63,6 +63,7 @@ CALLS: Final = st.one_of(
     _call("add_to_order", product=_PRODUCTS, quantity=_QUANTITIES, price=st.just(1)),
     _call("update_order_item", product=_PRODUCTS, quantity=_QUANTITIES),
     _call("update_order_item", product=_PRODUCTS, quantity=_QUANTITIES, replace_with=_PRODUCTS),
+    _call("check_stock", product=_PRODUCTS, notify=st.just(True)),
     _call("remove_from_order", product=_PRODUCTS),
     _call(
         "update_order_item",

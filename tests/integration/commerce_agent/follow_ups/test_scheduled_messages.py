@@ -96,3 +96,13 @@ async def test_erasing_the_customer_erases_it(shop):
         await uow.commit()
 
     assert await shop.desk.count("follow_ups") == 0
+
+
+async def test_a_yes_to_it_does_not_place_an_earlier_recap(shop):
+    await shop.customer("pesan 2 cinnamon roll, ambil sendiri")
+    await schedule(shop, "Mau dibungkus kado sekalian", hours=0.1)
+    assert await shop.after(minutes=7) == ["Mau dibungkus kado sekalian"]
+
+    await shop.customer("ya")
+
+    assert await shop.desk.count("orders", "status <> 'draft'") == 0

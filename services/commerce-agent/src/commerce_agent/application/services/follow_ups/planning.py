@@ -21,7 +21,8 @@ _RECENT_CHAT: Final = timedelta(days=3)
 
 async def plan_follow_ups(uow: UnitOfWork, events: Sequence[DomainEvent]) -> None:
     """Plan each follow-up once: its id is derived from what it is about."""
-    for kind, event in {_kind_for(event): event for event in events}.items():
+    for event in events:
+        kind = _kind_for(event)
         if kind is None or not (await uow.tenants.get(event.tenant_id)).follow_ups[kind].enabled:
             continue
         if isinstance(event, ConversationMoved):

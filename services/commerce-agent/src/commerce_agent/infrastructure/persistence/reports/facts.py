@@ -101,6 +101,7 @@ _ACTIVITY = f"""
                    '' AS key, 0::bigint AS value
             FROM messages WHERE tenant_id = :tenant AND conversation_id = c.id
               AND received_at >= c.since AND kind = 'message'
+              AND content #>> '{{rating,comment}}' IS DISTINCT FROM ''  -- a bare rating is no chat
             UNION ALL
             SELECT created_at, kind, '', 0 FROM sends
             WHERE tenant_id = :tenant AND conversation_id = c.id AND kind IN ('ai', 'staff')
