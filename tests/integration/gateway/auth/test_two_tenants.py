@@ -28,6 +28,7 @@ async def test_another_tenants_things_do_not_exist(
     _, key = await a_member(gateway_db, shop, "owner")
     before = await digest(gateway_db, other)
     seen = 0
+    things = ids.keys() - {"follow_up_kind"}  # every tenant has a rule of each kind
     for method, path, _ in await operations(http):
         if "{" not in path:
             continue  # the next test names their things in what is sent
@@ -37,7 +38,7 @@ async def test_another_tenants_things_do_not_exist(
             continue  # each tenant has names of its own: what is written under one is ours
         # their things under their tenant, and their things as if they were ours
         for tenant in (other.id, other.slug, shop.id):
-            if tenant == shop.id and not any(f"{{{name}}}" in path for name in ids):
+            if tenant == shop.id and not any(f"{{{name}}}" in path for name in things):
                 continue
             url = path.format(tenant_id=tenant, occasion="order.paid", language="id", **ids)
             answer = await http.request(
@@ -93,6 +94,7 @@ async def test_their_things_cannot_be_named_in_a_body_or_a_query(
 THEIRS = {
     "assignee": "user_id",
     "watcher": "user_id",
+    "photo_product_id": "product_id",
     "watchers": "user_id",
     "after": "ticket_id",
     "batch_id": "batch_id",

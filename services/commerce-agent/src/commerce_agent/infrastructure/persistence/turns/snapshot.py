@@ -58,7 +58,9 @@ _HISTORY = f"""
                AND revoked_at IS NULL AND (direction = 'out' OR answered_how IS NOT NULL)
              ORDER BY sent_at DESC, inbox_sequence DESC NULLS LAST LIMIT :limit)
             UNION ALL
-            (SELECT CASE WHEN kind IN ('staff', 'broadcast') THEN kind ELSE 'ai' END, 'text', body,
+            (SELECT CASE WHEN kind IN ('staff', 'broadcast') THEN kind
+                         WHEN kind = 'follow_up' AND author IS NOT NULL THEN 'staff'
+                         ELSE 'ai' END, 'text', body,
                     coalesce(media, '{{}}'), created_at, seq
              FROM sends
              WHERE tenant_id = :tenant AND conversation_id = :conversation AND kind <> 'holding'
