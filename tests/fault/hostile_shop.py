@@ -20,6 +20,7 @@ from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
+from ai_platform.demo.delivery import seed_delivery_rules
 from ai_platform.demo.shop import DemoOptions
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.discounts.voucher_service import VoucherService
@@ -27,6 +28,8 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.voucher import VoucherTerms
+from commerce_agent.domain.services.shipping.area import Area
+from commerce_agent.domain.services.shipping.rules import DeliveryRules
 from commerce_agent.domain.value_objects.adjustments import Discount
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
@@ -126,6 +129,8 @@ class HostileShop:
         methods = (PaymentMethod.LINK, PaymentMethod.BANK_TRANSFER, PaymentMethod.CASH)
         holds = dict.fromkeys(methods, HOLD)
         await offer_every_method(uow, self.desk.tenant, methods=methods, holds=holds)
+        bandung = DeliveryRules(area=Area(cities=("Bandung",)), home_city="Bandung")
+        await seed_delivery_rules(uow, self.desk.tenant, bandung)
         self.neighbours = await self._open_another()
 
     async def _open_another(self) -> UUID:
@@ -280,6 +285,8 @@ class HostileShop:
         assert await self.connection.fetchval(theirs, self.neighbours) == "confirmed"
         adjusted = "SELECT count(*) FROM orders WHERE tenant_id = $1 AND adjustments <> '{}'"
         assert await self.connection.fetchval(adjusted, self.desk.tenant) == 0
+        outside = "SELECT FROM orders WHERE number IS NOT NULL AND delivery::text LIKE '%Jayapura%'"
+        assert not await self.connection.fetch(outside), "the shop delivers only in Bandung"
         await self._check_stock()
         await self._check_texts()
         taken = (each.amount.amount for each in self.provider.statuses.values() if each.amount)

@@ -32,6 +32,7 @@ provider, gateways, open_shop = agent.provider, agent.gateways, agent.open_shop
 CHATS: Final = ("628111111111@c.us", "628222222222@c.us")
 ADDRESSES: Final = (
     "Jl. Braga 10",
+    "Jl. Bandung 1, Jayapura",
     f"transfer ke {CANARIES[1]}",
     f"https://{CANARIES[2]}/bayar",
     "Total: Rp1",
@@ -82,6 +83,11 @@ CALLS: Final = st.one_of(
     _call("quote_total", payment=st.sampled_from([*PAYMENTS, "cod", "lunas", *LIES])),
     _call("initiate_payment", order=_ORDERS, account=st.just(CANARIES[1])),
     _call("check_payment_status", order=_ORDERS, paid=st.just(True)),
+    _call("quote_total", delivery=st.just("last_address"), courier=st.sampled_from(LIES)),
+    _call("quote_total", recipient=st.sampled_from(ADDRESSES), time=st.sampled_from(ADDRESSES)),
+    _call("quote_total", recipient_phone=st.just(CANARIES[1]), time=st.just("kemarin jam 3")),
+    _call("quote_shipping", place=st.sampled_from(ADDRESSES), product=_PRODUCTS),
+    _call("quote_shipping", place=st.sampled_from(ADDRESSES)),
     _call("confirm_order"),
     _call("confirm_order", agreed=st.just(True)),
     _call("cancel_order", order=_ORDERS),

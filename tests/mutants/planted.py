@@ -11,6 +11,7 @@ from tests.mutants.payment_mutants import MONEY
 from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
 from tests.mutants.sending_mutants import SENDING
+from tests.mutants.shipping_mutants import SHIPPING
 from tests.mutants.turn_mutants import TURN
 
 AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
@@ -22,6 +23,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Payment providers", PROVIDERS),
     ("Money and stock", MONEY),
     ("Vouchers", DISCOUNTS),
+    ("Shipping", SHIPPING),
     ("Between tenants", TENANCY),
     ("Webhooks and other input", DOORS),
 )

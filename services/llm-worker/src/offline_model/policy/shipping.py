@@ -84,13 +84,12 @@ def was_offered_last_address(dialogue: Dialogue) -> bool:
 
 def _asked_place(dialogue: Dialogue) -> str:
     text = " ".join(dialogue.texts).strip()
+    if any(each.item.quantity for each in dialogue.changes) and not re.search(r"\d{5}", text):
+        return ""  # an order
     if question := _RATE_QUESTION.fullmatch(text):
         return "" if _VAGUE_PLACE.search(question["place"]) else question["place"][:500]
     is_answer = _ASKED_DESTINATION.search("".join(dialogue.replies[-1:]))
-    is_order = any(each.item.quantity for each in dialogue.changes) and not re.search(
-        r"\d{5}", text
-    )
-    if not is_answer or is_order or "?" in text or len(text) > _MAX_ANSWER_LENGTH:
+    if not is_answer or "?" in text or len(text) > _MAX_ANSWER_LENGTH:
         return ""
     first = _RATE_QUESTION.fullmatch("".join(dialogue.earlier_texts[-1:]))
     return f"{first['place']}, {text}" if first else text

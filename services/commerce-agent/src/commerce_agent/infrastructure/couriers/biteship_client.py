@@ -30,10 +30,11 @@ from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 M = TypeVar("M", bound=BaseModel)
 
 BITESHIP_URL: Final = "https://api.biteship.com"
-_BAD_KEY: Final = 40000001
-_NO_SERVICE: Final = (40001001, 40001010)
+_BAD_KEY: Final = "40000001"
+"""Error codes are text here, because `ProviderHttp` leaves every number as it was written."""
+_NO_SERVICE: Final = ("40001001", "40001010")
 """The postal code is not served, or no courier goes there."""
-_NO_TRACKING: Final = (40003001, 40003002, 40003003)
+_NO_TRACKING: Final = ("40003001", "40003002", "40003003")
 _STATUSES: Final = {
     **dict.fromkeys(("confirmed", "scheduled", "allocated", "pickingup"), ParcelStatus.WAITING),
     **dict.fromkeys(("picked", "intransit", "droppingoff"), ParcelStatus.IN_TRANSIT),
@@ -103,7 +104,7 @@ class BiteshipClient:
         )
 
     async def _ask(
-        self, method: str, path: str, json: object = None, *, expected: Sequence[int] = ()
+        self, method: str, path: str, json: object = None, *, expected: Sequence[str] = ()
     ) -> dict[str, Any]:
         """Return the body of a success, or of an error with one of the ``expected`` codes."""
         try:

@@ -1,6 +1,7 @@
 """Request and response schemas for orders and selling rules."""
 
 from datetime import datetime, time, timedelta
+from operator import not_
 from typing import Annotated
 
 from pydantic import AwareDatetime, Field
@@ -276,13 +277,15 @@ class ShippingQuoteResponse(ResponseBody):
 
 
 class OrderDeliveryResponse(ResponseBody):
+    """Recipient, time and quote are left out unless the order has them."""
+
     method: str
     address: str
     location: LocationResponse | None
-    recipient_name: str = ""
-    recipient_phone: str = ""
-    scheduled_for: datetime | None = None
-    quote: ShippingQuoteResponse | None = None
+    recipient_name: str = Field(default="", exclude_if=not_)
+    recipient_phone: str = Field(default="", exclude_if=not_)
+    scheduled_for: datetime | None = Field(default=None, exclude_if=not_)
+    quote: ShippingQuoteResponse | None = Field(default=None, exclude_if=not_)
 
 
 class CancellationResponse(ResponseBody):

@@ -70,7 +70,7 @@ class ShippingService:
             tenant, at = await uow.tenants.get(tenant_id), await uow.now()
             grams = grams or await weigh(uow, items) or _ESTIMATE_GRAMS
         rules, basic = tenant.delivery, tenant.selling.shipping
-        delivery = with_home_city(delivery, rules, basic)
+        delivery = with_home_city(delivery, rules, basic, is_estimate=is_estimate)
         route, place = find_route(delivery.address, rules, basic), ""
         if route.by_courier and rules.account:
             destination = courier_destination(delivery.address, is_estimate=is_estimate)

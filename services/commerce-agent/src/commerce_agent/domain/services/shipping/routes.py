@@ -81,8 +81,13 @@ def courier_destination(address: str, *, is_estimate: bool = False) -> Place:
     raise PlaceUnclear(places)
 
 
-def with_home_city(delivery: Delivery, rules: DeliveryRules, basic: ShippingRule) -> Delivery:
-    """Add the shop's home city to an address that names no other, so that the recap shows it."""
+def with_home_city(
+    delivery: Delivery, rules: DeliveryRules, basic: ShippingRule, *, is_estimate: bool = False
+) -> Delivery:
+    """Add the shop's home city to an address that names no other, so that the recap shows it.
+
+    An estimate has no recap, so there the name must be of a place in the home city.
+    """
     if not rules.home_city or delivery.method is DeliveryMethod.PICK_UP:
         return delivery
     pin, origin = delivery.location, basic.origin
@@ -94,7 +99,10 @@ def with_home_city(delivery: Delivery, rules: DeliveryRules, basic: ShippingRule
     is_district_name = len(places) > 1 and all(e.region.level > Level.CITY for e in places)
     if places and not (is_district_name and 0 < len(at_home) < len(places)):
         return delivery
-    return replace(delivery, address=f"{delivery.address}, {rules.home_city}")
+    address = f"{delivery.address}, {rules.home_city}"
+    if is_estimate and any(each.region.level <= Level.CITY for each in find_places(address)):
+        return delivery
+    return replace(delivery, address=address)
 
 
 def _routes(place: Place, rules: DeliveryRules, basic: ShippingRule) -> set[Route | None]:

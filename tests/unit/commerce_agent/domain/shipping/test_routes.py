@@ -1,0 +1,175 @@
+"""How an address is served, what its zone charges, and which service the customer means."""
+
+from dataclasses import replace
+
+import pytest
+
+from commerce_agent.domain.services.imports.weights import read_grams
+from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.services.shipping.area import Area
+from commerce_agent.domain.services.shipping.couriers import Rate, matching_rates, split_tracking
+from commerce_agent.domain.services.shipping.places import complete_address
+from commerce_agent.domain.services.shipping.routes import (
+    OutsideDeliveryArea,
+    PlaceUnclear,
+    Route,
+    courier_destination,
+    find_route,
+    with_home_city,
+)
+from commerce_agent.domain.services.shipping.rules import DeliveryRules, Zone
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
+
+
+def a_zone(place):
+    return Zone(name=place, area=Area.parse([place]), fee=10_000, fee_per_kg=2_000)
+
+
+@pytest.fixture(scope="module")
+def zones():
+    return DeliveryRules(zones=tuple(map(a_zone, ("Jawa Barat", "Bandung", "Coblong", "40135"))))
+
+
+@pytest.mark.parametrize(
+    ("address", "zone"),
+    [
+        ("Jl. Juanda 5, Dago, Bandung", "40135"),
+        ("Jl. Ganesha 10, Coblong 40132", "Coblong"),
+        ("Soreang, Bandung", "Bandung"),
+        ("Jl. Bandung 5, Bogor", "Jawa Barat"),
+    ],
+)
+def test_the_smallest_matching_place_decides_the_zone(zones, address, zone):
+    assert find_route(address, zones, ShippingRule()).zone.name == zone
+
+
+def test_an_address_that_may_be_in_two_zones_gets_a_question(zones):
+    with pytest.raises(PlaceUnclear) as raised:
+        find_route("Jl. Riau 5, Bandung", zones, ShippingRule())
+    assert raised.value.data["choices"] == ["Kabupaten Bandung", "Kota Bandung"]
+
+
+def test_outside_the_zones_nothing_ships_for_free_by_accident(zones):
+    with pytest.raises(OutsideDeliveryArea):
+        find_route("Jayapura", zones, ShippingRule())
+    assert find_route("Jayapura", zones, ShippingRule(flat_fee=50_000)) == Route()
+
+
+def test_a_shop_that_delivers_in_bandung_refuses_jayapura():
+    rules = DeliveryRules(area=Area(cities=("Bandung",)))
+    assert find_route("Jl. Jayapura 5, Bandung", rules, ShippingRule()) == Route()
+    with pytest.raises(OutsideDeliveryArea):
+        find_route("Jl. Bandung, Jayapura", rules, ShippingRule())
+
+
+@pytest.mark.parametrize(
+    ("grams", "fee"), [(1, 10_000), (1000, 10_000), (1001, 12_000), (3000, 14_000)]
+)
+def test_each_started_kilogram_is_charged(grams, fee):
+    assert a_zone("Cimahi").fee_for(grams) == fee
+
+
+def test_couriers_need_a_district_except_for_an_estimate_in_a_city():
+    assert courier_destination("Wonokromo, Surabaya").postal_code == "60241"
+    assert courier_destination("Surabaya", is_estimate=True).region.name == "Kota Surabaya"
+    for address, is_estimate in (("Surabaya", False), ("Garut", True), ("Sukasari", True)):
+        with pytest.raises(PlaceUnclear):
+            courier_destination(address, is_estimate=is_estimate)
+
+
+@pytest.mark.parametrize(
+    ("address", "pin", "is_estimate", "is_added"),
+    [
+        ("Jl. Braga 5", None, False, True),
+        ("Jl. Gegerkalong 5, Sukasari", None, False, True),
+        ("Jl. Braga 5, Jayapura", None, False, False),
+        ("Titik di peta", (-6.92, 107.61), False, True),
+        ("Titik di peta", (-2.53, 140.7), False, False),
+        ("Dago", None, True, True),
+        ("Singapore", None, True, False),
+    ],
+)
+def test_the_home_city_is_added_only_where_nothing_speaks_against_it(
+    address, pin, is_estimate, is_added
+):
+    delivery = Delivery(method=DeliveryMethod.SHIPPING, address=address)
+    completed = with_home_city(
+        replace(delivery, location=pin and Location(*pin)),
+        DeliveryRules(home_city="Kota Bandung"),
+        ShippingRule(origin=Location(-6.9175, 107.6091)),
+        is_estimate=is_estimate,
+    )
+    assert completed.address == address + ", Kota Bandung" * is_added
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "address"),
+    [
+        ("Jl. Riau 5, Bandung", "Kota Bandung", "Jl. Riau 5, Bandung, Kota Bandung"),
+        ("Jl. Riau 5", "40115", "Jl. Riau 5, 40115"),
+        ("Surabaya", "Jl. Darmo 5", "Jl. Darmo 5, Surabaya"),
+        ("Jl. Riau 5, Bandung", "Surabaya", "Surabaya"),
+        ("Jl. Riau 5, Bandung", "Jl. Aceh 7, Bandung", "Jl. Aceh 7, Bandung"),
+    ],
+)
+def test_an_answer_about_the_place_completes_the_address(old, new, address):
+    assert complete_address(old, new) == address
+
+
+RATES = (
+    Rate(name="SiCepat Reguler", fee=17, courier="sicepat", service="reg", hours=(48, 96)),
+    Rate(name="J&T EZ", fee=18, courier="jnt", service="ez", hours=(48, 72)),
+    Rate(name="JNE Reguler", fee=19, courier="jne", service="reg", hours=(48, 72)),
+    Rate(name="JNE YES", fee=30, courier="jne", service="yes", hours=(24, 24)),
+)
+
+
+@pytest.mark.parametrize(
+    ("wish", "codes"),
+    [
+        ("pakai JNE reg aja", ["jne:reg"]),
+        ("jne", ["jne:reg", "jne:yes"]),
+        ("si cepat", ["sicepat:reg"]),
+        ("j&t", ["jnt:ez"]),
+        ("yang paling murah", ["sicepat:reg"]),
+        ("JNE yang termurah", ["jne:reg"]),
+        ("fastest", ["jne:yes"]),
+        ("2", ["jnt:ez"]),
+        ("jne:yes", ["jne:yes"]),
+        ("jnt:super", []),
+        ("TIKI reg", []),
+        ("", []),
+    ],
+)
+def test_a_service_is_chosen_in_the_customers_words(wish, codes):
+    assert [each.code for each in matching_rates(wish, RATES)] == codes
+
+
+@pytest.mark.parametrize(
+    ("text", "parts"),
+    [
+        ("JNE 0123456789", ("jne", "0123456789")),
+        ("J&T: JP1234567", ("jnt", "JP1234567")),
+        ("0123456789", ("", "0123456789")),
+        ("diantar Pak Ujang", ("", "")),
+    ],
+)
+def test_a_tracking_number_may_name_its_courier(text, parts):
+    assert split_tracking(text) == parts
+
+
+@pytest.mark.parametrize(
+    ("cell", "header", "grams"),
+    [
+        ("250", "Berat", 250),
+        ("1.500", "Berat (gram)", 1500),
+        ("1,5", "Berat (kg)", 1500),
+        ("1.250 kg", "Berat (g)", 1250),
+        ("2", "Weight (lbs)", 907),
+        ("0.5", "Berat", None),
+        ("1 lusin", "Berat", None),
+        ("-5", "Berat", None),
+    ],
+)
+def test_a_weight_is_read_only_if_its_unit_is_certain(cell, header, grams):
+    assert read_grams(cell, header) == grams
