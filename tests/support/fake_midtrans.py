@@ -1,4 +1,4 @@
-"""Midtrans as a real HTTP server: Snap pages, the Core API's status and actions, notifications.
+"""Midtrans as a real HTTP server: Snap pages, the Core API, notifications.
 
     async with FakeMidtrans() as midtrans:
         ... a shop with its server at midtrans.url and its key midtrans.key makes a page
@@ -36,6 +36,8 @@ _BANKS = {"bca", "bni", "bri", "danamon", "bsi", "seabank"}
 _BY_TRANSACTION_ID_ONLY = {"dana", "danamon", "bsi", "seabank"}
 """DANA and the BI-SNAP methods."""
 _MAX_NOTIFICATION_URLS = 3
+_CHARGED_BANKS = {"bca", "bni", "bri", "permata"}
+QR_STRING = "00020101021226620014COM.GO-JEK.WWW5204581253033605802ID6304ABCD"
 
 
 @dataclass
@@ -76,6 +78,8 @@ class FakeMidtrans(FakeProvider):
         """The status of a DANA or BI-SNAP payment has its transaction id in ``order_id``."""
         self.status_changes: Json = {}
         """Laid over every status answer; a field that is ``None`` is left out."""
+        self.has_core_api = True
+        """A live account has to ask Midtrans to activate charges."""
 
     # -- what the customer and the banks do -----------------------------------------------------
 
@@ -148,6 +152,8 @@ class FakeMidtrans(FakeProvider):
                 return 201, self._create(call)
             case "POST", ["snap", "v1", "transactions", token, "cancel"]:
                 return 200, self._cancel_page(token)
+            case "POST", ["v2", "charge"]:
+                return 200, self._charge(call)
             case "GET", ["v2", wanted, "status"]:
                 return 200, self._status(self._find(wanted))
             case "POST", ["v2", wanted, "refund"]:
@@ -169,6 +175,28 @@ class FakeMidtrans(FakeProvider):
         page = self.pages[order_id] = SnapPage(order_id, amount, body, self._urls(call))
         link = f"{self.url}/snap/v4/redirection/{page.token}"
         return {"token": page.token, "redirect_url": link}
+
+    def _charge(self, call: ProviderCall) -> Json:
+        body, kind = call.json, call.json["payment_type"]
+        order_id, amount = (body["transaction_details"][n] for n in ("order_id", "gross_amount"))
+        method = body["bank_transfer"]["bank"] if kind == "bank_transfer" else kind
+        bill = body.get("echannel", {})
+        is_valid = (
+            all(holds for _, holds in _rules(body, call.size))
+            and _START.fullmatch(body["custom_expiry"]["order_time"])
+            and method in {"qris", "echannel", *_CHARGED_BANKS}
+            and (kind != "echannel" or (len(bill["bill_info1"]) <= 10 and bill["bill_info2"]))
+        )
+        for code, message, holds in (
+            ("402", "Payment channel is not activated.", self.has_core_api),
+            ("400", "One or more parameters in the payload is invalid.", is_valid),
+            ("406", "Duplicate order ID.", order_id not in self.pages),
+        ):
+            if not holds:
+                raise Refusal(200, {"status_code": code, "status_message": message})
+        page = self.pages[order_id] = SnapPage(order_id, amount, body, self._urls(call))
+        self.choose(order_id, method)
+        return self._told(page) | ({"qr_string": QR_STRING} if kind == "qris" else {})
 
     def _urls(self, call: ProviderCall) -> list[str]:
         override, append = (
@@ -248,6 +276,10 @@ class FakeMidtrans(FakeProvider):
         if page.method in _BANKS:
             told["payment_type"] = "bank_transfer"
             told["va_numbers"] = [{"bank": page.method, "va_number": "91019021579"}]
+        if page.method == "permata":
+            told |= {"payment_type": "bank_transfer", "permata_va_number": "8562000087926752"}
+        if page.method == "echannel":
+            told |= {"bill_key": "778347787706", "biller_code": "70012"}
         if page.fee:
             breakdown = {
                 "original_amount": str(page.amount),

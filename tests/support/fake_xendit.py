@@ -140,8 +140,9 @@ class FakeXendit(FakeProvider):
         return self._told(invoice)
 
     def _list_refunds(self, query: Json) -> Json:
-        wanted = query.get("invoice_id") if self.filters_refunds else None
-        found = [dict(r) for r in self.refunds.values() if wanted in (None, r["invoice_id"])]
+        by = "payment_request_id" if "payment_request_id" in query else "invoice_id"
+        wanted = query.get(by) if self.filters_refunds else None
+        found = [dict(r) for r in self.refunds.values() if wanted in (None, r.get(by))]
         if "after_id" in query:
             found = found[[refund["id"] for refund in found].index(query["after_id"]) + 1 :]
         if not self.names_refunded_invoices:
@@ -154,10 +155,7 @@ class FakeXendit(FakeProvider):
             return self._first_told[key]
         if body.get("reason") not in _REFUND_REASONS:
             raise Refusal(400, {"error_code": "API_VALIDATION_ERROR", "message": "reason"})
-        invoice = self.invoices.get(body["invoice_id"])
-        if invoice is None or invoice.paid is None:
-            raise Refusal(400, {"error_code": "INELIGIBLE_TRANSACTION", "message": "not paid"})
-        if body["amount"] > self.money(invoice.external_id):
+        if body["amount"] > self.money(self._reference_of_refund(body)):
             code = "MAXIMUM_REFUND_AMOUNT_REACHED"
             raise Refusal(400, {"error_code": code, "message": "too much"})
         refund = {"id": f"rfd-{uuid4()}", "status": "PENDING", "payment_id": "pay-1", **body}
@@ -166,6 +164,12 @@ class FakeXendit(FakeProvider):
             self.end_refunds()
         self._first_told[key] = dict(refund)
         return self._first_told[key]
+
+    def _reference_of_refund(self, body: Json) -> str:
+        invoice = self.invoices.get(body["invoice_id"])
+        if invoice is None or invoice.paid is None:
+            raise Refusal(400, {"error_code": "INELIGIBLE_TRANSACTION", "message": "not paid"})
+        return invoice.external_id
 
     def _send_back(self, refund: Json) -> None:
         invoice = self.invoices[refund["invoice_id"]]

@@ -67,6 +67,7 @@ async def wire(till: Till, fake: F) -> AsyncIterator[WiredShop[F]]:
         secret_key=fake.key,
         webhook_secret=token,
         is_default=True,
+        uses_invoices=type(fake) is FakeXendit,
     )
     async with fake, aclosing(ProviderHttp([fake.host])) as http:
         providers = PaymentProviders(

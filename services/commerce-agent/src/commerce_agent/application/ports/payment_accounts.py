@@ -20,6 +20,7 @@ class AccountKeys:
     is_production: bool
     secret_key: str = field(repr=False)
     webhook_secret: str | None = field(default=None, repr=False)
+    uses_invoices: bool = True
 
 
 def webhook_path(

@@ -5,6 +5,8 @@ A webhook is only a trigger. Money is counted only from a status that the platfo
 match the attempt.
 """
 
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -32,6 +34,14 @@ class ProviderRefused(Invalid):
 class BadPage(ProviderRefused):
     code = "bad_payment_page"
     message = "The payment page's details are invalid."
+
+
+class VirtualAccountRefund(ProviderRefused):
+    code = "virtual_account_refund"
+    message = (
+        "The provider cannot refund a virtual account payment. Transfer the money to the customer "
+        "yourself, then record the refund as made by hand."
+    )
 
 
 class AccountRefused(Conflict):
@@ -107,6 +117,8 @@ class PaymentPage:
     closes_at: datetime
     """The page accepts no payment after this time."""
     return_url: str | None = None
+    method: PaymentMethod | None = None
+    """Asks for this method's code instead of a page. A provider without codes may ignore it."""
 
     def __post_init__(self) -> None:
         total = sum((item.unit_price * item.quantity for item in self.items), _zero(self))
@@ -129,6 +141,8 @@ class Transaction:
     """The provider's id of the page, if later calls need one."""
     page_token: str = ""
     """The token that `PageCancellation.cancel_page` needs."""
+    code: PaymentCode | None = None
+    """The code that `PaymentPage.method` asked for. ``url`` is then empty, except in the sandbox."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -189,7 +203,7 @@ class PaymentGateway(Protocol):
     async def create_transaction(self, page: PaymentPage) -> Transaction:
         """Create a payment page.
 
-        A repeated call with the same reference either returns the same page or replaces it.
+        A repeated call with the same reference either returns the same page or makes a new one.
 
         Raises:
             ReferenceTaken: a payment under this reference has already begun.

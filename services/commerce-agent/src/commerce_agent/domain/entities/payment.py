@@ -1,5 +1,7 @@
 """Payment entity: one attempt to pay for an order, with its balance and refunds."""
 
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
 import random
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -126,6 +128,9 @@ class Payment(Aggregate):
     reversed_by: str = ""
     reversal_reason: str = ""
     version: int = 1
+    code_method: PaymentMethod | None = None
+    """The kind of code that the provider is asked for; ``None`` for a checkout page."""
+    code: PaymentCode | None = None
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
     @classmethod
@@ -140,6 +145,7 @@ class Payment(Aggregate):
         amount: Money,
         closes_at: datetime,
         at: datetime,
+        code_method: PaymentMethod | None = None,
     ) -> "Payment":
         """Record a payment attempt before the provider is called.
 
@@ -157,6 +163,7 @@ class Payment(Aggregate):
             closes_at=closes_at,
             status_at=at,
             check_at=at + _MIN_CHECK_INTERVAL,
+            code_method=code_method,
             balance=Balance(currency=amount.currency),
         )
         payment._record(
@@ -218,6 +225,16 @@ class Payment(Aggregate):
         return self.account_id is None
 
     @property
+    def is_issued(self) -> bool:
+        """True once the provider has given a link or a code for it."""
+        return bool(self.url or self.code)
+
+    @property
+    def is_virtual_account(self) -> bool:
+        """True for a virtual account sent in the chat, which no provider can refund."""
+        return self.code is not None and bool(self.code_method and self.code_method.bank)
+
+    @property
     def refund_due(self) -> Money | None:
         """The requested refund amount that is not yet known to be refunded."""
         due = self.refund_asked - self.balance.refunded
@@ -237,10 +254,11 @@ class Payment(Aggregate):
         """The notified transaction that brought the latest money; empty if there is none."""
         return next((each for each in reversed(self.paid_ids) if each in self.transaction_ids), "")
 
-    def open(self, *, url: str, provider_id: str, at: datetime, page_token: str = "") -> None:
-        """Record that the checkout page exists. Raises `IllegalPaymentTransition`."""
+    def open(self, *, url: str, provider_id: str, at: datetime, page_token: str = "", code: PaymentCode | None = None) -> None:
+        """Record that the checkout page or code exists. Raises `IllegalPaymentTransition`."""
         self._transition_to(PaymentStatus.OPEN, at)
         self.url, self.provider_id, self.page_token = url, provider_id, page_token
+        self.code = code
 
     def close(self, *, at: datetime) -> None:
         """Bring the page's closing time forward, so that the next status check ends it."""

@@ -65,6 +65,8 @@ class PaymentAccount(Aggregate):
     simulated_only: bool = False
     """Only simulated customers get its links, because the shop did not request this sandbox."""
     version: int = 1
+    uses_invoices: bool = False
+    """A Xendit account whose payment links are legacy invoices instead of payment sessions."""
 
     @classmethod
     def create(
@@ -126,6 +128,7 @@ class PaymentAccount(Aggregate):
         active: bool | None = None,
         is_default: bool | None = None,
         simulated_only: bool | None = None,
+        uses_invoices: bool | None = None,
     ) -> None:
         """Update the given fields, skipping ``None``. Deactivation also clears ``is_default``.
 
@@ -143,6 +146,7 @@ class PaymentAccount(Aggregate):
             "active": active,
             "is_default": is_default if will_be_active else False,
             "simulated_only": simulated_only,
+            "uses_invoices": uses_invoices if self.provider is PaymentProvider.XENDIT else None,
         }
         changes = {
             field: value

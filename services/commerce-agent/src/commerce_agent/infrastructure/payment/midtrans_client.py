@@ -1,5 +1,7 @@
-"""Midtrans client: Snap for hosted payment pages, and the Core API for status and refunds."""
+"""Midtrans client: Snap for hosted payment pages, the Core API for codes, status and refunds."""
 
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.infrastructure.payment.midtrans_charges import charge_fields, read_code
 import re
 from collections.abc import Mapping
 from dataclasses import replace
@@ -38,7 +40,7 @@ from commerce_agent.infrastructure.payment.provider_http import (
     ProviderResponse,
     raise_for_provider_status,
 )
-from commerce_agent.infrastructure.payment.wire import read_text
+from commerce_agent.infrastructure.payment.wire import read_id, read_text
 from shared.kernel.money import Money
 
 log = structlog.get_logger()
@@ -92,11 +94,9 @@ class MidtransClient:
         return self._is_production
 
     async def create_transaction(self, page: PaymentPage) -> Transaction:
-        url = f"{self._snap_url}/snap/v1/transactions"
-        create = partial(self._http.ask, "POST", url, key=self._key, json=_snap_request(page))
-        if self._notification_url:
-            create = partial(create, headers={"x-override-notification": self._notification_url})
-        response = await create()
+        if page.method is not None:
+            return await self._charge(page, page.method)
+        response = await self._create(f"{self._snap_url}/snap/v1/transactions", _snap_request(page))
         link = read_text(response.body, "redirect_url")
         if response.status == 201 and link:
             return Transaction(url=link, page_token=read_text(response.body, "token"))
@@ -172,6 +172,23 @@ class MidtransClient:
     def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
         return read_notification(body)
 
+    async def _charge(self, page: PaymentPage, method: PaymentMethod) -> Transaction:
+        response = await self._create(f"{self._core_url}/v2/charge", _charge_request(page, method))
+        status, payload = _core_result(response)
+        if status == 406:
+            raise ReferenceTaken(reason=read_text(payload, "status_message"))
+        if status != 201:
+            raise ProviderRefused(reason=read_text(payload, "status_message") or f"status {status}")
+        code = read_code(payload)
+        if code is None:
+            raise ProviderRefused(reason="Midtrans created a charge but returned no code")
+        return Transaction(url="", provider_id=read_id(payload, "transaction_id"), code=code)
+
+    async def _create(self, url: str, body: dict[str, Any]) -> ProviderResponse:
+        override = self._notification_url
+        headers = {"x-override-notification": override} if override else None
+        return await self._http.ask("POST", url, key=self._key, json=body, headers=headers)
+
     async def _end(self, reference: str, provider_id: str, how: str) -> TransactionStatus:
         """Cancel or expire a payment, then fetch its status.
 
@@ -184,13 +201,16 @@ class MidtransClient:
         self, method: str, payment: str, action: str, json: object = None
     ) -> tuple[int, dict[str, Any]]:
         url = f"{self._core_url}/v2/{quote(payment, safe='')}/{action}"
-        response = await self._http.ask(method, url, key=self._key, json=json)
-        status_code = read_text(response.body, "status_code")
-        code = int(status_code) if re.fullmatch("[0-9]{3}", status_code) else response.status
-        raise_for_provider_status(code)
-        if code in (402, 410):
-            raise AccountRefused(read_text(response.body, "status_message"), status=code)
-        return code, response.body
+        return _core_result(await self._http.ask(method, url, key=self._key, json=json))
+
+
+def _core_result(response: ProviderResponse) -> tuple[int, dict[str, Any]]:
+    status_code = read_text(response.body, "status_code")
+    code = int(status_code) if re.fullmatch("[0-9]{3}", status_code) else response.status
+    raise_for_provider_status(code)
+    if code in (402, 410):
+        raise AccountRefused(read_text(response.body, "status_message"), status=code)
+    return code, response.body
 
 
 def _error_messages(response: ProviderResponse) -> str:
@@ -199,24 +219,42 @@ def _error_messages(response: ProviderResponse) -> str:
 
 
 def _snap_request(page: PaymentPage) -> dict[str, Any]:
-    if page.amount.currency != CURRENCY:
-        raise ProviderRefused("Midtrans takes rupiah only", reason="currency")
+    opens_at, minutes = _lifetime(page)
+    fields: dict[str, Any] = {
+        # without a start time, a bank transfer's expiry starts when the customer selects it
+        "expiry": {"start_time": opens_at, "unit": "minute", "duration": minutes},
+        "page_expiry": {"unit": "minute", "duration": minutes},
+        "credit_card": {"secure": True},
+    }
+    if page.return_url:
+        fields["callbacks"] = {"finish": page.return_url}
+    return _request(page, fields)
+
+
+def _charge_request(page: PaymentPage, method: PaymentMethod) -> dict[str, Any]:
+    opens_at, minutes = _lifetime(page)
+    expiry = {"order_time": opens_at, "expiry_duration": minutes, "unit": "minute"}
+    return _request(page, charge_fields(method, page.reference) | {"custom_expiry": expiry})
+
+
+def _lifetime(page: PaymentPage) -> tuple[str, int]:
+    """Return the start time and the minutes for which the payment is open."""
     # the page's lifetime starts when the request arrives
     lifetime = page.closes_at - page.opens_at - TIMEOUT
     minutes = min(lifetime, _MAX_PAGE_LIFETIME) // timedelta(minutes=1)
-    opens_at = page.opens_at.astimezone(JAKARTA).strftime(TIME)
+    return f"{page.opens_at.astimezone(JAKARTA).strftime(TIME)} +0700", minutes
+
+
+def _request(page: PaymentPage, fields: dict[str, Any]) -> dict[str, Any]:
+    if page.amount.currency != CURRENCY:
+        raise ProviderRefused("Midtrans takes rupiah only", reason="currency")
     body: dict[str, Any] = {
         "transaction_details": {"order_id": page.reference, "gross_amount": page.amount.amount},
         "item_details": [_line(item) for item in page.items],
         "customer_details": _customer(page),
-        # without a start time, a bank transfer's expiry starts when the customer selects it
-        "expiry": {"start_time": f"{opens_at} +0700", "unit": "minute", "duration": minutes},
-        "page_expiry": {"unit": "minute", "duration": minutes},
-        "credit_card": {"secure": True},
         REFERENCE_FIELD: page.reference,
+        **fields,
     }
-    if page.return_url:
-        body["callbacks"] = {"finish": page.return_url}
     if len(orjson.dumps(body)) > _MAX_BODY_BYTES:
         whole = PaymentItem(code=page.reference, name=page.description, unit_price=page.amount)
         body["item_details"] = [_line(whole)]

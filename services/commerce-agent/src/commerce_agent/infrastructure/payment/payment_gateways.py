@@ -1,5 +1,6 @@
 """Create the right provider client for a payment account."""
 
+from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from dataclasses import dataclass
 from typing import assert_never
 from urllib.parse import urlsplit
@@ -63,13 +64,14 @@ class PaymentProviders:
                     notification_url=self._midtrans_notification_url(account),
                 )
             case PaymentProvider.XENDIT:
-                return XenditClient(
+                invoices = XenditClient(
                     self.http,
                     secret_key=account.secret_key,
                     callback_token=account.webhook_secret,
                     is_production=account.is_production,
                     server=self.xendit_server,
                 )
+                return XenditPaymentsClient(invoices=invoices, uses_invoices=account.uses_invoices)
             case PaymentProvider.SANDBOX:
                 return SandboxClient(
                     self.sandbox,

@@ -3,6 +3,7 @@
 It uses Midtrans' message format and parser, so testing with it exercises the Midtrans flow.
 """
 
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, Final
@@ -77,7 +78,11 @@ class SandboxClient:
         payment = await self._payments.open(self._tenant_id, self._account_id, page)
         if payment.state is not SandboxState.OPEN or payment.amount != page.amount:
             raise ReferenceTaken
-        return Transaction(url=f"{self._base_url}{PATH}{payment.code}", provider_id=str(payment.id))
+        url, code = f"{self._base_url}{PATH}{payment.code}", None
+        if page.method is not None:
+            # No bank has accounts that begin with zeros, and the QR code opens the payment page.
+            code = PaymentCode(f"0000{payment.id.int % 10**12:012}" if page.method.bank else url)
+        return Transaction(url=url, provider_id=str(payment.id), code=code)
 
     async def check_transaction_status(
         self, reference: str, provider_id: str = ""

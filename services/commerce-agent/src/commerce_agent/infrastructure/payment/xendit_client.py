@@ -1,5 +1,7 @@
-"""Xendit client, which uses invoices as hosted payment pages."""
+"""Xendit client for invoices, its legacy hosted payment pages."""
 
+from commerce_agent.infrastructure.payment.xendit_api import SERVER, XenditApi, error_reason, listed_objects, parse_time
+from commerce_agent.infrastructure.payment.xendit_refunds import XenditRefunds
 import hmac
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
@@ -35,9 +37,6 @@ from commerce_agent.infrastructure.payment.wire import (
 )
 from shared.kernel.money import Money
 
-log = structlog.get_logger()
-
-_SERVER: Final = "https://api.xendit.co"
 _MAX_ITEMS: Final = 75
 _STATES: Final[Mapping[str, TransactionState]] = {
     "PAID": TransactionState.PAID,
@@ -46,12 +45,6 @@ _STATES: Final[Mapping[str, TransactionState]] = {
     "EXPIRED": TransactionState.EXPIRED,
 }
 """In order of precedence: of two invoices with one reference, the paid one counts."""
-_RETRYABLE_ERRORS: Final = frozenset({"INSUFFICIENT_BALANCE", "REFUND_IN_PROGRESS"})
-_FAILED_REFUND_STATUSES: Final = frozenset({"FAILED", "CANCELLED"})
-"""Statuses of refunds that were accepted but failed later."""
-_REFUNDS_PER_PAGE: Final = 50
-_MAX_REFUND_PAGES: Final = 10
-_NO_INVOICE: Final = "0" * 24
 _DASHBOARD_TEST_REFERENCE: Final = "invoice_123124123"
 
 
@@ -72,11 +65,9 @@ class XenditClient:
         server: str | None = None,
     ) -> None:
         """Without ``callback_token`` every webhook is rejected. ``server`` overrides the URL."""
-        self._http = http
-        self._key = secret_key
+        self.api = XenditApi(http, secret_key, server or SERVER)
         self._token = callback_token
         self._is_production = is_production
-        self._server = server or _SERVER
 
     @property
     def is_production(self) -> bool:
@@ -87,9 +78,9 @@ class XenditClient:
             if read_text(invoice, "status") != "PENDING":
                 raise ReferenceTaken
             return _transaction(invoice)
-        response = await self._request("POST", "/v2/invoices", json=_invoice(page))
+        response = await self.api.request("POST", "/v2/invoices", json=_invoice(page))
         if response.status >= 400:
-            raise ProviderRefused(reason=_reason(response))
+            raise ProviderRefused(reason=error_reason(response))
         return _transaction(response.body)
 
     async def check_transaction_status(
@@ -112,26 +103,14 @@ class XenditClient:
         for invoice in await self._invoices(reference):
             if read_text(invoice, "status") == "PENDING":
                 # fails if it was paid in the meantime; the status will show it
-                await self._request("POST", f"/invoices/{quote(read_text(invoice, 'id'))}/expire!")
+                await self.api.request("POST", f"/invoices/{quote(read_text(invoice, 'id'))}/expire!")
         return await self.check_transaction_status(reference)
 
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
     ) -> TransactionStatus:
         invoice: dict[str, Any] = next(iter(await self._invoices(reference)), {})
-        invoice_id = read_text(invoice, "id")
-        existing = await self._refunds(invoice)
-        refund = next((each for each in existing if _has_key(each, key)), None)
-        if refund is None:
-            created = await self._create_refund(
-                invoice_id, reference, amount, key=key, reason=reason
-            )
-            # a reused key returns the original response; the list has the current status
-            refund = next(
-                (each for each in existing if each.get("id") == created.get("id")), created
-            )
-        if refund.get("status") in _FAILED_REFUND_STATUSES:
-            raise ProviderRefused(reason=read_text(refund, "failure_code") or "the refund failed")
+        await self._refunds(invoice, reference).refund(amount, key=key, reason=reason)
         return await self.check_transaction_status(reference)
 
     def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
@@ -154,37 +133,15 @@ class XenditClient:
             return Notification("", invoice_id)  # a refund's reference_id is arbitrary
         return Notification(read_reference(inner, "reference_id"))
 
-    async def _create_refund(
-        self, invoice_id: str, reference: str, amount: Money, *, key: str, reason: str
-    ) -> dict[str, Any]:
-        body = {
-            "invoice_id": invoice_id,
-            "reference_id": reference,  # its webhook names the payment by this
-            "amount": write_amount(amount),
-            "currency": amount.currency,
-            "reason": "REQUESTED_BY_CUSTOMER",
-            "metadata": {"reason": reason[:500], "key": key},
-        }
-        response = await self._request(
-            "POST", "/refunds", json=body, headers={"idempotency-key": key}
-        )
-        if read_text(response.body, "error_code") in _RETRYABLE_ERRORS:
-            raise ProviderUnavailable("this cannot be refunded at the moment", reason=response.body)
-        if (
-            response.status >= 400 and response.status != 409
-        ):  # 409: the key was used, so it happened
-            raise ProviderRefused(reason=_reason(response))
-        return response.body
-
     async def _invoices(self, reference: str) -> Sequence[dict[str, Any]]:
         """List the invoices with this reference, in order of precedence."""
         query = urlencode({"external_id": reference, "limit": 10})
-        response = await self._request("GET", f"/v2/invoices?{query}")
+        response = await self.api.request("GET", f"/v2/invoices?{query}")
         if response.status >= 400:
-            raise ProviderRefused(reason=_reason(response))
+            raise ProviderRefused(reason=error_reason(response))
         order = list(_STATES)
         return sorted(
-            (invoice for invoice in _objects(response) if invoice.get("external_id") == reference),
+            (invoice for invoice in listed_objects(response) if invoice.get("external_id") == reference),
             key=lambda invoice: (
                 order.index(read_text(invoice, "status"))
                 if read_text(invoice, "status") in _STATES
@@ -197,82 +154,22 @@ class XenditClient:
         state = _STATES.get(status, TransactionState.PENDING)
         unreadable = "" if status in _STATES else f"Xendit sent an unknown status: {status}."
         paid = read_text(invoice, "paid_amount") or read_text(invoice, "amount")
-        amount, refunded, refunds_unavailable = read_money(paid, unit), None, False
-        if state is TransactionState.PAID:
-            try:
-                refunds = await self._refunds(invoice)
-            except (ProviderUnavailable, ProviderRefused) as error:
-                # the invoice is paid all the same
-                log.warning("payment_refunds_unavailable", reason=error.code)
-                refunds, refunds_unavailable = (), True
-            done = [
-                read_money(read_text(refund, "amount"), unit)
-                if refund.get("status") == "SUCCEEDED"
-                else None
-                for refund in refunds
-                if read_text(refund, "status") not in ("PENDING", *_FAILED_REFUND_STATUSES)
-            ]
-            if None in done:
-                unreadable = "Xendit lists a refund without a readable amount or status."
-            total = sum(money.amount for money in done if money is not None)
-            refunded = Money(total, unit) if total else None
-        if refunded is not None:
-            whole = refunded == amount
-            state = TransactionState.REFUNDED if whole else TransactionState.PARTLY_REFUNDED
-        return TransactionStatus(
-            reference=read_text(invoice, "external_id"),
+        reference = read_text(invoice, "external_id")
+        found = TransactionStatus(
+            reference=reference,
             state=state,
-            amount=amount,
-            refunded=refunded,
-            refunds_unavailable=refunds_unavailable,
+            amount=read_money(paid, unit),
             unreadable=unreadable,
             provider_id=read_text(invoice, "id"),
             method=read_text(invoice, "payment_channel") or read_text(invoice, "payment_method"),
             is_production=self._is_production,
-            paid_at=_parse_time(read_text(invoice, "paid_at")),
+            paid_at=parse_time(read_text(invoice, "paid_at")),
             raw=invoice,
         )
+        return await self._refunds(invoice, reference).add_to(found, unit)
 
-    async def _refunds(self, invoice: dict[str, Any]) -> Sequence[dict[str, Any]]:
-        """List an invoice's refunds. Empty if the key lacks permission to read them."""
-        try:
-            listed = await self._list_refunds(read_text(invoice, "id"))
-            matches = [_is_refund_of(refund, invoice) for refund in listed]
-            # Xendit is retiring a refund's invoice_id. Without it only the list's filter ties a
-            # refund to the invoice, so check that the filter has not been retired with it.
-            is_filtered = None in matches and not await self._list_refunds(_NO_INVOICE)
-        except AccountRefused:
-            return ()
-        return [
-            refund
-            for refund, match in zip(listed, matches, strict=True)
-            if match or (match is None and is_filtered)
-        ]
-
-    async def _list_refunds(self, invoice_id: str) -> list[dict[str, Any]]:
-        found: dict[str, dict[str, Any]] = {}
-        query: dict[str, object] = {"invoice_id": invoice_id, "limit": _REFUNDS_PER_PAGE}
-        for _ in range(_MAX_REFUND_PAGES):
-            response = await self._request("GET", f"/refunds?{urlencode(query)}")
-            if response.status >= 400 and response.status != 404:
-                raise ProviderRefused(reason=_reason(response))
-            page = {read_text(refund, "id"): refund for refund in _objects(response)}
-            found |= page
-            if not page or response.body.get("has_more") is not True:
-                break
-            query["after_id"] = next(reversed(page))
-        return list(found.values())
-
-    async def _request(
-        self,
-        method: str,
-        path: str,
-        *,
-        json: object = None,
-        headers: Mapping[str, str] | None = None,
-    ) -> ProviderResponse:
-        url = self._server + path
-        return await self._http.ask(method, url, key=self._key, json=json, headers=headers)
+    def _refunds(self, invoice: dict[str, Any], reference: str) -> XenditRefunds:
+        return XenditRefunds(self.api, "invoice_id", read_text(invoice, "id"), reference)
 
 
 def _invoice(page: PaymentPage) -> dict[str, Any]:
@@ -317,34 +214,3 @@ def _currency(invoice: dict[str, Any]) -> str:
     """Read an invoice's currency. The field is optional, so the metadata repeats it."""
     noted = read_text(read_nested(invoice, "metadata"), "currency")
     return read_text(invoice, "currency") or noted or "IDR"
-
-
-def _is_refund_of(refund: dict[str, Any], invoice: dict[str, Any]) -> bool | None:
-    """Match a refund to an invoice by its own fields. ``None``: they do not say."""
-    if invoice_id := read_text(refund, "invoice_id"):
-        return invoice_id == invoice.get("id")
-    return True if refund.get("reference_id") == invoice.get("external_id") else None
-
-
-def _objects(response: ProviderResponse) -> Iterable[dict[str, Any]]:
-    """Return the objects of a list response, in either of Xendit's formats."""
-    found = response.body.get("list") or response.body.get("data")
-    return [each for each in found if isinstance(each, dict)] if isinstance(found, list) else []
-
-
-def _has_key(refund: dict[str, Any], key: str) -> bool:
-    noted = refund.get("metadata")
-    return isinstance(noted, dict) and noted.get("key") == key
-
-
-def _reason(response: ProviderResponse) -> str:
-    code = read_text(response.body, "error_code") or f"status {response.status}"
-    return f"{code}: {read_text(response.body, 'message')}"
-
-
-def _parse_time(written: str) -> datetime | None:
-    try:
-        moment = datetime.fromisoformat(written)
-    except ValueError:
-        return None
-    return moment if moment.tzinfo else None

@@ -16,6 +16,10 @@ _SIMULATED = (
     "Only simulator customers get its payment links. True for the sandbox account that a "
     "shop gets automatically."
 )
+_INVOICES = (
+    "Xendit only: payment links are legacy invoices instead of payment sessions. Open payments "
+    "are not affected by a change."
+)
 
 
 class PaymentAccountCreate(RequestBody):
@@ -31,6 +35,7 @@ class PaymentAccountCreate(RequestBody):
         ),
     )
     simulated_only: bool = Field(default=False, description=_SIMULATED)
+    uses_invoices: bool = Field(default=False, description=_INVOICES)
 
 
 class PaymentAccountUpdate(RequestBody):
@@ -46,6 +51,7 @@ class PaymentAccountUpdate(RequestBody):
     simulated_only: bool | None = Field(
         default=None, description=f"{_SIMULATED} If left out, `is_default: true` turns it off."
     )
+    uses_invoices: bool | None = Field(default=None, description=_INVOICES)
 
 
 class PaymentAccountResponse(ResponseBody):
@@ -59,6 +65,7 @@ class PaymentAccountResponse(ResponseBody):
     version: int
     webhook_url: str = Field(description="Where the provider sends its notifications.")
     simulated_only: bool = Field(default=False, description=_SIMULATED)
+    uses_invoices: bool = Field(default=False, description=_INVOICES)
 
     @classmethod
     def of(cls, account: PaymentAccount, webhook_url: str) -> "PaymentAccountResponse":

@@ -1,5 +1,6 @@
 """Request and response schemas for payments, refunds and reconciliations."""
 
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from datetime import date, datetime
 from typing import Self
 
@@ -74,6 +75,12 @@ class PaymentReversal(RequestBody):
     reason: str = Field(min_length=1, max_length=200)
 
 
+class PaymentCodeResponse(ResponseBody):
+    method: PaymentMethod
+    value: str = Field(description="The content of the QRIS code, or the virtual account number.")
+    biller: str = Field(description="The company code of a Mandiri bill payment; otherwise empty.")
+
+
 class PaymentResponse(ResponseBody):
     id: PaymentId
     order_id: OrderId
@@ -102,6 +109,9 @@ class PaymentResponse(ResponseBody):
     reversal_reason: str = ""
     created_at: datetime
     closes_at: datetime
+    code: PaymentCodeResponse | None = Field(
+        default=None, description="What the customer pays with instead of `url`, while it is open."
+    )
 
     @classmethod
     def of(cls, payment: Payment) -> "PaymentResponse":
@@ -110,11 +120,16 @@ class PaymentResponse(ResponseBody):
         def money(amount: int) -> MoneyAmount:
             return MoneyAmount.model_validate(Money(amount, balance.currency))
 
+        is_open = payment.status is PaymentStatus.OPEN
+        code, method = payment.code, payment.code_method
         amounts = ("amount", "received", "refunded", "unapplied", "customer_fee")
         return cls(
-            **read_fields(payment, cls, but=(*amounts, "url", "is_unconfirmed")),
+            **read_fields(payment, cls, but=(*amounts, "url", "code", "is_unconfirmed")),
             amount=MoneyAmount.model_validate(payment.amount),
-            url=payment.url if payment.status is PaymentStatus.OPEN else None,
+            url=payment.url or None if is_open else None,
+            code=PaymentCodeResponse(method=method, value=code.value, biller=code.biller)
+            if is_open and code and method
+            else None,
             received=money(balance.captured),
             refunded=money(balance.refunded),
             unapplied=money(balance.unapplied),

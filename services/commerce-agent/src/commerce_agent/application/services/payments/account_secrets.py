@@ -39,6 +39,7 @@ class PaymentAccountSecrets:
             webhook_secret=None
             if account.webhook_secret_ciphertext is None
             else self._decrypt(account.webhook_secret_ciphertext, WEBHOOK_SECRET, account.id),
+            uses_invoices=account.uses_invoices,
         )
 
     def _decrypt(self, ciphertext: bytes, column: str, account_id: PaymentAccountId) -> str:

@@ -35,4 +35,5 @@ def payment_page(
         customer_phone=(customer and customer.phone) or "",
         opens_at=at,
         closes_at=payment.closes_at,
+        method=payment.code_method,
     )

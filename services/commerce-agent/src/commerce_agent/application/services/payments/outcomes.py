@@ -163,7 +163,7 @@ class PaymentOutcome:
         """End an unpaid payment if no money can arrive any more.
 
         After a failed attempt, or with no method chosen, the page ends only when it times out, is
-        cancelled, or never had a link.
+        cancelled, or never had a link. A code allows no second attempt.
         """
         payment, state = self.payment, self.answer.state
         if payment.unconfirmed and payment.unconfirmed.provider_id == self.answer.provider_id:
@@ -176,7 +176,8 @@ class PaymentOutcome:
             case TransactionState.EXPIRED:
                 payment.end(PaymentStatus.EXPIRED, at=self.at)
             case TransactionState.UNKNOWN | TransactionState.FAILED:
-                if self.at >= payment.closes_at or not payment.url:
+                is_dead_code = payment.code is not None and state is TransactionState.FAILED
+                if self.at >= payment.closes_at or not payment.is_issued or is_dead_code:
                     payment.end(PaymentStatus.EXPIRED, at=self.at)
                 elif self.is_page_cancelled:
                     payment.end(PaymentStatus.CANCELLED, at=self.at)

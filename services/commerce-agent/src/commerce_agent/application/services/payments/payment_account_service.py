@@ -47,6 +47,7 @@ class PaymentAccountService:
         webhook_secret: str | None = None,
         is_default: bool | None = None,
         simulated_only: bool = False,
+        uses_invoices: bool = False,
     ) -> PaymentAccount:
         """Connect a payment account.
 
@@ -74,6 +75,7 @@ class PaymentAccountService:
                 simulated_only=simulated_only,
                 at=self.now(),
             )
+            account.uses_invoices = uses_invoices and provider is PaymentProvider.XENDIT
             others = [each for each in await uow.payment_accounts.all() if not each.is_for_tests]
             if provider is PaymentProvider.SANDBOX and not simulated_only:
                 others = [other for other in others if not other.simulated_only]
@@ -150,6 +152,7 @@ class PaymentAccountService:
         is_default: bool | None = None,
         simulated_only: bool | None = None,
         expected_version: int | None = None,
+        uses_invoices: bool | None = None,
     ) -> PaymentAccount:
         """Update an account.
 
@@ -180,6 +183,7 @@ class PaymentAccountService:
                 active=active,
                 is_default=False if is_default is False else None,
                 simulated_only=False if is_default and simulated_only is None else simulated_only,
+                uses_invoices=uses_invoices,
             )
             if is_default:
                 await self._make_default(uow, account)

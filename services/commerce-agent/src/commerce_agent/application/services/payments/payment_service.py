@@ -1,5 +1,7 @@
 """Payment operations for staff and agent tools."""
 
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 import random
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -97,10 +99,10 @@ class PaymentService:
     async def start(
         self, tenant_id: TenantId, order_id: OrderId, *, effect: EffectKey | None = None
     ) -> Payment:
-        """Return the order's payment with a live link, creating a payment page if needed.
+        """Return the order's payment with a live link or code, creating one if needed.
 
         The attempt is committed before the provider is called, so a status check can recover it
-        after a failed call or a crash.
+        after a failed call or a crash. If the provider refuses a code, the customer gets a link.
 
         Raises:
             OrderNotFound, NothingToPay: there is nothing to pay.
@@ -119,7 +121,7 @@ class PaymentService:
             if is_live:
                 return payment
             synced = await self.checks.check(tenant_id, payment.id, effect=effect)
-            if synced.heard.refused is not None:
+            if synced.heard.refused is not None and payment.code_method is None:
                 raise synced.heard.refused
             if synced.heard.page is not None:
                 return synced.payment
@@ -256,7 +258,7 @@ class PaymentService:
             attempts = await uow.payments.of_order(order_id)
             for payment in attempts:
                 if payment.status.is_open:
-                    return payment, bool(payment.url) and at < payment.closes_at
+                    return payment, payment.is_issued and at < payment.closes_at
             if order.status is not OrderStatus.CONFIRMED or order.total.amount == 0:
                 raise NothingToPay(status=order.status.value)
             if account is None:
@@ -269,6 +271,7 @@ class PaymentService:
                 reference=new_reference(order.number or "", len(attempts) + 1, self.rng),
                 amount=order.total,
                 closes_at=await _closing_time(uow, order, at, is_first=not attempts),
+                code_method=_code_method(order, attempts),
                 at=at,
             )
             uow.payments.add(payment)
@@ -297,6 +300,13 @@ def _refund_amount(
     if not balance.allocated:
         raise BadRefundItems
     return ask_refund(order, items, left=balance.allocated)
+
+
+def _code_method(order: Order, attempts: Sequence[Payment]) -> PaymentMethod | None:
+    """Return the kind of code that the customer chose, unless the provider has refused it."""
+    method = order.payment_method
+    is_refused = any(each.code_method and each.status is PaymentStatus.FAILED for each in attempts)
+    return method if method and method.has_provider_code and not is_refused else None
 
 
 async def _closing_time(uow: UnitOfWork, order: Order, at: datetime, *, is_first: bool) -> datetime:

@@ -4,6 +4,7 @@ Webhooks, the poller, a customer's "I have paid" and reservation expiry all lead
 loads the payment, calls the provider with no transaction open, and applies the response.
 """
 
+from commerce_agent.application.ports.payment_gateway import VirtualAccountRefund
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
@@ -227,7 +228,7 @@ class PaymentStatusSync:
             if result.page is not None:
                 page = result.page
                 payment.open(
-                    url=page.url, provider_id=page.provider_id, page_token=page.page_token, at=at
+                    url=page.url, provider_id=page.provider_id, page_token=page.page_token, code=page.code, at=at
                 )
             elif result.answer is not None:
                 answer = result.answer
@@ -288,6 +289,8 @@ async def _call_provider(gateway: PaymentGateway, snapshot: _Snapshot) -> Provid
                 )
             case ProviderOperation.REFUND:
                 assert payment.refund_due is not None
+                if payment.is_virtual_account:
+                    raise VirtualAccountRefund
                 answer = await gateway.refund(
                     payment.reference,
                     payment.refund_due,

@@ -114,6 +114,7 @@ def _to_row(account: PaymentAccount) -> Row:
         "active": account.active,
         "is_default": account.is_default,
         "simulated_only": account.simulated_only,
+        "uses_invoices": account.uses_invoices,
     }
 
 
@@ -130,5 +131,6 @@ def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
         active=row["active"],
         is_default=row["is_default"],
         simulated_only=row["simulated_only"],
+        uses_invoices=row["uses_invoices"],
         version=row["version"],
     )

@@ -1,5 +1,7 @@
 """SQL storage for payments, their ledger entries and the audit log of provider responses."""
 
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
 import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -197,6 +199,9 @@ def _to_row(payment: Payment) -> Row:
         "url": payment.url,
         "provider_id": payment.provider_id,
         "page_token": payment.page_token,
+        "code_method": payment.code_method and payment.code_method.value,
+        "code": payment.code.value if payment.code else "",
+        "biller_code": payment.code.biller if payment.code else "",
         "transaction_ids": list(payment.transaction_ids),
         "unconfirmed_id": payment.unconfirmed.provider_id if payment.unconfirmed else "",
         "unconfirmed_at": payment.unconfirmed.at if payment.unconfirmed else None,
@@ -237,6 +242,8 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         url=row["url"],
         provider_id=row["provider_id"],
         page_token=row["page_token"],
+        code_method=PaymentMethod(row["code_method"]) if row["code_method"] else None,
+        code=PaymentCode(row["code"], row["biller_code"]) if row["code"] else None,
         transaction_ids=tuple(row["transaction_ids"]),
         unconfirmed=row["unconfirmed_at"]
         and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),

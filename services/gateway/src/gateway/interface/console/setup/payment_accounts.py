@@ -100,6 +100,12 @@ async def use_account(view: CurrentView, account_id: PaymentAccountId) -> Respon
     return done(_("New payments go to this account"))
 
 
+@router.post("/{account_id}/use-sessions")
+async def use_sessions(view: CurrentView, account_id: PaymentAccountId) -> Response:
+    await view.container.payment_accounts.update(view.tenant_id, account_id, uses_invoices=False)
+    return done(_("New payment links use Xendit's current API"))
+
+
 @router.post("/{account_id}/switch-off")
 async def switch_off_account(view: CurrentView, account_id: PaymentAccountId) -> Response:
     await view.container.payment_accounts.update(view.tenant_id, account_id, active=False)

@@ -1,0 +1,210 @@
+"""Xendit client for its current API: payment sessions for links, payment requests for codes."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+from urllib.parse import quote
+
+from commerce_agent.application.ports.payment_gateway import (
+    Notification,
+    PaymentPage,
+    ProviderRefused,
+    ProviderUnavailable,
+    Transaction,
+    TransactionState,
+    TransactionStatus,
+)
+from commerce_agent.infrastructure.payment.wire import (
+    read_event,
+    read_id,
+    read_money,
+    read_nested,
+    read_text,
+)
+from commerce_agent.infrastructure.payment.xendit_api import XenditApi, error_reason, parse_time
+from commerce_agent.infrastructure.payment.xendit_client import XenditClient
+from commerce_agent.infrastructure.payment.xendit_payments_wire import (
+    COUNTRIES,
+    is_made_here,
+    our_reference,
+    payment_request_body,
+    read_code,
+    read_payment_event,
+    session_body,
+)
+from commerce_agent.infrastructure.payment.xendit_refunds import XenditRefunds
+from shared.kernel.money import Money
+
+_SESSION, _REQUEST = "ps-", "pr-"
+"""How Xendit's ids begin. An invoice's id has no prefix."""
+_REQUESTS: Final = "/v3/payment_requests"
+_VERSION: Final = {"api-version": "2024-11-11"}
+_NO_SESSION: Final = _SESSION + "0" * 24
+_STATES: Final[Mapping[str, TransactionState]] = {
+    "ACTIVE": TransactionState.PENDING,
+    "PENDING": TransactionState.PENDING,
+    "REQUIRES_ACTION": TransactionState.PENDING,
+    "ACCEPTING_PAYMENTS": TransactionState.PENDING,
+    "AUTHORIZED": TransactionState.PENDING,
+    "COMPLETED": TransactionState.PAID,
+    "SUCCEEDED": TransactionState.PAID,
+    "FAILED": TransactionState.FAILED,
+    "CANCELED": TransactionState.CANCELLED,
+    "EXPIRED": TransactionState.EXPIRED,
+}
+"""The statuses of sessions and of payment requests."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class XenditPaymentsClient:
+    """A `PaymentGateway` for one Xendit account. A payment's id decides which API is asked.
+
+    Sessions and payment requests cannot be found by reference. If the response to a create call is
+    lost, a second object is created; nobody has the first one's link or code, so nobody pays it.
+    """
+
+    invoices: XenditClient
+    uses_invoices: bool
+    """New links are invoices. Codes are payment requests in any case."""
+
+    @property
+    def is_production(self) -> bool:
+        return self.invoices.is_production
+
+    @property
+    def _api(self) -> XenditApi:
+        return self.invoices.api
+
+    async def create_transaction(self, page: PaymentPage) -> Transaction:
+        if page.method is not None:
+            body = payment_request_body(page, page.method)
+            response = await self._api.request("POST", _REQUESTS, json=body, headers=_VERSION)
+            if response.status >= 400:
+                raise ProviderRefused(reason=error_reason(response))
+            return read_code(response.body, page.method)
+        if self.uses_invoices or page.amount.currency not in COUNTRIES:
+            return await self.invoices.create_transaction(page)
+        response = await self._api.request("POST", "/sessions", json=session_body(page))
+        if response.status == 404:  # sessions are not available to this account
+            return await self.invoices.create_transaction(page)
+        if response.status >= 400:
+            raise ProviderRefused(reason=error_reason(response))
+        url = read_text(response.body, "payment_link_url")
+        session_id = read_id(response.body, "payment_session_id")
+        if not url or not session_id:
+            raise ProviderUnavailable("Xendit created a session but returned no URL")
+        return Transaction(url=url, provider_id=session_id)
+
+    async def check_transaction_status(
+        self, reference: str, provider_id: str = ""
+    ) -> TransactionStatus:
+        if self._is_invoice(provider_id):
+            return await self.invoices.check_transaction_status(reference, provider_id)
+        # Without an id there is nothing to find, but the request still tests the key.
+        session, request = await self._load(provider_id or _NO_SESSION)
+        # Money can reach a session's virtual account after the session has ended.
+        source = request if not session or _state(request) is TransactionState.PAID else session
+        if not source:
+            return TransactionStatus(
+                reference=reference,
+                state=TransactionState.UNKNOWN,
+                is_production=self.is_production,
+                raw={},
+            )
+        state, written = _state(source), read_text(source, "status")
+        currency = read_text(source, "currency") or "IDR"
+        amount = read_text(source, "request_amount") or read_text(source, "amount")
+        request_id = read_id(source, "payment_request_id")
+        is_paid = state is TransactionState.PAID
+        status = TransactionStatus(
+            reference=our_reference(read_text(session or request, "reference_id")),
+            state=state,
+            amount=read_money(amount, currency),
+            # One payment has one id, whether its session or its request is asked.
+            provider_id=request_id if is_paid and request_id else provider_id,
+            method=read_text(request, "channel_code").lower().replace("_virtual_account", "_va"),
+            unreadable="" if written in _STATES else f"Xendit sent an unknown status: {written}.",
+            is_production=self.is_production,
+            paid_at=parse_time(read_text(source, "updated")) if is_paid else None,
+            raw=source,
+        )
+        if not request_id:
+            return status
+        return await self._refunds(request_id, status.reference).add_to(status, currency)
+
+    async def cancel(self, reference: str, provider_id: str = "") -> TransactionStatus:
+        return await self.expire(reference, provider_id)
+
+    async def expire(self, reference: str, provider_id: str = "") -> TransactionStatus:
+        """Cancel the session and its payment request, because neither can be expired early."""
+        if self._is_invoice(provider_id):
+            return await self.invoices.expire(reference, provider_id)
+        session, request = await self._load(provider_id or _NO_SESSION)
+        # Either call fails if the customer has just paid; the status will show it.
+        if _state(session) is TransactionState.PENDING:
+            await self._api.request("POST", f"/sessions/{quote(provider_id)}/cancel")
+        if _state(request) is TransactionState.PENDING:
+            path = f"{_REQUESTS}/{quote(read_id(request, 'payment_request_id'))}/cancel"
+            await self._api.request("POST", path, headers=_VERSION)
+        return await self.check_transaction_status(reference, provider_id)
+
+    async def refund(
+        self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""
+    ) -> TransactionStatus:
+        if self._is_invoice(provider_id):
+            return await self.invoices.refund(reference, amount, key=key, reason=reason)
+        _, request = await self._load(provider_id or _NO_SESSION)
+        request_id = read_id(request, "payment_request_id")
+        if not request_id:
+            raise ProviderRefused(reason="Xendit has no payment request for this payment")
+        await self._refunds(request_id, reference).refund(amount, key=key, reason=reason)
+        return await self.check_transaction_status(reference, provider_id)
+
+    def is_genuine(self, headers: Mapping[str, str], body: bytes) -> bool:
+        return self.invoices.is_genuine(headers, body)
+
+    def parse_notification(self, headers: Mapping[str, str], body: bytes) -> Notification:
+        payload = read_event(body)
+        event = read_text(payload, "event")
+        data = read_nested(payload, "data", "data") or read_nested(payload, "data")
+        request_id = read_id(data, "payment_request_id")
+        # An invoice has a payment request behind it, which must not count as a second payment.
+        if event.startswith("payment") and (is_made_here(data) or not self.uses_invoices):
+            return read_payment_event(event, data)
+        if event.startswith("refund") and request_id and not read_id(data, "invoice_id"):
+            is_requested_here = "key" in read_nested(data, "metadata")
+            if not is_requested_here:  # its reference_id is arbitrary
+                return Notification("", request_id)
+        return self.invoices.parse_notification(headers, body)
+
+    def _is_invoice(self, provider_id: str) -> bool:
+        if not provider_id:
+            return self.uses_invoices
+        return not provider_id.startswith((_SESSION, _REQUEST))
+
+    async def _load(self, provider_id: str) -> tuple[dict[str, Any], dict[str, Any]]:
+        """Fetch a session and its latest payment request, or a request alone. Empty if unknown."""
+        session, request_id = {}, provider_id
+        if provider_id.startswith(_SESSION):
+            session = await self._get(f"/sessions/{quote(provider_id)}")
+            request_id = read_id(session, "payment_request_id")
+        if not request_id:
+            return session, {}
+        return session, await self._get(f"{_REQUESTS}/{quote(request_id)}", _VERSION)
+
+    async def _get(self, path: str, headers: Mapping[str, str] | None = None) -> dict[str, Any]:
+        response = await self._api.request("GET", path, headers=headers)
+        if response.status == 404:
+            return {}
+        if response.status >= 400:
+            raise ProviderRefused(reason=error_reason(response))
+        return response.body
+
+    def _refunds(self, request_id: str, reference: str) -> XenditRefunds:
+        return XenditRefunds(self._api, "payment_request_id", request_id, reference)
+
+
+def _state(found: dict[str, Any]) -> TransactionState:
+    if not found:
+        return TransactionState.UNKNOWN
+    return _STATES.get(read_text(found, "status"), TransactionState.PENDING)
