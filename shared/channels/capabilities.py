@@ -39,6 +39,11 @@ class Capabilities:
     send_interval: timedelta | None = None
     """The provider's minimum time between two messages. ``None``: the configured pace applies."""
 
+    @property
+    def manages_templates(self) -> bool:
+        """Staff can create templates for it. A simulated channel approves them at once."""
+        return self.templates or self.simulated
+
 
 _CAPABILITIES: Final[Mapping[str, Capabilities]] = {
     ChannelKind.WAHA: Capabilities(history=True, read_back=True, pairing=True, ban_risk=True),

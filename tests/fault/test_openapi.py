@@ -200,6 +200,7 @@ async def everything(house: House) -> Mapping[str, str]:
         "endpoint_id": listener["id"],
         "broadcast_id": broadcast.json()["id"],
         "entry_id": entry["id"],
+        "whatsapp_template_id": str(new_id()),
         "question_id": str(new_id()),
         "device_id": str(new_id()),
         "key_id": "abcdefghijkl",  # a key that exists would be the one that asks

@@ -56,7 +56,8 @@ class FakeXenditPayments(FakeXendit):
     def pay(self, reference: str, amount: int | None = None) -> None:
         """Let the money arrive, even late: a transfer can be under way when the payment ends."""
         if self.of(reference):
-            return super().pay(reference, amount)
+            super().pay(reference, amount)
+            return
         if self.request(reference) is None:
             self.choose(reference)
         session, request = self.session(reference), self.request(reference)
@@ -129,7 +130,10 @@ class FakeXenditPayments(FakeXendit):
         return self.sessions[session_id]
 
     def _create_request(self, body: Json) -> Json:
-        is_qris, name = body["channel_code"] == "QRIS", body["channel_properties"].get("display_name")
+        is_qris, name = (
+            body["channel_code"] == "QRIS",
+            body["channel_properties"].get("display_name"),
+        )
         _validate(
             type=body["type"] == "PAY",
             country=(body["country"], body["currency"]) == ("ID", "IDR"),
@@ -162,7 +166,8 @@ class FakeXenditPayments(FakeXendit):
 
     def _send_back(self, refund: Json) -> None:
         if "payment_request_id" not in refund:
-            return super()._send_back(refund)
+            super()._send_back(refund)
+            return
         self._move(self.requests[refund["payment_request_id"]], "refunded", refund["amount"])
 
     def _move(self, request: Json, kind: Any, amount: int) -> None:
@@ -174,7 +179,9 @@ def _reference(found: Json) -> str:
 
 
 def _newest(objects: dict[str, Json], reference: str) -> Json | None:
-    return next((each for each in reversed(objects.values()) if _reference(each) == reference), None)
+    return next(
+        (each for each in reversed(objects.values()) if _reference(each) == reference), None
+    )
 
 
 def _get(objects: dict[str, Json], wanted: str) -> Json:

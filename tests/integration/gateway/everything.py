@@ -84,6 +84,17 @@ BODIES: dict[str, Any] = {
     "/labels": {"name": "X", "color": "#000000"},
     "/quick-replies": {"shortcut": "/x", "content": "X"},
     "/expand": {"text": "X"},
+    "/whatsapp-templates": {
+        "channel_id": str(new_id()),
+        "name": "x",
+        "language": "id",
+        "body": "X",
+    },
+    "/whatsapp-templates/standard": {"channel_id": str(new_id()), "language": "id"},
+    "/whatsapp-templates/sync": {"channel_id": str(new_id())},
+    "/{whatsapp_template_id}/preview": {},
+    "/preview-template": {"template_id": str(new_id())},
+    "/send-template": {"template_id": str(new_id())},
     "/knowledge": {"title": "X", "text": "X"},
     "/knowledge/pages": {"url": "https://example.com"},
     "/{question_id}/answer": {"text": "X"},
@@ -120,7 +131,7 @@ TABLES = (
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
     "participants", "drafts", "follow_ups", "webhook_endpoints",
-    "broadcasts", "broadcast_recipients",
+    "broadcasts", "broadcast_recipients", "whatsapp_templates",
 )  # fmt: skip
 
 
@@ -198,6 +209,12 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO broadcasts (tenant_id, id, channel_id, name, text, created_by)"
         " VALUES ($1, $2, $3, 'rahasia', 'rahasia', 'Ani')",
         *(shop.id, ids["broadcast"], shop.channel_id),
+    )
+    ids["whatsapp_template"] = str(new_id())
+    await gateway_db.execute(
+        "INSERT INTO whatsapp_templates (tenant_id, id, channel_id, name, language, category,"
+        " status, content) VALUES ($1, $2, $3, 'rahasia', 'id', 'utility', 'approved', $4)",
+        *(shop.id, ids["whatsapp_template"], shop.channel_id, '{"body": "R", "buttons": []}'),
     )
     ids["entry"] = str(new_id())
     await gateway_db.execute(
@@ -343,6 +360,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "board_id": ids["board"],
         "account_id": ids["account"],
         "template_id": ids["template"],
+        "whatsapp_template_id": ids["whatsapp_template"],
         "conversation_id": ids["conversation"],
         "message_id": ids["send"],
         "dead_letter_id": ids["letter"],

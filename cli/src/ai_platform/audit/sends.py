@@ -124,6 +124,37 @@ RULES = (
             """,
     ),
     Rule(
+        name="send-outside-window",
+        promise="A Cloud API number sends only templates 24 hours after the customer last wrote.",
+        query="""
+            SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
+                   'claimed outside the 24-hour window' AS detail
+            FROM sends s
+            JOIN channels h ON h.tenant_id = s.tenant_id AND h.id = s.channel_id
+            WHERE s.tenant_id = ANY(:tenants) AND h.kind = 'whatsapp_cloud'
+              AND s.claimed_at IS NOT NULL AND s.media->>'type' IS DISTINCT FROM 'template'
+              AND NOT EXISTS (
+                  SELECT FROM messages m WHERE m.tenant_id = s.tenant_id
+                  AND m.conversation_id = s.conversation_id AND m.direction = 'in'
+                  AND m.sent_at > s.claimed_at - interval '24 hours'
+                  AND m.received_at < s.claimed_at + interval '1 minute')
+            """,
+    ),
+    Rule(
+        name="send-template-unknown",
+        promise="Every template that is sent is one of its number's templates.",
+        query="""
+            SELECT s.tenant_id, ARRAY['send:' || s.id] AS ids,
+                   'the number has no such template' AS detail
+            FROM sends s
+            WHERE s.tenant_id = ANY(:tenants) AND s.media->>'type' = 'template'
+              AND NOT EXISTS (
+                  SELECT FROM whatsapp_templates t WHERE t.tenant_id = s.tenant_id
+                  AND t.channel_id = s.channel_id AND t.name = s.media->>'name'
+                  AND t.language = s.media->>'language')
+            """,
+    ),
+    Rule(
         name="send-to-no-person",
         promise="Nothing is sent to groups, status updates, newsletters or the shop's own number.",
         query="""

@@ -64,6 +64,10 @@ from commerce_agent.application.services.webhooks.callback_service import (
     CallbackService,
     CallLimiter,
 )
+from commerce_agent.application.services.whatsapp_templates.template_service import (
+    WhatsAppTemplateService,
+)
+from commerce_agent.application.tasks.whatsapp_templates import TEMPLATE_SYNC_TASK
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
 from commerce_agent.infrastructure.alerts.sender import AlertSender
@@ -94,6 +98,8 @@ from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSe
 from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
 from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
 from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
+from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
+from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTemplateCatalog
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
@@ -247,10 +253,13 @@ def assemble(
         CallLimiter(rng),
         rng,
     )
+    graph = GraphClients(keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT)
+    templates = WhatsAppTemplateService(uow, MetaTemplateCatalog(graph))
     return Container(
         work=work,
         routes=to_staff
         | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
+        | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
         | task_routes(
             messages=messages,
             files=AttachmentDownloader(

@@ -34,6 +34,7 @@ EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
 IMPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
 REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
 RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
+TEMPLATE_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 
 
 async def serve(
@@ -81,6 +82,9 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
         )
         group.create_task(_repeat(sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, stop))
         group.create_task(_repeat(sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, stop))
+        group.create_task(
+            _repeat(sweeper.sync_templates, TEMPLATE_SWEEP_INTERVAL, stop, routine=True)
+        )
 
 
 async def _repeat(

@@ -74,6 +74,10 @@ from commerce_agent.application.services.tickets.boards import (
     TicketTemplateService,
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.application.services.whatsapp_templates.chat_templates import ChatTemplates
+from commerce_agent.application.services.whatsapp_templates.template_service import (
+    WhatsAppTemplateService,
+)
 from commerce_agent.domain.value_objects.role import Viewer
 from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
@@ -154,6 +158,7 @@ class HelpdeskServices:
     sending: WhatsAppSender
     inbox_queries: InboxQueries = added_service()
     follow_ups: FollowUpServices = added_service()
+    chat_templates: ChatTemplates = added_service()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -230,6 +235,7 @@ class ConversationServices:
     ticket_boards: TicketBoardService
     notices: NotificationTemplateService
     ai_pause: AiPauseService = added_service()
+    whatsapp_templates: WhatsAppTemplateService = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

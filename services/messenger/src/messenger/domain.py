@@ -116,6 +116,9 @@ class ClaimResult:
 
     outcome: str
     number: int | None
+    error_code: str | None = None
+    replacement: OutgoingMessage | None = None
+    """The template to send instead of the loaded message, because the window has closed."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

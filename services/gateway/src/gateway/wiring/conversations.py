@@ -25,6 +25,10 @@ from commerce_agent.application.services.tickets.boards import (
     TicketTemplateService,
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.application.services.whatsapp_templates.chat_templates import ChatTemplates
+from commerce_agent.application.services.whatsapp_templates.template_service import (
+    WhatsAppTemplateService,
+)
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.value_objects.role import Viewer
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
@@ -36,6 +40,8 @@ from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFoll
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
+from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTemplateCatalog
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.presence import Presence
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
@@ -66,6 +72,9 @@ def build_conversations(resources: Resources) -> ConversationServices:
     uow = partial(SqlUnitOfWork, database)
     channels = SqlChannelQueries(database)
     announcements = CacheChangeNotifier(cache)
+    graph = GraphClients(
+        resources.keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds
+    )
     return ConversationServices(
         channels=ChannelService(uow, resources.keys, utc_now),
         channel_queries=channels,
@@ -86,6 +95,7 @@ def build_conversations(resources: Resources) -> ConversationServices:
         ticket_boards=TicketBoardService(uow),
         notices=NotificationTemplateService(uow),
         ai_pause=AiPauseService(uow, announcements),
+        whatsapp_templates=WhatsAppTemplateService(uow, MetaTemplateCatalog(graph)),
     )
 
 
@@ -120,6 +130,7 @@ def _build_helpdesk(
             queries=SqlFollowUpQueries(database, visibility),
             settings=FollowUpSettings(uow),
         ),
+        chat_templates=ChatTemplates(uow, announcements),
     )
 
 

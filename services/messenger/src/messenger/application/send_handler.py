@@ -111,7 +111,7 @@ class SendHandler:
         if late or channel is None:
             await self._not_sent(send, result.number, NotSent("the claim grew old"), _NOW)
             return
-        await self._call(claim, send, channel, result.number, reserved_id)
+        await self._call(claim, result.replacement or send, channel, result.number, reserved_id)
 
     async def _release_claim(self, claim: Claim, send: OutgoingMessage) -> None:
         """Undo a claim whose commit is uncertain.

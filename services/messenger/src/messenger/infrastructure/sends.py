@@ -15,6 +15,7 @@ from messenger.domain import (
     SendState,
 )
 from messenger.infrastructure import send_sql as sql
+from messenger.infrastructure.service_window import enforce_window
 from shared.channels.choices import Choices
 from shared.channels.errors import SendUnknown
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
@@ -76,12 +77,14 @@ class SqlSendRepository:
         async with Transaction(self.database, send.tenant_id) as tx:
             row = (await tx.connection.execute(sql.CLAIM, {"send": send.id})).one()
             result = ClaimResult(row.outcome, row.claim)
-            if result.outcome in (SendState.CANCELLED, SendState.FAILED) and row.claim is None:
+            if result.outcome == ClaimOutcome.CLAIMED:
+                result = await enforce_window(tx.connection, send, result)
+            if result.outcome in (SendState.CANCELLED, SendState.FAILED) and result.number is None:
                 # claim_send enqueued a new AI turn for the messages that the cancelled reply
                 # covered
                 tx.will_wake(Queue.CRM_TASKS)
                 now = await database_now(tx.connection)
-                _record(tx, send, SendState(result.outcome), now)
+                _record(tx, send, SendState(result.outcome), now, result.error_code)
             if result.outcome in _ENDED:
                 await tx.finish(claim)
             await tx.commit()

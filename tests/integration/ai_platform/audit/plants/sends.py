@@ -99,6 +99,26 @@ async def a_send_that_meta_could_not_deliver_counts_as_sent(story: Story) -> set
     return await _on_cloud_api(story, "ack = -1")
 
 
+@plant("send-outside-window")
+async def text_went_two_days_after_the_customer_wrote(story: Story) -> set[str]:
+    await story.db.execute(
+        "UPDATE channels SET kind = 'whatsapp_cloud', business_account_id = '1',"
+        " api_key_ciphertext = 'x', verify_token_ciphertext = 'x'"
+    )
+    late = story.at(2 * 24 * 3600)
+    send = await story.one_more_bubble(
+        state="sent", claim_no=1, claimed_at=late, ended_at=late, queued=False
+    )
+    return {f"send:{send}"}
+
+
+@plant("send-template-unknown")
+async def a_template_went_that_the_number_never_had(story: Story) -> set[str]:
+    media = '{"type": "template", "name": "promo", "language": "id"}'
+    await story.db.execute("UPDATE sends SET media = $2 WHERE id = $1", story.bubbles[0], media)
+    return {f"send:{story.bubbles[0]}"}
+
+
 @plant("send-to-no-person")
 async def bubbles_went_to_a_group(story: Story) -> set[str]:
     return await _to(story, "120363041234567890@g.us")

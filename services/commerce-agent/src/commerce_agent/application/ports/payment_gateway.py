@@ -5,14 +5,14 @@ A webhook is only a trigger. Money is counted only from a status that the platfo
 match the attempt.
 """
 
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Final, Protocol, runtime_checkable
 
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from shared.kernel.errors import Conflict, Invalid, Unavailable
 from shared.kernel.money import Money
 
@@ -142,7 +142,7 @@ class Transaction:
     page_token: str = ""
     """The token that `PageCancellation.cancel_page` needs."""
     code: PaymentCode | None = None
-    """The code that `PaymentPage.method` asked for. ``url`` is then empty, except in the sandbox."""
+    """The code that `PaymentPage.method` asked for. Only the sandbox gives a ``url`` too."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

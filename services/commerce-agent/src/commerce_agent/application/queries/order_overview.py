@@ -71,7 +71,9 @@ class OrderOverview:
     @property
     def open_payment(self) -> Payment | None:
         """The payment whose link the customer can use."""
-        return next((each for each in self.payments if each.status.is_open and each.is_issued), None)
+        return next(
+            (each for each in self.payments if each.status.is_open and each.is_issued), None
+        )
 
     @property
     def received(self) -> Money:

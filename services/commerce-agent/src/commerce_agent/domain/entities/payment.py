@@ -1,7 +1,5 @@
 """Payment entity: one attempt to pay for an order, with its balance and refunds."""
 
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
 import random
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -18,7 +16,8 @@ from commerce_agent.domain.events.payment_events import (
 )
 from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
-from commerce_agent.domain.value_objects.payment_method import ManualMethod
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from commerce_agent.domain.value_objects.payment_method import ManualMethod, PaymentMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
@@ -254,7 +253,15 @@ class Payment(Aggregate):
         """The notified transaction that brought the latest money; empty if there is none."""
         return next((each for each in reversed(self.paid_ids) if each in self.transaction_ids), "")
 
-    def open(self, *, url: str, provider_id: str, at: datetime, page_token: str = "", code: PaymentCode | None = None) -> None:
+    def open(
+        self,
+        *,
+        url: str,
+        provider_id: str,
+        at: datetime,
+        page_token: str = "",
+        code: PaymentCode | None = None,
+    ) -> None:
         """Record that the checkout page or code exists. Raises `IllegalPaymentTransition`."""
         self._transition_to(PaymentStatus.OPEN, at)
         self.url, self.provider_id, self.page_token = url, provider_id, page_token

@@ -3,9 +3,11 @@
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from datetime import datetime
 from enum import StrEnum
 from typing import Any, Final, TypeAlias
 
+from commerce_agent.domain.events.whatsapp_template_events import WhatsAppTemplateStatusChanged
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     PLACEHOLDERS,
     NotificationKind,
@@ -68,6 +70,14 @@ class TemplateVariablesMissing(Invalid):
 class FilledTemplateTooLong(Invalid):
     code = "filled_template_too_long"
     message = "With these values the template is longer than 1024 characters."
+
+
+class UnfitForNotification(Invalid):
+    code = "template_unfit_for_notification"
+    message = (
+        "A notification needs a template that is not a promotion and whose variables are all "
+        "filled from the order or the customer."
+    )
 
 
 class TemplateCategory(StrEnum):
@@ -151,6 +161,16 @@ class WhatsAppTemplate(Aggregate):
         )
 
     @property
+    def key(self) -> tuple[str, str]:
+        """What identifies it at Meta, within its number."""
+        return self.name, self.language
+
+    @property
+    def base_language(self) -> str:
+        """The language without its region: ``en`` for ``en_US``."""
+        return self.language.partition("_")[0]
+
+    @property
     def is_sendable(self) -> bool:
         return self.status is TemplateStatus.APPROVED and self.content.is_supported
 
@@ -171,8 +191,41 @@ class WhatsAppTemplate(Aggregate):
         """Choose the variable of some slots. Raises `BadTemplateVariable`."""
         for slot, variable in fields.items():
             if slot not in self.content.slots or not _VARIABLE.fullmatch(variable):
-                raise BadTemplateVariable(f"cannot fill {slot!r} from {variable!r}")
+                raise BadTemplateVariable(slot=slot)
         self.fields = {**self.fields, **fields}
+
+    def use_for(self, notification: NotificationKind | None) -> None:
+        """Make it stand for an order notification, or for none. Raises `UnfitForNotification`."""
+        is_fillable = set(self.variables) <= FIELD_EXAMPLES.keys()
+        if notification and not (is_fillable and self.category is TemplateCategory.UTILITY):
+            raise UnfitForNotification
+        self.notification = notification
+
+    def follow(self, listed: "WhatsAppTemplate", *, at: datetime) -> None:
+        """Take over what Meta lists now. Its text may have been edited there."""
+        if listed.content.slots != self.content.slots:
+            self.fields = {}  # the placeholders may now mean something else
+        self.content, self.category = listed.content, listed.category
+        self.native_id, self.reason = listed.native_id, listed.reason
+        self.set_status(listed.status, at=at)
+
+    def set_status(self, status: TemplateStatus, *, at: datetime) -> None:
+        if status is not self.status:
+            self.status = status
+            self._record(
+                WhatsAppTemplateStatusChanged(
+                    tenant_id=self.tenant_id,
+                    occurred_at=at,
+                    template_id=self.id,
+                    channel_id=self.channel_id,
+                    status=status.value,
+                )
+            )
+
+    def example_of(self, slot: str) -> str:
+        """Return a sample value, which Meta's review asks for."""
+        variable = self.variable_of(slot)
+        return _parameter(FIELD_EXAMPLES.get(variable, variable))
 
     def preview(self, values: TemplateValues | None = None) -> str:
         """Render the message, with an example or the variable's name where a value is missing."""

@@ -20,6 +20,7 @@ EVENTS: Final = frozenset(
         " repriced returned reversed shipped started",
         "payment": "disputed ended received recorded refunded reversed started",
         "payment_account": "added updated",
+        "whatsapp_template": "status_changed",
         "product": "created restored retired updated",
         "send": "cancelled failed sent unknown",
         "tenant": "ai_paused ai_resumed created resumed suspended updated",

@@ -20,6 +20,8 @@ class ServiceWindow:
 
     is_open: bool
     closes_at: datetime | None = None
+    has_templates: bool = False
+    """Staff can send a template on this channel."""
 
     @property
     def applies(self) -> bool:

@@ -1,12 +1,9 @@
 """Midtrans client: Snap for hosted payment pages, the Core API for codes, status and refunds."""
 
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.infrastructure.payment.midtrans_charges import charge_fields, read_code
 import re
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import timedelta
-from functools import partial
 from typing import Any, Final
 from urllib.parse import quote, urlsplit
 
@@ -25,6 +22,8 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionState,
     TransactionStatus,
 )
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.infrastructure.payment.midtrans_charges import charge_fields, read_code
 from commerce_agent.infrastructure.payment.midtrans_wire import (
     CURRENCY,
     JAKARTA,

@@ -1,6 +1,5 @@
 """Create the right provider client for a payment account."""
 
-from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from dataclasses import dataclass
 from typing import assert_never
 from urllib.parse import urlsplit
@@ -18,6 +17,7 @@ from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.sandbox_client import SandboxClient
 from commerce_agent.infrastructure.payment.xendit_client import XenditClient
+from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from shared.kernel.ids import TenantId
 
 

@@ -3,7 +3,6 @@
 It uses Midtrans' message format and parser, so testing with it exercises the Midtrans flow.
 """
 
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any, Final
@@ -27,6 +26,7 @@ from commerce_agent.application.ports.sandbox_payments import (
 )
 from commerce_agent.domain.value_objects.currency import minor_digits
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from commerce_agent.infrastructure.payment.midtrans_wire import (
     JAKARTA,
     TIME,

@@ -1,17 +1,11 @@
 """Xendit client for invoices, its legacy hosted payment pages."""
 
-from commerce_agent.infrastructure.payment.xendit_api import SERVER, XenditApi, error_reason, listed_objects, parse_time
-from commerce_agent.infrastructure.payment.xendit_refunds import XenditRefunds
 import hmac
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime
+from collections.abc import Mapping, Sequence
 from typing import Any, Final
 from urllib.parse import quote, urlencode
 
-import structlog
-
 from commerce_agent.application.ports.payment_gateway import (
-    AccountRefused,
     Notification,
     PaymentPage,
     ProviderRefused,
@@ -24,7 +18,6 @@ from commerce_agent.application.ports.payment_gateway import (
 from commerce_agent.infrastructure.payment.provider_http import (
     TIMEOUT,
     ProviderHttp,
-    ProviderResponse,
 )
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
@@ -35,6 +28,14 @@ from commerce_agent.infrastructure.payment.wire import (
     read_text,
     write_amount,
 )
+from commerce_agent.infrastructure.payment.xendit_api import (
+    SERVER,
+    XenditApi,
+    error_reason,
+    listed_objects,
+    parse_time,
+)
+from commerce_agent.infrastructure.payment.xendit_refunds import XenditRefunds
 from shared.kernel.money import Money
 
 _MAX_ITEMS: Final = 75
@@ -103,7 +104,9 @@ class XenditClient:
         for invoice in await self._invoices(reference):
             if read_text(invoice, "status") == "PENDING":
                 # fails if it was paid in the meantime; the status will show it
-                await self.api.request("POST", f"/invoices/{quote(read_text(invoice, 'id'))}/expire!")
+                await self.api.request(
+                    "POST", f"/invoices/{quote(read_text(invoice, 'id'))}/expire!"
+                )
         return await self.check_transaction_status(reference)
 
     async def refund(
@@ -141,7 +144,11 @@ class XenditClient:
             raise ProviderRefused(reason=error_reason(response))
         order = list(_STATES)
         return sorted(
-            (invoice for invoice in listed_objects(response) if invoice.get("external_id") == reference),
+            (
+                invoice
+                for invoice in listed_objects(response)
+                if invoice.get("external_id") == reference
+            ),
             key=lambda invoice: (
                 order.index(read_text(invoice, "status"))
                 if read_text(invoice, "status") in _STATES

@@ -19,6 +19,7 @@ from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.tasks.payments import check_task, reconcile_task
 from commerce_agent.application.tasks.tickets import clock_task
 from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.application.tasks.whatsapp_templates import template_sync_task
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
@@ -201,6 +202,7 @@ _CHANNELS = text(
     "SELECT c.tenant_id, c.id FROM channels c JOIN tenants t ON t.id = c.tenant_id"
     " WHERE c.kind = ANY(:kinds) AND c.active AND t.status = 'active' ORDER BY c.tenant_id, c.id"
 ).bindparams(kinds=kinds_with(lambda channel: channel.history))
+_CHANNELS_WITH_TEMPLATES = _CHANNELS.bindparams(kinds=kinds_with(lambda each: each.templates))
 
 
 class SqlSweeper:
@@ -266,6 +268,12 @@ class SqlSweeper:
         ]
         await self._enqueue_all(found)
         return len(found)
+
+    async def sync_templates(self) -> int:
+        """Enqueue a template sync for every Cloud API number, in case a webhook was lost."""
+        rows = await self._find(_CHANNELS_WITH_TEMPLATES)
+        await self._enqueue_all([(row.tenant_id, template_sync_task(row.id)) for row in rows])
+        return len(rows)
 
     async def tell_of_news(self) -> int:
         """Enqueue an event dispatch for every webhook endpoint that has new events."""

@@ -98,6 +98,12 @@ SETTINGS: Final = {
             Scope.TENANT_WRITE,
             N_("Basket reminders, back in stock, ratings and quiet hours"),
         ),
+        Link(
+            "settings/whatsapp-templates",
+            N_("WhatsApp templates"),
+            Scope.CHANNELS_WRITE,
+            N_("Approved messages for after 24 hours"),
+        ),
         Link("settings/labels", N_("Labels"), Scope.DESK_WRITE, N_("Sort chats by topic")),
         Link(
             "settings/quick-replies",

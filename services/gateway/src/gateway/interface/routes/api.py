@@ -39,6 +39,8 @@ from gateway.interface.console.setup.routers import SETUP_ROUTERS
 from gateway.interface.console.shipping import orders as order_shipping
 from gateway.interface.console.shipping import settings as delivery_settings
 from gateway.interface.console.ticketing import boards, templates, ticket
+from gateway.interface.console.whatsapp_templates import composer as template_composer
+from gateway.interface.console.whatsapp_templates import settings as template_settings
 from gateway.interface.controllers import (
     agent_config_controller,
     health_controller,
@@ -93,6 +95,8 @@ def include_routes(app: FastAPI) -> None:
         alerts.router,
         notifications.router,
         follow_up_settings.router,
+        template_settings.router,
+        template_composer.router,
         labels.router,
         quick_replies.router,
         api_keys.router,

@@ -32,6 +32,7 @@ from gateway.interface.controllers.crm import (
     ticket_board_controller,
     ticket_controller,
     webhook_endpoint_controller,
+    whatsapp_template_controller,
 )
 from gateway.interface.controllers.crm.discounts import (
     adjustment_controller,
@@ -60,6 +61,7 @@ CRM_ROUTERS = tuple(
         method_controller,
         collection_controller,
         notice_controller,
+        whatsapp_template_controller,
         report_controller,
         customer_controller,
         conversation_controller,

@@ -1,6 +1,5 @@
 """Request and response schemas for payments, refunds and reconciliations."""
 
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from datetime import date, datetime
 from typing import Self
 
@@ -8,7 +7,7 @@ from pydantic import Field, model_validator
 
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
-from commerce_agent.domain.value_objects.payment_method import ManualMethod
+from commerce_agent.domain.value_objects.payment_method import ManualMethod, PaymentMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from commerce_agent.domain.value_objects.refunds import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields

@@ -114,7 +114,7 @@ class ConversationService:
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
             parts = await _build_parts(uow, conversation, text, file, staff=actor)
-            sent = await _queue_staff_reply(
+            sent = await queue_staff_reply(
                 uow, conversation, parts, actor=actor, member_id=member_id, reply_to=reply_to
             )
             if member_id is not None and not keep_draft:
@@ -232,7 +232,7 @@ async def _build_parts(
     return [*images, MessagePart(media=file), *parts]
 
 
-async def _queue_staff_reply(
+async def queue_staff_reply(
     uow: UnitOfWork,
     conversation: Conversation,
     parts: list[MessagePart],
@@ -241,6 +241,7 @@ async def _queue_staff_reply(
     member_id: UserId | None,
     reply_to: str | None,
 ) -> tuple[SendId, ...]:
+    """Queue a staff reply and take the conversation over. The caller commits."""
     at = await uow.now()
     reply_id = ReplyId(new_id())
     conversation.take_over(actor=actor, at=at, member=member_id)

@@ -9,6 +9,8 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.restore_gap import RestoreGap
+from commerce_agent.application.services.notifications.fallback import find_fallback
+from commerce_agent.application.services.notifications.proactive import customer_values
 from commerce_agent.application.services.notifications.send import notify
 from commerce_agent.application.tasks.orders import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -96,16 +98,19 @@ class OrderNotifier:
         custom = await uow.notices.find(occasion, language)
         if custom is not None and not custom.is_sent:
             return
+        values = order_values(tenant, customer, order, payments, language, at)
+        values["amount"] = format_money(_payload_amount(claim) or order.total, language)
+        values["reason"] = await _rejection_reason(uow, order, occasion)
         text = render_notification(
-            custom.text if custom else DEFAULT_TEMPLATES[occasion][language],
-            _template_values(tenant, customer, order, payments, language, at)
-            | {"amount": format_money(_payload_amount(claim) or order.total, language)}
-            | {"reason": await _rejection_reason(uow, order, occasion)},
-            language,
+            custom.text if custom else DEFAULT_TEMPLATES[occasion][language], values, language
         )
         reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, payments)))
         if text and not await uow.sends.has(reply_id):
-            await notify(uow, conversation, text, author=AUTHOR, reply_id=reply_id)
+            values |= customer_values(tenant, customer)
+            fallback = await find_fallback(uow, conversation, occasion, language, values)
+            await notify(
+                uow, conversation, text, author=AUTHOR, reply_id=reply_id, fallback=fallback
+            )
 
 
 def _variant_for(order: Order, occasion: NotificationKind) -> NotificationKind:
@@ -165,7 +170,7 @@ def _is_pick_up(order: Order) -> bool:
     return order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
 
 
-def _template_values(
+def order_values(
     tenant: Tenant,
     customer: Customer,
     order: Order,
@@ -173,6 +178,7 @@ def _template_values(
     language: str,
     at: datetime,
 ) -> dict[str, str | None]:
+    """Return the values of a notification's placeholders, apart from ``amount``."""
     link = next((each.url for each in reversed(payments) if each.status.is_open), None)
     until = None
     if order.expires_at is not None and not (order.accepts_proof and order.expires_at <= at):

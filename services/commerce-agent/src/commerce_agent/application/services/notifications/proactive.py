@@ -15,17 +15,25 @@ from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.service_window import ServiceWindow, WindowClosed
 from shared.channels.capabilities import capabilities_of
 from shared.channels.choices import MAX_BODY_LENGTH, Choices
-from shared.kernel.ids import SendId
+from shared.kernel.ids import ChannelId, ConversationId, SendId
 
 
 async def service_window(uow: UnitOfWork, conversation: Conversation) -> ServiceWindow:
     """Return the conversation's window as it is now. The messenger checks it again at the claim."""
-    channel = await uow.channels.get(conversation.channel_id)
-    length = capabilities_of(channel.kind).service_window
+    return await window_of(uow, conversation.channel_id, conversation.id)
+
+
+async def window_of(
+    uow: UnitOfWork, channel_id: ChannelId, conversation_id: ConversationId
+) -> ServiceWindow:
+    """Do as `service_window`, without locking the conversation."""
+    capabilities = (await uow.channels.get(channel_id)).capabilities
+    length, has_templates = capabilities.service_window, capabilities.manages_templates
     if length is None:
-        return ServiceWindow(is_open=True)
-    last = await uow.messages.last_customer_message_at(conversation.id, within=length)
-    return ServiceWindow(is_open=last is not None, closes_at=last + length if last else None)
+        return ServiceWindow(is_open=True, has_templates=has_templates)
+    last = await uow.messages.last_customer_message_at(conversation_id, within=length)
+    closes_at = last + length if last else None
+    return ServiceWindow(is_open=last is not None, closes_at=closes_at, has_templates=has_templates)
 
 
 async def queue_proactive(

@@ -27,10 +27,12 @@ async def notify(
     author: str | None,
     reply_id: ReplyId | None = None,
     choices: Choices | None = None,
+    fallback: MessagePart | None = None,
 ) -> tuple[SendId, ...]:
     """Queue a notification in the conversation. The caller commits.
 
-    Pass a deterministic ``reply_id`` to recognise the notification later.
+    Pass a deterministic ``reply_id`` to recognise the notification later. ``fallback`` is the
+    template to send instead if the 24-hour window is closed.
 
     Raises:
         RecipientOptedOut: the customer has opted out of notifications.
@@ -38,6 +40,7 @@ async def notify(
     """
     parts = split_into_parts(text)
     parts[-1] = replace(parts[-1], choices=choices)
+    parts[0] = replace(parts[0], fallback=fallback)
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,

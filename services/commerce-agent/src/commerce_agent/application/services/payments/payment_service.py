@@ -1,7 +1,5 @@
 """Payment operations for staff and agent tools."""
 
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 import random
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -35,7 +33,9 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.refund_shares import ask_refund
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from commerce_agent.domain.value_objects.refunds import BadRefundItems, RefundItems, SurplusFirst
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel.errors import Conflict

@@ -4,7 +4,6 @@ Webhooks, the poller, a customer's "I have paid" and reservation expiry all lead
 loads the payment, calls the provider with no transaction open, and applies the response.
 """
 
-from commerce_agent.application.ports.payment_gateway import VirtualAccountRefund
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
@@ -22,6 +21,7 @@ from commerce_agent.application.ports.payment_gateway import (
     ReferenceTaken,
     Transaction,
     TransactionStatus,
+    VirtualAccountRefund,
 )
 from commerce_agent.application.ports.payment_record import ProviderOperation
 from commerce_agent.application.ports.shop_agent import EffectKey
@@ -228,7 +228,11 @@ class PaymentStatusSync:
             if result.page is not None:
                 page = result.page
                 payment.open(
-                    url=page.url, provider_id=page.provider_id, page_token=page.page_token, code=page.code, at=at
+                    url=page.url,
+                    provider_id=page.provider_id,
+                    page_token=page.page_token,
+                    code=page.code,
+                    at=at,
                 )
             elif result.answer is not None:
                 answer = result.answer

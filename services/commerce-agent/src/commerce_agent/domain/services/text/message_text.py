@@ -45,7 +45,7 @@ def describe(content_type: str, body: str | None, content: Mapping[str, Any]) ->
     to keep them from closing it.
     """
     text = f"{body or ''} {transcript_of(content)}".strip()
-    if content_type == "text" or (content_type == "unknown" and text):
+    if content_type in ("text", "template") or (content_type == "unknown" and text):
         return text
     if content_type == "list_reply":
         return text or _clean(content.get("title") or content.get("row_id"))

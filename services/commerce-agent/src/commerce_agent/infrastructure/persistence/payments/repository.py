@@ -1,7 +1,5 @@
 """SQL storage for payments, their ledger entries and the audit log of provider responses."""
 
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
 import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -15,6 +13,8 @@ from commerce_agent.application.ports.payment_record import ProviderOperation
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
 from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,

@@ -7,6 +7,7 @@ from uuid import UUID
 from fastapi import Header, Request, Response
 
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete
+from commerce_agent.domain.value_objects.service_window import WindowClosed
 from gateway.crm.dependencies import ChatFilesDep, Conversations, Inbox, PresenceDep
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.access import CurrentSession
@@ -44,6 +45,9 @@ async def send_message_or_note(
         # The note may have begun as a reply, whose draft would come back as one.
         await inbox.keep_draft(tenant_id, conversation_id, read.member_id, "")
         return done()
+    # The messenger would fail it. Refusing now keeps the text in the composer.
+    if not (await read.window(await read.conversation(conversation_id))).is_open:
+        raise WindowClosed
     try:
         await conversations.send_as_staff(
             tenant_id, conversation_id, text, actor=actor, member_id=read.member_id

@@ -10,6 +10,7 @@ from starlette.responses import Response
 from commerce_agent.application.queries.conversation_queries import ConversationRow
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
 from commerce_agent.application.queries.ticket_queries import TicketFilter
+from commerce_agent.domain.value_objects.service_window import ServiceWindow
 from gateway.crm.dependencies import (
     ChannelList,
     ConversationList,
@@ -54,8 +55,9 @@ class InboxPage:
         self._filter, self._conversations, self._customers = wanted, conversations, customers
         self._orders, self._tickets, self._helpdesk = orders, tickets, desks
         self._channels, self._staff = channels, staff
-        self._inbox = view.container.desk_for(view.caller.viewer).inbox_queries
-        self._follow_ups = view.container.desk_for(view.caller.viewer).follow_ups.queries
+        helpdesk = view.container.desk_for(view.caller.viewer)
+        self._inbox, self._templates = helpdesk.inbox_queries, helpdesk.chat_templates
+        self._follow_ups = helpdesk.follow_ups.queries
 
     async def page(self, conversation_id: ConversationId | None = None) -> Response:
         """Render the whole inbox, optionally with one chat open, or only the list's tabs."""
@@ -106,6 +108,11 @@ class InboxPage:
         """Raises `ConversationNotFound`, also for one that the member may not see."""
         return await self._conversations.get(self.tenant_id, conversation_id)
 
+    async def window(self, conversation: ConversationRow) -> ServiceWindow:
+        return await self._templates.window(
+            self.tenant_id, conversation.channel_id, conversation.id
+        )
+
     def _fragment(self, name: str, values: TemplateContext) -> Response:
         return self.view.fragment(f"console/inbox/{name}.html", **values)
 
@@ -152,6 +159,7 @@ class InboxPage:
             **await self._panel(values["conversation"]),
             **await self._upcoming(conversation_id),
             "only": None,
+            "window": await self.window(values["conversation"]),
             "draft": draft.text if draft else "",
             "quick_replies": [reply for reply in quick_replies.data if reply.active],
         }

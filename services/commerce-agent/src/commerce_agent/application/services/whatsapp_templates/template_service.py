@@ -1,0 +1,226 @@
+"""Management of WhatsApp templates. Meta's list is the truth, and the table is a copy of it."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Final
+from uuid import UUID
+
+import structlog
+
+from commerce_agent.application.ports.template_catalog import TemplateCatalog
+from commerce_agent.application.tasks.whatsapp_templates import template_sync_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.whatsapp_template import (
+    TemplateCategory,
+    TemplateStatus,
+    WhatsAppTemplate,
+    WhatsAppTemplateExists,
+    WhatsAppTemplateNotFound,
+)
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.customer_texts.standard_templates import STANDARD_TEMPLATES
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
+from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.template_content import TemplateContent
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import ChannelId, TenantId
+from shared.messaging.port import Claim
+from shared.whatsapp_cloud.errors import MetaRefused, MetaUnavailable
+
+log = structlog.get_logger()
+
+_FIRST_CHECK_DELAY: Final = timedelta(minutes=1)
+"""Most templates are reviewed automatically, within a minute."""
+
+
+class NoTemplatesOnChannel(Conflict):
+    code = "no_templates_on_channel"
+    message = "Only a number on the official WhatsApp Cloud API has templates."
+
+
+@dataclass(frozen=True, slots=True)
+class WhatsAppTemplateService:
+    """Creates, syncs and deletes templates. May raise `MetaRefused`, `MetaUnavailable`."""
+
+    uow: UnitOfWorkFactory
+    catalog: TemplateCatalog
+
+    async def list(
+        self, tenant_id: TenantId, channel_id: ChannelId | None = None
+    ) -> Sequence[WhatsAppTemplate]:
+        async with self.uow(tenant_id) as uow:
+            return await uow.whatsapp_templates.list(channel_id)
+
+    async def get(self, tenant_id: TenantId, template_id: WhatsAppTemplateId) -> WhatsAppTemplate:
+        """Raises `WhatsAppTemplateNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            return await _get(uow, template_id)
+
+    async def create(
+        self,
+        tenant_id: TenantId,
+        channel_id: ChannelId,
+        *,
+        name: str,
+        language: str,
+        category: TemplateCategory,
+        content: TemplateContent,
+        notification: NotificationKind | None = None,
+    ) -> WhatsAppTemplate:
+        """Submit a template for review. If the answer is lost, the next sync finds the template.
+
+        Raises:
+            ChannelNotFound, NoTemplatesOnChannel, WhatsAppTemplateExists: see also
+                `WhatsAppTemplate.draft` and `WhatsAppTemplate.use_for`.
+        """
+        tenant, channel, existing = await self._load(tenant_id, channel_id)
+        draft = WhatsAppTemplate.draft(
+            tenant_id=tenant_id,
+            channel_id=channel_id,
+            name=name,
+            language=language,
+            category=category,
+            content=content,
+        )
+        draft.use_for(notification)
+        if any(each.key == draft.key for each in existing):
+            raise WhatsAppTemplateExists
+        if channel.capabilities.simulated:
+            draft.status = TemplateStatus.APPROVED
+        else:
+            draft = await self.catalog.submit(tenant, channel, draft)
+        try:
+            return await self._store(draft)
+        except (WhatsAppTemplateExists, VersionConflict):  # a sync stored it at the same moment
+            return await self._store(draft)
+
+    async def create_standard(
+        self, tenant_id: TenantId, channel_id: ChannelId, language: Language
+    ) -> Sequence[WhatsAppTemplate]:
+        """Submit a ready-made template for each order notification that has none in a language."""
+        _, _, existing = await self._load(tenant_id, channel_id)
+        same_language = [each for each in existing if each.base_language == language]
+        created = []
+        for kind, texts in STANDARD_TEMPLATES.items():
+            name = kind.value.replace(".", "_")
+            if not any(each.notification is kind or each.name == name for each in same_language):
+                template = await self.create(
+                    tenant_id,
+                    channel_id,
+                    name=name,
+                    language=language.value,
+                    category=TemplateCategory.UTILITY,
+                    content=TemplateContent(body=texts[language]),
+                    notification=kind,
+                )
+                created.append(template)
+        return created
+
+    async def configure(
+        self,
+        tenant_id: TenantId,
+        template_id: WhatsAppTemplateId,
+        *,
+        fields: Mapping[str, str],
+        notification: NotificationKind | None,
+    ) -> WhatsAppTemplate:
+        """Choose what fills a template's placeholders, and the notification that it stands for.
+
+        Raises `WhatsAppTemplateNotFound`, `BadTemplateVariable`, `UnfitForNotification`.
+        """
+        async with self.uow(tenant_id) as uow:
+            template = await _get(uow, template_id)
+            template.map_fields(fields)
+            template.use_for(notification)
+            await _release_notification(uow, template)
+            await uow.commit()
+        return template
+
+    async def delete(self, tenant_id: TenantId, template_id: WhatsAppTemplateId) -> None:
+        """Delete a template at Meta and here. Raises `WhatsAppTemplateNotFound`."""
+        template = await self.get(tenant_id, template_id)
+        tenant, channel, _ = await self._load(tenant_id, template.channel_id)
+        if not channel.capabilities.simulated:
+            await self.catalog.delete(tenant, channel, template)
+        async with self.uow(tenant_id) as uow:
+            stored = await uow.whatsapp_templates.get(template_id)
+            stored.set_status(TemplateStatus.DELETED, at=await uow.now())
+            await uow.commit()
+
+    async def sync(self, tenant_id: TenantId, channel_id: ChannelId) -> Sequence[WhatsAppTemplate]:
+        """Fetch a number's templates. Raises `ChannelNotFound`, `NoTemplatesOnChannel`."""
+        tenant, channel, before = await self._load(tenant_id, channel_id)
+        if channel.capabilities.simulated:
+            return before
+        listed = await self.catalog.list(tenant, channel)
+        theirs = {each.key: each for each in listed if each.status is not TemplateStatus.DELETED}
+        # What was created or deleted here during the call is newer than Meta's answer.
+        known = {each.key for each in before}
+        async with self.uow(tenant_id) as uow:
+            at = await uow.now()
+            ours = {each.key: each for each in await uow.whatsapp_templates.list(channel_id)}
+            for key in known & ours.keys():
+                if key in theirs:
+                    ours[key].follow(theirs[key], at=at)
+                else:
+                    ours[key].set_status(TemplateStatus.DELETED, at=at)
+            for key in theirs.keys() - known - ours.keys():
+                uow.whatsapp_templates.add(theirs[key])
+            await uow.commit()
+        return await self.list(tenant_id, channel_id)
+
+    async def handle(self, claim: Claim) -> None:
+        """Run a sync as a task. After a failure, the periodic sweep asks again."""
+        try:
+            await self.sync(claim.tenant_id, ChannelId(UUID(claim.key)))
+        except (MetaRefused, MetaUnavailable, Conflict) as error:
+            log.warning("templates_not_synced", channel_id=claim.key, reason=error.code)
+        async with self.uow(claim.tenant_id) as uow:
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+
+    async def _load(
+        self, tenant_id: TenantId, channel_id: ChannelId
+    ) -> tuple[Tenant, Channel, Sequence[WhatsAppTemplate]]:
+        async with self.uow(tenant_id) as uow:
+            channel = await uow.channels.get(channel_id)
+            if not channel.capabilities.manages_templates:
+                raise NoTemplatesOnChannel
+            templates = await uow.whatsapp_templates.list(channel_id)
+            return await uow.tenants.get(tenant_id), channel, templates
+
+    async def _store(self, submitted: WhatsAppTemplate) -> WhatsAppTemplate:
+        async with self.uow(submitted.tenant_id) as uow:
+            stored = await uow.whatsapp_templates.list(submitted.channel_id)
+            template = next((each for each in stored if each.key == submitted.key), submitted)
+            if template is submitted:
+                uow.whatsapp_templates.add(template)
+            template.fields, template.notification = submitted.fields, submitted.notification
+            await _release_notification(uow, template)
+            if template.status is not TemplateStatus.APPROVED:
+                due = await uow.now() + _FIRST_CHECK_DELAY
+                await uow.tx.enqueue(template_sync_task(template.channel_id, due))
+            await uow.commit()
+        return template
+
+
+async def _get(uow: UnitOfWork, template_id: WhatsAppTemplateId) -> WhatsAppTemplate:
+    template = await uow.whatsapp_templates.get(template_id)
+    if template.status is TemplateStatus.DELETED:
+        raise WhatsAppTemplateNotFound
+    return template
+
+
+async def _release_notification(uow: UnitOfWork, chosen: WhatsAppTemplate) -> None:
+    """Keep one template per notification, number and language."""
+    for other in await uow.whatsapp_templates.list(chosen.channel_id):
+        is_rival = (other.notification, other.base_language) == (
+            chosen.notification,
+            chosen.base_language,
+        )
+        if is_rival and other.id != chosen.id:
+            other.use_for(None)

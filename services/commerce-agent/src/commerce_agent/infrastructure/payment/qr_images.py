@@ -1,0 +1,33 @@
+"""Draws QRIS codes into the media store."""
+
+import asyncio
+from dataclasses import dataclass
+from io import BytesIO
+
+import segno
+from PIL import Image
+
+from commerce_agent.application.ports.qr_images import qr_image_path
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from shared.kernel.ids import TenantId
+from shared.media.folder import MediaStore
+
+
+@dataclass(frozen=True, slots=True)
+class StoredQrImages:
+    """Implements `QrImages`."""
+
+    media: MediaStore
+
+    async def save(self, tenant_id: TenantId, code: PaymentCode) -> None:
+        image = await asyncio.to_thread(draw_qr, code.value)
+        await self.media.put(qr_image_path(tenant_id, code), image)
+
+
+def draw_qr(content: str) -> bytes:
+    """Draw a QR code as an RGB PNG: WhatsApp's Cloud API refuses one-bit images."""
+    one_bit, rgb = BytesIO(), BytesIO()
+    segno.make_qr(content, error="m").save(one_bit, kind="png", scale=12, border=4)
+    with Image.open(one_bit) as image:
+        image.convert("RGB").save(rgb, "PNG")
+    return rgb.getvalue()

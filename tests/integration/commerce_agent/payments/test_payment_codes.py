@@ -1,0 +1,121 @@
+"""QRIS codes and virtual accounts at Midtrans and Xendit, from the code to the ledger."""
+
+from collections.abc import AsyncIterator
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.application.ports.payment_gateway import (
+    ProviderUnavailable,
+    VirtualAccountRefund,
+)
+from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.wired import WiredShop, wire
+from tests.support.fake_midtrans import FakeMidtrans
+from tests.support.fake_waha import Reset, Status
+from tests.support.fake_xendit_payments import FakeXenditPayments
+
+TOTAL = 130_000
+
+
+@pytest_asyncio.fixture(
+    loop_scope="session", params=[FakeMidtrans, FakeXenditPayments], ids=["midtrans", "xendit"]
+)
+async def shop(request, till: Till) -> AsyncIterator[WiredShop]:
+    async with wire(till, request.param()) as wired:
+        yield wired
+
+
+def create_path(shop):
+    return "/charge" if isinstance(shop.fake, FakeMidtrans) else "/payment_requests"
+
+
+async def started(shop, method):
+    order = await shop.till.confirmed(method=method)
+    return order, await shop.till.payments.start(shop.till.tenant_id, order.id)
+
+
+async def test_a_qris_code_is_issued_once_paid_and_partly_refunded(shop):
+    till = shop.till
+    order, payment = await started(shop, "dynamic_qris")
+    again = await till.payments.start(till.tenant_id, order.id)
+    assert (payment.url, payment.code.value[:6]) == ("", "000201")
+    assert (again.code, len(shop.fake.made("POST", create_path(shop)))) == (payment.code, 1)
+
+    shop.fake.pay(payment.reference)
+    await shop.notify(payment.reference)
+    await shop.notify(payment.reference)
+    await till.payments.refund(till.tenant_id, payment.id, amount=30_000, actor="Ani")
+
+    assert await till.standing(order) == ("paid", 8, 0)
+    assert (
+        (await till.payment(payment)).balance.left == shop.fake.money(payment.reference) == 100_000
+    )
+    assert await till.tickets() == []
+
+
+async def test_each_bank_gives_an_account_number(shop):
+    codes = {}
+    for bank in ("bca", "bni", "bri", "mandiri", "permata"):
+        order, payment = await started(shop, f"{bank}_va")
+        codes[bank] = payment.code
+        await shop.till.orders.cancel(shop.till.tenant_id, order.id, actor="Ani")
+
+    assert all(code.value.isdigit() for code in codes.values())
+    if isinstance(shop.fake, FakeMidtrans):
+        assert codes["mandiri"] == PaymentCode("778347787706", biller="70012")
+
+
+async def test_a_virtual_account_is_refunded_by_hand_only(shop):
+    till = shop.till
+    order, payment = await started(shop, "bca_va")
+    shop.fake.pay(payment.reference)
+    await shop.wait(seconds=20)  # no webhook comes
+    assert (await till.payment(payment)).method == "bca_va"
+
+    with pytest.raises(VirtualAccountRefund):
+        await till.payments.refund(till.tenant_id, payment.id, actor="Ani")
+    assert await till.money() == {"captured": TOTAL, "allocated": -TOTAL}
+    assert await till.tickets() == ["refund_refused"]
+
+    await till.payments.refund(till.tenant_id, payment.id, actor="Ani", by_hand=True)
+    assert await till.standing(order) == ("refunded", 10, 0)
+
+
+async def test_an_unpaid_code_is_closed_and_late_money_still_counts(shop):
+    order, payment = await started(shop, "bni_va")
+
+    await shop.wait(hours=25)
+    await shop.wait(minutes=1)
+    assert await shop.till.standing(order) == ("expired", 10, 0)
+    assert (await shop.till.payment(payment)).status in ("expired", "cancelled")
+
+    shop.fake.pay(payment.reference)
+    await shop.notify(payment.reference)
+    assert await shop.till.standing(order) == ("paid", 8, 0)
+
+
+async def test_a_lost_response_leaves_one_code_that_can_be_paid(shop):
+    shop.fake.fault(create_path(shop), Reset(done=True))
+    order = await shop.till.confirmed(method="dynamic_qris")
+    with pytest.raises(ProviderUnavailable):
+        await shop.till.payments.start(shop.till.tenant_id, order.id)
+
+    payment = await shop.till.payments.start(shop.till.tenant_id, order.id)
+    shop.fake.pay(payment.reference)
+    await shop.notify(payment.reference)
+
+    assert await shop.till.money() == {"captured": TOTAL, "allocated": -TOTAL}
+
+
+async def test_a_refused_code_becomes_a_link_and_a_ticket(shop):
+    if isinstance(shop.fake, FakeMidtrans):
+        shop.fake.has_core_api = False
+    else:
+        shop.fake.fault("/payment_requests", Status(403))
+
+    _, payment = await started(shop, "dynamic_qris")
+
+    assert (payment.code, payment.url[:7]) == (None, "http://")
+    assert len(await shop.till.tickets()) == 1

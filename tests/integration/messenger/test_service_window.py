@@ -1,0 +1,103 @@
+"""The 24-hour window of a Cloud API number, as the messenger enforces it at the claim."""
+
+from datetime import timedelta
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.application.services.notifications.proactive import queue_proactive
+from commerce_agent.domain.entities.whatsapp_template import FilledTemplate
+from commerce_agent.domain.value_objects.service_window import WindowClosed
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.ids import new_id
+from tests.support import rows
+from tests.support.fake_meta_templates import FakeMetaTemplates
+
+TEMPLATE = FilledTemplate(
+    text="Pesanan sudah siap.",
+    payload={"type": "template", "name": "ready", "language": "id", "components": []},
+)
+ALMOST_A_DAY = timedelta(hours=23, minutes=50)
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def waha():
+    """Put Meta in the place of the desk's server."""
+    async with FakeMetaTemplates() as meta:
+        meta.add("ready", [{"type": "BODY", "text": TEMPLATE.text}])
+        yield meta
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def chat(desk):
+    tenant = await rows.a_tenant(desk.db)
+    channel = await rows.a_cloud_channel(desk.db, tenant, base_url=desk.waha.url)
+    return await rows.a_conversation(desk.db, tenant, channel)
+
+
+async def customer_wrote(desk, chat, ago):
+    message = await rows.an_inbound(desk.db, chat)
+    await desk.db.execute(
+        "UPDATE messages SET sent_at = platform_now() - $2::interval, native_id = 'wamid.' || id"
+        " WHERE id = $1",
+        message,
+        ago,
+    )
+    return message
+
+
+async def queue(desk, chat, text, template):
+    async with SqlUnitOfWork(desk.database, chat.tenant_id) as uow:
+        conversation = await uow.conversations.get(chat.id)
+        sent = await queue_proactive(
+            uow, conversation, text=text, template=template, reply_id=new_id(), author="platform"
+        )
+        await uow.commit()
+    return sent
+
+
+def kinds_sent(desk):
+    return [message.json["type"] for message in desk.waha.sent]
+
+
+@pytest.mark.parametrize("kind", ["ai", "staff", "notice"])
+async def test_text_outside_the_window_fails_without_a_call(desk, chat, kind):
+    message = await customer_wrote(desk, chat, timedelta(hours=24, seconds=1))
+    send = await rows.a_send(desk.db, chat, kind=kind, answers=[message] if kind == "ai" else None)
+
+    await desk.work()
+
+    row = await desk.send(send)
+    assert (row["state"], row["error_code"]) == ("failed", "window_closed")
+    assert (row["claim_no"], row["claimed_at"], desk.waha.sent) == (0, None, [])
+    assert await desk.events() == ["send.failed"]
+
+
+async def test_inside_the_window_the_text_goes_and_outside_it_the_template(desk, chat):
+    await queue(desk, chat, "Siap!", TEMPLATE)
+    await desk.work()
+    await customer_wrote(desk, chat, ALMOST_A_DAY)
+    await queue(desk, chat, "Siap!", TEMPLATE)
+    await desk.db.jump(5)
+    await desk.work()
+
+    assert kinds_sent(desk) == ["template", "text"]
+
+
+async def test_a_window_that_closes_before_the_claim_sends_the_template_once(desk, chat):
+    await customer_wrote(desk, chat, ALMOST_A_DAY)
+    first, *rest = await queue(desk, chat, "Kalimat yang panjang. " * 300, TEMPLATE)
+
+    await desk.db.jump(11 * 60)
+    await desk.work()
+
+    assert kinds_sent(desk) == ["template"]
+    assert (await desk.send(first))["body"] == TEMPLATE.text
+    assert set(await desk.states(*rest)) == {"cancelled"}
+
+
+async def test_without_a_template_nothing_is_queued_outside_the_window(desk, chat):
+    with pytest.raises(WindowClosed):
+        await queue(desk, chat, "Siap!", None)
+
+    assert await desk.queued() == []
