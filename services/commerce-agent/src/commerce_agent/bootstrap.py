@@ -79,6 +79,7 @@ from commerce_agent.infrastructure.email.smtp import SmtpMailer
 from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
 from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.persistence.alerts.dispatch import SqlAlertDispatcher
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
@@ -106,6 +107,7 @@ from shared.cache.port import Cache
 from shared.channels.capabilities import ChannelKind
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
+from shared.media.folder import MediaStore
 from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime
 from shared.messaging.port import Route
@@ -240,7 +242,7 @@ def assemble(
     media = open_media(settings.http.media_dir, settings.bucket)
     repair = HistoryBackfillService(uow=uow, servers=servers)
     rng = random.Random()
-    checks = PaymentStatusSync(uow, gateways)
+    checks = PaymentStatusSync(uow, gateways, StoredQrImages(media))
     sender = sender or HttpCallbackSender(settings.security.outbound_allow_hosts)
     to_staff = staff_routes(
         dispatch=SqlAlertDispatcher(work.database).handle,
@@ -328,16 +330,16 @@ async def _open_agent(
             await opened.enter_async_context(publisher.kept())
         couriers = await opened.enter_async_context(aclosing(HttpCourierGateways.of(settings)))
         uow = partial(SqlUnitOfWork, database)
+        media = open_media(settings.http.media_dir, settings.bucket)
         yield shop_agent(
             database,
             conversations,
             gateways,
             SqlLLMSettingsSource(database, keys),
-            lambda executors: CRMLangGraphRunner(
-                models.caller, executors, media=open_media(settings.http.media_dir, settings.bucket)
-            ),
+            lambda executors: CRMLangGraphRunner(models.caller, executors, media=media),
             embedder=embedder,
             shipping=ShippingService(uow, DeliverySettings(uow, keys, couriers)),
+            media=media,
         )
 
 
@@ -349,10 +351,11 @@ def shop_agent(
     build_runner: Callable[[Mapping[str, ToolExecutor]], AgentRunner],
     embedder: Embedder | None = None,
     shipping: ShippingService | None = None,
+    media: MediaStore | None = None,
 ) -> ShopAgent:
     """Build the agent and its tools. ``build_runner`` creates the loop that calls the model."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
-    checks = PaymentStatusSync(uow, gateways)
+    checks = PaymentStatusSync(uow, gateways, StoredQrImages(media) if media else None)
     semantic = semantic_search(database, embedder)
     return ChatbotOrchestrator(
         build_runner=build_runner,

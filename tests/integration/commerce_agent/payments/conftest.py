@@ -20,6 +20,7 @@ from commerce_agent.application.services.payments.payment_service import Payment
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
 )
+from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.application.services.tickets.ticket_service import TicketService
@@ -29,7 +30,9 @@ from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.ids import CustomerId, PaymentAccountId
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.cache.memory import MemoryCache
@@ -78,7 +81,9 @@ class Till:
         }
         self.queue = QueueRows(self.database, lease=timedelta(seconds=30))
 
-    async def confirmed(self, quantity: int = 2, customer: CustomerId | None = None) -> Order:
+    async def confirmed(
+        self, quantity: int = 2, customer: CustomerId | None = None, method: str | None = None
+    ) -> Order:
         """An order that waits for its money."""
         draft = await self.orders.open_draft(self.tenant_id, customer or self.customer_id)
         await self.orders.add_item(
@@ -89,6 +94,10 @@ class Till:
             quantity=quantity,
         )
         await self.orders.set_delivery(self.tenant_id, draft.id, PICK_UP)
+        if method is not None:
+            settings = PaymentSettings(methods=(PaymentMethod(method),))
+            uow = partial(SqlUnitOfWork, self.database)
+            await PaymentSettingsService(uow).save(self.tenant_id, settings)
         shown = await self.orders.show(self.tenant_id, draft.id)
         return await self.orders.confirm(self.tenant_id, draft.id, shown.recap)
 

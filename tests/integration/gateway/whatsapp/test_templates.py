@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 import pytest_asyncio
 
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from shared.config.settings import SecuritySettings
 from tests.integration.gateway.conftest import (
     PEPPER,
@@ -177,7 +178,7 @@ async def test_meta_accepts_the_standard_templates_and_they_are_submitted_once(c
     first = await cloud.post("whatsapp-templates/standard", language=language)
     second = await cloud.post("whatsapp-templates/standard", language=language)
 
-    assert len({each["notification"] for each in first.json()["data"]}) == 8
+    assert {each["notification"] for each in first.json()["data"]} == set(NotificationKind)
     assert second.json()["data"] == []
 
 

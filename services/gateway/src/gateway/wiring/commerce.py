@@ -27,6 +27,7 @@ from commerce_agent.application.services.shipping.settings import DeliverySettin
 from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
+from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
@@ -66,7 +67,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
         {ListKind.PRODUCTS: catalogue_sheets, ListKind.CUSTOMERS: customer_sheets},
     )
     database.on_close(wizard.close)
-    checks = PaymentStatusSync(uow, resources.gateways)
+    checks = PaymentStatusSync(uow, resources.gateways, StoredQrImages(resources.media))
     overviews = SqlOrderOverviews(database)
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)

@@ -14,13 +14,14 @@ from commerce_agent.application.agent_tools.customer_orders import CustomerOrder
 from commerce_agent.application.agent_tools.order_facts import order_fact
 from commerce_agent.application.ports.payment_gateway import ProviderUnavailable
 from commerce_agent.application.ports.shop_agent import AgentUnavailable
+from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.services.payments.payment_service import (
     NoPaymentAccount,
     PaymentService,
 )
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
+from commerce_agent.domain.services.customer_texts.orders import clock_text
 from commerce_agent.domain.services.customer_texts.payment_instructions import (
     PaymentInstructions,
     payment_instructions,
@@ -109,11 +110,11 @@ class PaymentTools:
         status = await self.payments.status(context.tenant_id, target.id, effect=context.effect())
         current, payment = status.order, status.payment
         is_paid = current.status.is_paid
-        is_open = payment is not None and payment.status.is_open and bool(payment.url)
+        is_open = payment is not None and payment.status.is_open and payment.is_issued
         text = payment_text(current, status.payments, context.language)
         is_unconfirmed = is_being_confirmed(current, status.payments)
         if payment is not None and is_open and not is_paid and not is_unconfirmed:
-            text = f"{text}\n\n{_pay_text(context, current, payment)}"
+            text = f"{text}\n\n{_how_to_pay(context, current, payment).text}"
         elif current.awaits_cash and (instructions := _instructions(context, current)):
             text = f"{text}\n\n{instructions.text}"
         outcome = _outcome(
@@ -162,14 +163,16 @@ def _direct_payment(
 
 def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
     closes_at = clock_text(payment.closes_at, timezone=context.timezone, now=context.now)
-    return _outcome(
+    how = _how_to_pay(context, order, payment)
+    outcome = _outcome(
         context,
         order,
         {"amount": format_money(payment.amount, context.language), "closes_at": closes_at},
-        Block(name=f"payment {order.number}", text=_pay_text(context, order, payment)),
+        Block(name=f"payment {order.number}", text=how.text),
         state=ConversationState.PAYMENT,
         url=payment.url,
     )
+    return replace(outcome, images=(how.image,) if how.image else ())
 
 
 def _money(context: AgentContext, payments: Sequence[Payment]) -> dict[str, object]:
@@ -197,9 +200,8 @@ def _money_facts(payments: Sequence[Payment]) -> Iterator[AmountFact]:
             yield AmountFact(AmountRole.TOTAL, balance.unapplied)
 
 
-def _pay_text(context: AgentContext, order: Order, payment: Payment) -> str:
-    until = clock_text(payment.closes_at, timezone=context.timezone, now=context.now)
-    return pay_text(order, context.language, amount=payment.amount, url=payment.url, until=until)
+def _how_to_pay(context: AgentContext, order: Order, payment: Payment) -> PaymentInstructions:
+    return how_to_pay(order, payment, context.language, timezone=context.timezone, now=context.now)
 
 
 def _outcome(

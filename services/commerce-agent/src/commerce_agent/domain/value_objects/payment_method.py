@@ -2,6 +2,7 @@
 
 import re
 from enum import StrEnum
+from typing import Final
 
 
 class ManualMethod(StrEnum):
@@ -37,6 +38,24 @@ class PaymentMethod(StrEnum):
     """Cash at pick-up."""
     COD = "cod"
     """Cash on delivery."""
+    DYNAMIC_QRIS = "dynamic_qris"
+    """A provider's QRIS code for exactly this order."""
+    BCA_VA = "bca_va"
+    """A provider's virtual account for exactly this order, as are those below."""
+    BNI_VA = "bni_va"
+    BRI_VA = "bri_va"
+    MANDIRI_VA = "mandiri_va"
+    PERMATA_VA = "permata_va"
+
+    @property
+    def bank(self) -> str:
+        """The bank's name for a virtual account; otherwise empty."""
+        return VIRTUAL_ACCOUNTS.get(self, "")
+
+    @property
+    def has_provider_code(self) -> bool:
+        """True if a provider issues a QRIS code or an account number that is sent in the chat."""
+        return self is PaymentMethod.DYNAMIC_QRIS or self in VIRTUAL_ACCOUNTS
 
     @property
     def needs_proof(self) -> bool:
@@ -59,3 +78,13 @@ class PaymentMethod(StrEnum):
         if self.is_paid_at_hand_over:
             return ManualMethod.CASH
         return ManualMethod(self.value) if self.needs_proof else None
+
+
+VIRTUAL_ACCOUNTS: Final = {
+    PaymentMethod.BCA_VA: "BCA",
+    PaymentMethod.BNI_VA: "BNI",
+    PaymentMethod.BRI_VA: "BRI",
+    PaymentMethod.MANDIRI_VA: "Mandiri",
+    PaymentMethod.PERMATA_VA: "Permata",
+}
+"""The virtual account methods, with their banks' names."""

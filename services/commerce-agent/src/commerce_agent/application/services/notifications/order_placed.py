@@ -1,9 +1,10 @@
 """Notifies a customer that their order is placed when the AI's reply does not."""
 
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text, placed_text
+from commerce_agent.domain.services.customer_texts.orders import placed_text
 from commerce_agent.domain.services.customer_texts.payment_instructions import payment_instructions
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
@@ -28,11 +29,10 @@ async def announce_placed(uow: UnitOfWork, conversation: Conversation, language:
             parts.append(direct.text)
             images = [direct.image] if direct.image else []
         for payment in await uow.payments.of_order(order.id):
-            if payment.status.is_open and payment.url:
-                until = clock_text(payment.closes_at, timezone=timezone, now=now)
-                parts.append(
-                    pay_text(order, language, amount=payment.amount, url=payment.url, until=until)
-                )
+            if payment.status.is_open and payment.is_issued:
+                how = how_to_pay(order, payment, language, timezone=timezone, now=now)
+                parts.append(how.text)
+                images += [how.image] if how.image else []
         await uow.sends.add(
             conversation,
             [

@@ -13,7 +13,6 @@ from commerce_agent.domain.services.customer_texts.order_notifications import na
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.service_window import ServiceWindow, WindowClosed
-from shared.channels.capabilities import capabilities_of
 from shared.channels.choices import MAX_BODY_LENGTH, Choices
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 

@@ -24,6 +24,7 @@ from commerce_agent.application.ports.payment_gateway import (
     VirtualAccountRefund,
 )
 from commerce_agent.application.ports.payment_record import ProviderOperation
+from commerce_agent.application.ports.qr_images import QrImages
 from commerce_agent.application.ports.shop_agent import EffectKey
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.payments.checkout_page import payment_page
@@ -45,6 +46,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
@@ -116,6 +118,7 @@ class PaymentStatusSync:
 
     uow: UnitOfWorkFactory
     gateways: PaymentGateways
+    qr_images: QrImages | None = None
 
     async def handle(self, claim: Claim) -> None:
         """Check one payment and schedule the next check.
@@ -159,6 +162,7 @@ class PaymentStatusSync:
             assert snapshot.payment.account_id is not None  # recorded payments are never checked
             gateway = await self.gateways.open(tenant_id, snapshot.payment.account_id)
             result = await _call_provider(gateway, snapshot)
+            result = await self._save_qr_image(snapshot.payment, result)
             try:
                 payment = await self._apply_result(snapshot, result, claim, effect)
             except OutOfStock:
@@ -181,6 +185,18 @@ class PaymentStatusSync:
         except (ProviderUnavailable, ProviderRefused, AccountRefused):
             return False
         return synced.payment.unconfirmed is None
+
+    async def _save_qr_image(
+        self, payment: Payment, result: ProviderCheckResult
+    ) -> ProviderCheckResult:
+        """Store a new QRIS code's image, so that an open payment always has one to send."""
+        code = result.page.code if result.page else None
+        if code and self.qr_images and payment.code_method is PaymentMethod.DYNAMIC_QRIS:
+            try:
+                await self.qr_images.save(payment.tenant_id, code)
+            except Unavailable as error:  # nobody gets this code; the next attempt is a link
+                return ProviderCheckResult(question=result.question, refused=error)
+        return result
 
     async def _report_failure(
         self, tenant_id: TenantId, payment_id: PaymentId, error: DomainError

@@ -9,7 +9,7 @@ from commerce_agent.domain.services.text.money_format import format_money
 _TEXTS: Final = {
     "id": {
         "head": "💳 Pembayaran pesanan *{number}*: *{amount}*",
-        "qris": "Simpan gambar QRIS ini, lalu pindai dari galeri di aplikasi bank atau e-wallet.",
+        "qris": "Simpan gambar QRIS-nya, lalu pindai dari galeri di aplikasi bank atau e-wallet.",
         "account": "Transfer ke virtual account {bank}:\n*{code}*",
         "bill": "Di aplikasi {bank}, pilih Bayar.\nKode perusahaan: *{biller}*\n"
         "Kode bayar: *{code}*",
@@ -18,7 +18,7 @@ _TEXTS: Final = {
     },
     "en": {
         "head": "💳 Payment of order *{number}*: *{amount}*",
-        "qris": "Save this QRIS image, then scan it from the gallery in your bank or e-wallet app.",
+        "qris": "Save the QRIS image, then scan it from the gallery in your bank or e-wallet app.",
         "account": "Transfer to this {bank} virtual account:\n*{code}*",
         "bill": "In the {bank} app, choose Pay.\nCompany code: *{biller}*\nPayment code: *{code}*",
         "until": "Please pay before {until}. We see it automatically, so no receipt is needed.",

@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 class PaymentInstructions:
     text: str
     image: str | None = None
-    """The media store path of the QRIS code."""
+    """The media store path of the QRIS code, static or from a provider."""
 
 
 def payment_instructions(

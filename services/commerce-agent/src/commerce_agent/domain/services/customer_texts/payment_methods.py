@@ -16,6 +16,7 @@ _NAMES: Final = {
         PaymentMethod.BANK_TRANSFER: "transfer bank",
         PaymentMethod.QRIS: "QRIS",
         PaymentMethod.CASH: "tunai saat ambil",
+        PaymentMethod.DYNAMIC_QRIS: "QRIS otomatis",
         PaymentMethod.COD: "COD",
     },
     "en": {
@@ -23,6 +24,7 @@ _NAMES: Final = {
         PaymentMethod.BANK_TRANSFER: "bank transfer",
         PaymentMethod.QRIS: "QRIS",
         PaymentMethod.CASH: "cash at pick-up",
+        PaymentMethod.DYNAMIC_QRIS: "instant QRIS",
         PaymentMethod.COD: "COD",
     },
 }
@@ -76,6 +78,8 @@ _MAX_AREA_NAMES: Final = 8
 
 
 def method_name(method: PaymentMethod, language: str) -> str:
+    if method.bank:
+        return f"virtual account {method.bank}"
     return _NAMES.get(language, _NAMES["id"])[method]
 
 

@@ -43,6 +43,20 @@ STANDARD_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "id": "Pesanan {{number}} sudah dibatalkan sesuai permintaan.",
         "en": "Your order {{number}} is cancelled, as you asked.",
     },
+    NotificationKind.PROOF_REJECTED: {
+        "id": "Bukti pembayaran pesanan {{number}} belum bisa kami terima. Alasannya: {{reason}}. "
+        "Balas pesan ini dengan bukti yang benar.",
+        "en": "We could not accept the proof of payment for order {{number}}. The reason: "
+        "{{reason}}. Reply to this message with the right proof.",
+    },
+    NotificationKind.HANDED_OVER: {
+        "id": "Pembayaran tunai {{total}} untuk pesanan {{number}} sudah kami catat. Terima kasih!",
+        "en": "We have recorded your cash payment of {{total}} for order {{number}}. Thank you!",
+    },
+    NotificationKind.LAPSED: {
+        "id": "Mohon maaf, pesanan {{number}} tidak sempat kami proses, jadi pesanannya batal.",
+        "en": "We are sorry that we did not get to order {{number}} in time, so it has lapsed.",
+    },
     NotificationKind.REMINDER: {
         "id": "Pesanan {{number}} sebesar {{total}} menunggu pembayaran sampai {{held_until}}. "
         "Balas pesan ini jika perlu bantuan untuk membayar.",

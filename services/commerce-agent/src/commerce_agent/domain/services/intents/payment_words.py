@@ -4,10 +4,19 @@ import re
 from typing import Final
 
 from commerce_agent.domain.services.payment_choice import switched_off
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_method import VIRTUAL_ACCOUNTS, PaymentMethod
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 
+_VA: Final = r"(?:va|virtual[ _]?(?:account|akun)|rekening virtual)"
+_ANY_VA: Final = "virtual_account"
+"""Stands for a virtual account whose bank is not named."""
 _WORDS: Final = {
+    **{
+        method: rf"(?:transfer )?(?:{_VA}[ _](?:bank )?{bank}|{bank}[ _]{_VA})"
+        for method, bank in VIRTUAL_ACCOUNTS.items()
+    },
+    _ANY_VA: rf"(?:transfer )?{_VA}",
+    PaymentMethod.DYNAMIC_QRIS: r"qris (?:otomatis|dinamis)|(?:dynamic|instant)[ _]qris",
     PaymentMethod.COD: r"cod|(?:cash|pay) on delivery|bayar (?:di ?tempat|di ?rumah|ke kurir)",
     PaymentMethod.CASH: r"cash|tunai|kontan|bayar di ?(?:toko|kasir|kedai)",
     PaymentMethod.BANK_TRANSFER: r"(?:bank[ _]|di)?transfer(?: bank)?|tr?f|norek|rekening",
@@ -25,11 +34,13 @@ _NEGATION: Final = re.compile(
 _BANK: Final = re.compile(r"\b(?:bank|bca|bni|bri|bsi|mandiri|m-?banking|atm)\b", re.IGNORECASE)
 _WALLET: Final = re.compile(r"\b(?:e-?wallet|go-?pay|ovo|dana|shopee ?pay)\b", re.IGNORECASE)
 _CARD: Final = re.compile(r"\b(?:kartu|card|kredit|credit|debit|online)\b", re.IGNORECASE)
-_STAND_INS: Final = {
+_STAND_INS: Final[dict[PaymentMethod, tuple[PaymentMethod, ...]]] = {
     PaymentMethod.CASH: (PaymentMethod.COD,),
     PaymentMethod.COD: (PaymentMethod.CASH,),
-    PaymentMethod.BANK_TRANSFER: (PaymentMethod.LINK,),
-    PaymentMethod.QRIS: (PaymentMethod.LINK,),
+    PaymentMethod.BANK_TRANSFER: (*VIRTUAL_ACCOUNTS, PaymentMethod.LINK),
+    PaymentMethod.QRIS: (PaymentMethod.DYNAMIC_QRIS, PaymentMethod.LINK),
+    PaymentMethod.DYNAMIC_QRIS: (PaymentMethod.LINK, PaymentMethod.QRIS),
+    **dict.fromkeys(VIRTUAL_ACCOUNTS, (PaymentMethod.LINK, PaymentMethod.BANK_TRANSFER)),
 }
 """What serves a customer who names a method that is switched off, best first."""
 
@@ -37,9 +48,11 @@ _STAND_INS: Final = {
 def resolve_method(words: str, settings: PaymentSettings) -> PaymentMethod:
     """Return the shop's method that the words ask for. Raises `PaymentMethodUnavailable`."""
     named = _wanted(words)
-    candidates = () if named is None else (named, *_STAND_INS.get(named, ()))
-    for method in candidates:
-        if method in settings.methods:
+    stand_ins = [other for each in named for other in _STAND_INS.get(each, ())]
+    banks = [m for m, bank in VIRTUAL_ACCOUNTS.items() if re.search(rf"(?i)\b{bank}\b", words)]
+    for method in (*named, *stand_ins):
+        is_other_bank = method.bank and banks and method not in banks
+        if method in settings.methods and not is_other_bank:
             return method
     raise switched_off(settings)
 
@@ -58,18 +71,27 @@ def without_method(text: str, method: PaymentMethod | None) -> str:
     return _METHOD.sub(lambda match: " " if _is_same(match, method) else match[0], text)
 
 
-def _wanted(words: str) -> PaymentMethod | None:
-    """Return the last method that is named and not refused: "jangan COD, transfer aja"."""
+def _wanted(words: str) -> tuple[PaymentMethod, ...]:
+    """Return the meanings of the last name that is not refused: "jangan COD, transfer aja"."""
     for match in reversed(list(_METHOD.finditer(words))):
         if not _NEGATION.search(words[: match.start()]):
-            return PaymentMethod(str(match.lastgroup))
+            return _meanings(match)
     if _BANK.search(words):
-        return PaymentMethod.BANK_TRANSFER
+        return (PaymentMethod.BANK_TRANSFER,)
     if _WALLET.search(words):
-        return PaymentMethod.QRIS
-    return PaymentMethod.LINK if _CARD.search(words) else None
+        return (PaymentMethod.QRIS,)
+    return (PaymentMethod.LINK,) if _CARD.search(words) else ()
+
+
+def _meanings(match: re.Match[str]) -> tuple[PaymentMethod, ...]:
+    name = str(match.lastgroup)
+    return tuple(VIRTUAL_ACCOUNTS) if name == _ANY_VA else (PaymentMethod(name),)
 
 
 def _is_same(match: re.Match[str], method: PaymentMethod) -> bool:
-    named = PaymentMethod(str(match.lastgroup))
-    return named is method or (named.is_paid_at_hand_over and method.is_paid_at_hand_over)
+    return any(
+        named is method
+        or (named.is_paid_at_hand_over and method.is_paid_at_hand_over)
+        or (named is PaymentMethod.QRIS and method is PaymentMethod.DYNAMIC_QRIS)
+        for named in _meanings(match)
+    )

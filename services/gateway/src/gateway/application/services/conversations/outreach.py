@@ -15,12 +15,12 @@ from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
+from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.services.notifications.send import split_into_parts
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
 from commerce_agent.domain.services.customer_texts.payment_instructions import payment_instructions
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.customer_texts.system import language_of
@@ -132,11 +132,9 @@ class Outreach:
         if sent := await self._send_instructions(chat, order, sender):
             return sent
         payment = await self.payments.start(tenant_id, order_id)
-        assert payment.url is not None
         language, timezone = await self._language_and_timezone(tenant_id, chat)
-        until = clock_text(payment.closes_at, timezone=timezone, now=self.now())
-        text = pay_text(order, language, amount=payment.amount, url=payment.url, until=until)
-        return await self._send(tenant_id, chat.id, text, sender)
+        how = how_to_pay(order, payment, language, timezone=timezone, now=self.now())
+        return await self._send(tenant_id, chat.id, how.text, sender, image=how.image)
 
     async def _send_instructions(
         self, chat: ConversationRow, order: Order, sender: Caller

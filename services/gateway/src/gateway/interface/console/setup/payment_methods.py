@@ -9,7 +9,7 @@ from pydantic import Field
 
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.services.shipping.area import AmbiguousPlace, Area, UnknownPlace
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payment_method import VIRTUAL_ACCOUNTS, PaymentMethod
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.payment_settings import (
     MAX_BANK_ACCOUNTS,
@@ -39,6 +39,7 @@ class MethodsForm(FormModel):
     first: PaymentMethod | None = None
     hold_method: list[PaymentMethod] = []
     hold_minutes: list[Annotated[int, Field(ge=5, le=10_080)]] = []
+    virtual_account_minutes: int | None = Field(default=None, ge=5, le=10_080)
     bank: list[str] = Field(default=[], max_length=MAX_BANK_ACCOUNTS)
     number: list[str] = Field(default=[], max_length=MAX_BANK_ACCOUNTS)
     holder: list[str] = Field(default=[], max_length=MAX_BANK_ACCOUNTS)
@@ -61,6 +62,7 @@ async def methods_page(view: CurrentView) -> Response:
         settings=settings,
         provider=provider,
         all_methods=list(PaymentMethod),
+        virtual_accounts=VIRTUAL_ACCOUNTS,
         switched_on=() if settings.is_link_only and provider is None else settings.methods,
         accounts=[*settings.bank_accounts, None][:MAX_BANK_ACCOUNTS],
         minutes={method: hold // _MINUTE for method, hold in settings.holds.items()},
@@ -79,7 +81,9 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
     image = await _qris_image(view, form)
     if PaymentMethod.QRIS in form.methods and not image:
         raise FieldError("qris_image", _("Add a photo of your QRIS code."))
-    holds = zip(form.hold_method, form.hold_minutes, strict=False)
+    holds = list(zip(form.hold_method, form.hold_minutes, strict=False))
+    if form.virtual_account_minutes:
+        holds += [(method, form.virtual_account_minutes) for method in VIRTUAL_ACCOUNTS]
     settings = PaymentSettings(
         methods=tuple(sorted(form.methods, key=lambda each: each is not form.first)),
         holds={method: minutes * _MINUTE for method, minutes in holds},
