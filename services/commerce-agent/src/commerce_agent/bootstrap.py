@@ -98,9 +98,8 @@ from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServer
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
 from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
 from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
-from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
-from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
 from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTemplateCatalog
+from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
@@ -255,7 +254,7 @@ def assemble(
         CallLimiter(rng),
         rng,
     )
-    graph = GraphClients(keys, settings.outbound_hosts, _WAHA_LOOKUP_TIMEOUT)
+    graph = GraphClients(keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds)
     templates = WhatsAppTemplateService(uow, MetaTemplateCatalog(graph))
     return Container(
         work=work,

@@ -34,7 +34,7 @@ STATEMENTS = (
     "ALTER TABLE whatsapp_templates FORCE ROW LEVEL SECURITY",
     "CREATE POLICY owner_all ON whatsapp_templates TO CURRENT_USER USING (true) WITH CHECK (true)",
     "CREATE POLICY tenant ON whatsapp_templates TO platform_app"
-    f" USING (tenant_id = (SELECT {TENANT})) WITH CHECK (tenant_id = {TENANT})",
+    f" USING (tenant_id = {TENANT}) WITH CHECK (tenant_id = {TENANT})",
     "ALTER TABLE sends ADD COLUMN fallback jsonb",
 )
 

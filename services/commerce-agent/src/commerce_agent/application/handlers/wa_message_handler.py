@@ -32,6 +32,7 @@ from commerce_agent.application.services.inbound.result import (
 )
 from commerce_agent.application.services.inbound.send_statuses import apply_status
 from commerce_agent.application.tasks.backfill import repair_task
+from commerce_agent.application.tasks.whatsapp_templates import template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant
@@ -283,7 +284,8 @@ class WAMessageHandler:
             case MarketingPreferenceEvent():
                 return ignored("not_used")
             case TemplatesChangedEvent():
-                return ignored("not_used")
+                await uow.tx.enqueue(template_sync_task(channel.id))
+                return stored_result()
             case _:
                 return parked("unknown_event")
 

@@ -1,6 +1,6 @@
 """Localized texts about payment methods: their names, the choice, and how to pay."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 from commerce_agent.domain.entities.order import Order
@@ -97,8 +97,8 @@ def offer_text(offer: PaymentOffer, currency: str, language: str) -> str:
         why = words.get(obstacle, "").format(**values)
         lines.append(words["refused"].format(method=method_name(method, language), why=why))
     names = [
-        method_name(each, language) + (f" (+{values['fee']})" if offer.settings.fee(each) else "")
-        for each in offer.alternatives
+        name + (f" (+{values['fee']})" if offer.settings.fee(method) else "")
+        for method, name in _names(offer.alternatives, language).items()
     ]
     if names:
         lines.append(words["others"].format(methods=_either(names, language)))
@@ -131,13 +131,22 @@ def payment_terms(settings: PaymentSettings, currency: str, language: str) -> It
     if settings.is_link_only:
         return
     words, cod = _words(language), settings.cod
-    names = [method_name(each, language) for each in settings.methods]
+    names = list(_names(settings.methods, language).values())
     keys = ["terms"]
     if PaymentMethod.COD in settings.methods:
         terms = {"cod_fee": cod.fee, "cod_limit": cod.limit, "cod_area": cod.area}
         keys += [key for key, value in terms.items() if value]
     values = _cod_values(settings, currency, language) | {"methods": _either(names, language)}
     yield " ".join(words[key].format(**values) for key in keys)
+
+
+def _names(methods: Sequence[PaymentMethod], language: str) -> dict[PaymentMethod, str]:
+    """Name the methods, with all virtual accounts as one entry: "virtual account BCA/BNI"."""
+    accounts = [each for each in methods if each.bank]
+    names = {each: method_name(each, language) for each in methods if each not in accounts[1:]}
+    for other in accounts[1:]:
+        names[accounts[0]] += f"/{other.bank}"
+    return names
 
 
 def _cod_values(settings: PaymentSettings, currency: str, language: str) -> dict[str, str]:
