@@ -11,7 +11,10 @@ from offline_model.parsing.sentences import is_question
 from offline_model.policy.lookups import STATUS
 from offline_model.policy.tools import Tools
 
+_BANK: Final = r"(?:bca|bni|bri|mandiri|permata)"
 _METHODS: Final = {
+    "va": rf"(?:transfer )?(?:{_BANK} )?(?:va|virtual account)(?: {_BANK})?",
+    "dynamic_qris": r"qris (?:otomatis|dinamis)|instant qris",
     "cod": r"cod|cash on delivery|bayar di ?(?:tempat|rumah)",
     "cash": r"cash|tunai|bayar di ?(?:toko|kasir)",
     "bank_transfer": r"(?:bank )?transfer(?: bank)?|tr?f",
@@ -30,7 +33,7 @@ _CHOICE: Final = re.compile(
 )
 _OFFERS_CHOICE: Final = ("Pembayaran bisa lewat ", "You can pay by ")
 """How the platform's policy begins in a shop that has more than the payment link."""
-_TWINS: Final = {"cod": "cash", "cash": "cod"}
+_TWINS: Final = {"cod": "cash", "cash": "cod", "qris": "dynamic_qris"}
 _REMEMBERED_MESSAGES: Final = 3
 
 
@@ -63,6 +66,9 @@ def switches_placed_order(dialogue: Dialogue, tools: Tools) -> bool:
     status = tools.ask(STATUS)
     order = status.data.get("order", {}) if status else {}
     named = next(name for name in _METHODS if match[name])
+    if named == "va":
+        bank = re.search(_BANK, match["va"].lower())
+        return "payment" in order and not order["payment"].endswith(f"{bank[0] if bank else ''}_va")
     return order.get("payment", named) not in (named, _TWINS.get(named, named))
 
 
