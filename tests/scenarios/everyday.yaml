@@ -306,4 +306,4 @@ chat:
   - customer: ya
 ends:
   orders:
-    - {status: confirmed, lines: {KD-BRG-L: 2}, total: 56000, note: manisnya normal}
+    - {status: confirmed, lines: {KD-BRG-L: 2}, total: 56000, note: Normal}

@@ -55,6 +55,15 @@ async def buys(desk: Desk, customer: CustomerId, *, last: str) -> None:
         "note": THEIRS,
     }
     await rows.insert(desk.db, "orders", order)
+    product, variant = new_id(), new_id()
+    line = {"order_id": order["id"], "position": 0, "unit_price": 0, "quantity": 1, "note": THEIRS}
+    sold = {"product_id": product, "sku": "S", "name": "P"}
+    for table, columns in (
+        ("products", {"id": product, "name": "P"}),
+        ("variants", sold | {"id": variant, "price": 0}),
+        ("order_lines", sold | line | {"variant_id": variant}),
+    ):
+        await rows.insert(desk.db, table, {"tenant_id": desk.tenant} | columns)
     states = ["confirmed", "paid", "shipped", "delivered"]
     for state in states[: states.index(last) + 1]:
         await desk.db.execute(

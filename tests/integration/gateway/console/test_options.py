@@ -57,8 +57,12 @@ async def test_a_line_gets_a_newly_required_option_before_its_recap(desk):
     assert (await desk.must("POST", f"{url}/show"))["order"]["subtotal"]["amount"] == 70_000
 
 
-async def test_an_order_is_changed_over_rest(desk):
-    order = await desk.confirmed(2)
+async def test_an_order_is_changed_over_rest_and_keeps_its_vouchers_last_use(desk):
+    await desk.must("POST", "/vouchers", {"code": "SEKALI", "percent_off": 10, "max_uses": 1})
+    url = f"/orders/{(await desk.basket(2))['id']}"
+    await desk.must("PUT", f"{url}/voucher", {"code": "SEKALI"})
+    shown = await desk.must("POST", f"{url}/show")
+    order = await desk.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
 
     draft = await desk.must("POST", f"/orders/{order['id']}/change")
     url = f"/orders/{draft['id']}"
@@ -67,6 +71,7 @@ async def test_an_order_is_changed_over_rest(desk):
     placed = await desk.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
 
     assert (placed["replaces"], await desk.reserved()) == (order["id"], 1)
+    assert placed["total"]["amount"] == 65_000 - 6_500 + 13_000
     again = await desk.ask("POST", f"/orders/{order['id']}/change")
     assert is_problem(again, 409, "order_not_changeable")
 
