@@ -13,6 +13,9 @@ from tests.unit.commerce_agent.llm.shop import AgentShop, MemoryCatalogue, a_pro
     [
         ("Topping Boba tambah Rp5.000 ya Kak.", True),
         ("Kopi Susu Rp25.000. Bisa pakai Boba (+Rp5.000) atau Cincau (+Rp3.000).", True),
+        ("Kopi Susu pakai Boba jadi Rp30.000.", True),
+        ("Kopi Susu pakai Boba jadi Rp28.000.", False),
+        ("Boba +Rp3.000, Cincau +Rp5.000.", False),
         ("Topping Boba tambah Rp1.000 ya Kak.", False),
         ("Kopi Susu harganya Rp5.000.", False),
     ],

@@ -65,14 +65,10 @@ def options_data(context: AgentContext, groups: Sequence[OptionGroup]) -> dict[s
     return {"options": options} if options else {}
 
 
-def surcharges_text(context: AgentContext, groups: Sequence[OptionGroup]) -> str:
-    """List the priced choices, so that the reply check accepts their surcharges."""
-    priced = ((group, each) for group in groups for each in group.available)
-    return "".join(
-        f"\n{group.name} {_choice(context, each)}."
-        for group, each in priced
-        if each.surcharge.amount
-    )
+def surcharge_facts(groups: Sequence[OptionGroup]) -> tuple[tuple[str, int], ...]:
+    """List the priced choices for the reply check."""
+    choices = (each for group in groups for each in group.available)
+    return tuple((each.name, each.surcharge.amount) for each in choices if each.surcharge.amount)
 
 
 def _choice(context: AgentContext, choice: OptionChoice) -> str:

@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Any
 
-from commerce_agent.application.agent_tools.basket_lines import options_data, surcharges_text
+from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.queries.product_queries import (
@@ -195,7 +195,8 @@ def _outcome(
             each.name,
             each.price.amount,
             max(each.stock, 0),
-            row.description + surcharges_text(context, row.option_groups),
+            row.description,
+            surcharge_facts(row.option_groups),
         )
         for row in rows
         for each in row.variants

@@ -70,6 +70,8 @@ class ProductFact:
     stock: int | None = None
     """``None`` if unknown."""
     description: str = ""
+    surcharges: tuple[tuple[str, int], ...] = ()
+    """The names and prices of its priced options."""
 
 
 @dataclass(frozen=True, slots=True)

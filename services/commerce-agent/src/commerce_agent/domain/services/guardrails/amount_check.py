@@ -65,6 +65,7 @@ class _AmountCheck:
         rules = (
             self._is_computed,
             self._is_price,
+            self._is_surcharge,
             self._is_sum,
             self._is_quoted,
             self._is_customers,
@@ -208,6 +209,21 @@ class _AmountCheck:
         lines = (line for order in self._evidence.facts.orders for line in order.lines)
         asked = (each.value for text in self._evidence.customer[:2] for each in text.counts)
         return {*asked, *(line.quantity for line in lines if line.name in names)} - {0}
+
+    def _is_surcharge(self, figure: Figure) -> bool:
+        """The surcharge of the option named last, or a price with all the options named."""
+        if figure.roles & (CHARGES | {AmountRole.SUBTOTAL}):
+            return False
+        sentence = self._reply.sentence(figure.clause)
+        lead = self._reply.masked[sentence.start : figure.amount.start].casefold()
+        subjects = {each.name for each in products_of(figure.subjects)}
+        for product in self._evidence.facts.products:
+            found = ((lead.rfind(name.casefold()), price) for name, price in product.surcharges)
+            named = [price for position, price in sorted(found) if position >= 0]
+            is_subject = not figure.is_named or product.name in subjects
+            if named and is_subject and figure.value in (named[-1], product.price + sum(named)):
+                return True
+        return False
 
     def _is_sum(self, figure: Figure) -> bool:
         """The sum of two or more lines, the basket and the charges that the reply names."""
