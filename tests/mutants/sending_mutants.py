@@ -190,6 +190,30 @@ SENDING = (
         rule="BLINDRESEND",
     ),
     Mutant(
+        name="cloud-notification-resent-blindly",
+        breaks="a Cloud API notification with an unknown outcome is sent a second time",
+        file=f"{MESSENGER}/domain.py",
+        old=" and self.capabilities.read_back",
+        new="",
+        tests=(
+            "tests/integration/whatsapp_cloud/test_sending.py"
+            "::test_an_unknown_send_is_never_repeated_and_a_late_status_corrects_it",
+        ),
+        says='("failed", "unknown_outcome")',
+    ),
+    Mutant(
+        name="old-recap-button-confirms",
+        breaks="the Confirm button of an outdated recap places the changed order",
+        file="services/commerce-agent/src/commerce_agent/domain/services/customer_texts/recap_buttons.py",
+        old='return f"{_CONFIRM}{question.order_id}:{question.recap.digest}"',
+        new='return f"{_CONFIRM}{question.order_id}"',
+        tests=(
+            "tests/integration/whatsapp_cloud/test_buttons.py"
+            "::test_only_the_confirm_button_of_the_current_recap_places_the_order",
+        ),
+        says='== ["draft"]',
+    ),
+    Mutant(
         name="server-error-taken-for-not-sent",
         breaks="after a 500 the message is sent again, although it may have left",
         file="shared/waha/send.py",

@@ -31,10 +31,10 @@ async def test_only_the_confirm_button_of_the_current_recap_places_the_order(sho
     ]
     confirm, _ = await recap_buttons(shop, "tambah 1 kopi tubruk", "ambil sendiri")
 
-    [refusal] = await shop.chat(old_confirm())
-    assert "ringkasan terbaru" in refusal.text
+    refusal = await shop.chat(old_confirm())
     await shop.chat(old_confirm(), text("ya"))
     assert [status for status, _ in await orders(shop)] == ["draft"]
+    assert "ringkasan terbaru" in refusal[0].text
 
     await shop.chat(confirm())
     placed = await orders(shop)
