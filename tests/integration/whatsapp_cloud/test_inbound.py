@@ -72,3 +72,14 @@ async def test_a_quote_gets_its_text_and_a_reply_from_the_business_app_pauses_th
 
     assert await shop.db.fetchval("SELECT owner FROM conversations") == "paused"
     assert await shop.chat(text("oke, ditunggu")) == []
+
+
+async def test_stopping_marketing_in_whatsapp_withdraws_consent_and_resuming_gives_none(shop):
+    await shop.chat(text("halo"))
+    await shop.db.execute(
+        "UPDATE customers SET marketing_consent_at = now(), marketing_consent_source = 'chat'"
+    )
+    for value in ("stop", "resume"):
+        preference = {"wa_id": PHONE, "category": "marketing_messages", "value": value}
+        await shop.post(change("user_preferences", user_preferences=[preference]))
+        assert await shop.desk.count("customers", "marketing_consent_at IS NOT NULL") == 0

@@ -10,12 +10,13 @@ from base64 import b64encode
 from pathlib import Path
 
 import pytest
+import pytest_asyncio
 import yaml
 from jsonschema import Draft202012Validator, ValidationError
 
-from shared.whatsapp_cloud import send as client_calls
-from tests.support import fake_meta, rows
-from tests.support.meta_webhooks import PHONE, message, text
+from tests.support import fake_meta
+from tests.support.fake_meta_templates import FakeMetaTemplates
+from tests.support.meta_webhooks import message, text
 
 DOCUMENT = os.environ.get("TEST_META_OPENAPI")
 GRAPH_WIDE_PARAMETERS = {"fields", "limit", "after", "appsecret_proof"}
@@ -83,7 +84,9 @@ class MetaDocument:
             "additionalProperties": False,
         }
         # ``recipient`` replaces ``to`` for users without a number, who are newer than the document.
-        known = {"to" if key == "recipient" else key: body[key] for key in body.keys() - NEWER_FIELDS}
+        known = {
+            "to" if key == "recipient" else key: body[key] for key in body.keys() - NEWER_FIELDS
+        }
         self._check(known, merged)
 
     def _validate_parameters(self, call, template, declared):
@@ -113,6 +116,25 @@ def _template_of(path):
     path = path.replace(fake_meta.PHONE_NUMBER_ID, "{Phone-Number-ID}")
     path = path.replace(fake_meta.BUSINESS_ACCOUNT_ID, "{WABA-ID}")
     return re.sub(r"/\d+$", "/{Media-ID}", re.sub(r"^/v[\d.]+", "/{Version}", path))
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def meta():
+    async with FakeMetaTemplates() as server:
+        yield server
+
+
+async def manage_templates(shop):
+    """Create, list and delete templates, and return the payload that sends an approved one."""
+    path = f"/v1/crm/tenants/{shop.desk.tenant}/whatsapp-templates"
+    channel = {"channel_id": shop.channel["id"]}
+    draft = {"name": "promo", "language": "id", "body": "Halo {{name}}, ada menu baru di toko."}
+    created = await shop.api("POST", path, json=channel | draft)
+    await shop.api("POST", f"{path}/sync", json=channel)
+    await shop.api("DELETE", f"{path}/{created.json()['id']}")
+    shop.meta.add("siap", [{"type": "BODY", "text": "Halo {{1}}, pesanan siap."}])
+    values = [{"type": "body", "parameters": [{"type": "text", "text": "Ani"}]}]
+    return {"type": "template", "name": "siap", "language": "id", "components": values}
 
 
 async def make_every_request(shop):

@@ -1,8 +1,10 @@
 """Meta's errors, unknown outcomes and status webhooks."""
 
+import asyncio
 from itertools import permutations
 
-from tests.support.fake_waha import Delay, Reset
+from tests.support.fake_meta import graph_error
+from tests.support.fake_waha import Delay, Reset, Status
 from tests.support.meta_webhooks import change, status, text
 
 
@@ -89,6 +91,23 @@ async def test_a_rate_limit_is_retried_unless_a_status_shows_that_the_message_we
 
     assert await shop.send_row(went_out, "state") == ("sent",)
     assert shop.meta.texts() == ["lagi"]
+
+
+async def test_a_status_that_overtakes_an_error_response_prevents_the_retry(shop):
+    await open_window(shop)
+    error = graph_error(131000)
+    slow_error = Status(error.status, error.body, done=True, delay=0.5)
+    shop.meta.fault("/messages", Delay(0), Delay(0), slow_error)
+    send_id = await shop.notify()
+    sending = asyncio.create_task(shop.send_all())
+    while await shop.send_row(send_id, "state") == ("pending",):
+        await asyncio.sleep(0.01)
+    await shop.post(change(statuses=[status("wamid.A", "sent", send_id=send_id)]))
+    await sending
+    await later(shop, 1)
+
+    assert await shop.send_row(send_id, "state") == ("sent",)
+    assert shop.meta.texts() == ["Pesanan siap"]
 
 
 async def test_an_account_problem_fails_the_message_and_a_bad_token_holds_it(shop):

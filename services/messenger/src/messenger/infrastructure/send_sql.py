@@ -87,13 +87,15 @@ MARK_UNKNOWN = text(
 
 REQUEUE = text(
     """
-    UPDATE sends SET state = 'pending', slot_at = NULL, unknown_since = NULL,
+    UPDATE sends SET state = CASE WHEN ack > 0 AND NOT :resend THEN 'unknown' ELSE 'pending' END,
+                     slot_at = NULL, unknown_since = NULL,
                      error_code = :error_code, resent = resent OR :resend
     WHERE tenant_id = :tenant AND id = :send AND claim_no = :number
       AND state IN ('sending', 'unknown')
     RETURNING id
     """
 )
+"""A receipt that arrived during the call contradicts its error, so the message is not retried."""
 
 LOCK = text("SELECT FROM sends WHERE tenant_id = :tenant AND id = :send FOR UPDATE")
 """Waits for any in-flight commit of a claim whose client has timed out."""

@@ -21,6 +21,9 @@ from commerce_agent.application.services.channels.secrets import (
 )
 from commerce_agent.application.services.inbound.address_changes import follow_address_change
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
+from commerce_agent.application.services.inbound.marketing_preferences import (
+    apply_marketing_preference,
+)
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
 from commerce_agent.application.services.inbound.result import (
@@ -282,7 +285,7 @@ class WAMessageHandler:
             case AddressChangedEvent():
                 return await follow_address_change(uow, channel, event)
             case MarketingPreferenceEvent():
-                return ignored("not_used")
+                return await apply_marketing_preference(uow, event, addresses)
             case TemplatesChangedEvent():
                 await uow.tx.enqueue(template_sync_task(channel.id))
                 return stored_result()

@@ -21,7 +21,6 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import INTERVAL, insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.conversation import (
     SHOP_PAUSE,
     Conversation,
@@ -44,6 +43,7 @@ from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import conversations
+from shared.channels.capabilities import kinds_with
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
 from shared.persistence.driver.prepared import Prepared
@@ -242,7 +242,7 @@ class SqlConversationRepository:
 
     async def is_simulated(self, customer_id: CustomerId) -> bool:
         return await self._on_all_channels(
-            customer_id, channels.c.kind == ChannelKind.SIMULATOR.value
+            customer_id, channels.c.kind.in_(kinds_with(lambda each: each.simulated))
         )
 
     async def is_test_customer(self, customer_id: CustomerId) -> bool:

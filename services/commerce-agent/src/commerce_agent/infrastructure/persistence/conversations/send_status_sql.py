@@ -9,7 +9,7 @@ FIND: Final = text(
     SELECT id, conversation_id FROM sends
     WHERE tenant_id = :tenant AND channel_id = :channel AND claim_no > 0
       AND (id = :send OR native_id = :native)
-    LIMIT 1
+    ORDER BY seq LIMIT 1
     """
 )
 

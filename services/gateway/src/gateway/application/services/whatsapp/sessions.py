@@ -10,7 +10,7 @@ from pydantic import SecretStr
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelKind, ChannelState
+from commerce_agent.domain.entities.channel import Channel, ChannelState
 from commerce_agent.domain.value_objects.phone import parse_phone
 from gateway.application.public_urls import PublicAddresses
 from shared.kernel.errors import Conflict
@@ -47,7 +47,7 @@ def next_step(status: str) -> str | None:
 
 class NothingToPair(Conflict):
     code = "nothing_to_pair"
-    message = "A simulated number has no session."
+    message = "Only a WAHA number has a session."
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,7 +180,7 @@ class WhatsAppSessions:
         async with self.uow(tenant_id) as uow:
             channel = await uow.channels.get(channel_id)
             tenant = await uow.tenants.get(tenant_id)
-        if channel.kind is not ChannelKind.WAHA:
+        if not channel.capabilities.pairing:
             raise NothingToPair
         secrets = ChannelSecrets.of(tenant, self.keys)
         target = WebhookTarget(
