@@ -112,7 +112,7 @@ async def shop(test_database, open_shop, meta, tmp_path):  # noqa: F811
         security=SecuritySettings(
             master_key=rows.MASTER_KEY, api_key_pepper=PEPPER, outbound_allow_hosts=hosts
         ),
-        http=HttpSettings(media_dir=tmp_path),
+        http=HttpSettings(media_dir=tmp_path, simulator_enabled=True),
         waha=WahaSettings(send_pace_seconds=0),
     )
     files = CloudChannelFiles(GraphClients(KeyRing(rows.MASTER_KEY), hosts, timedelta(seconds=5)))

@@ -67,3 +67,22 @@ async def test_choices_go_as_a_list_or_as_numbered_text_whose_number_is_understo
     await shop.desk.hears("2", "5", chat=f"{PHONE}@c.us")
     found = await shop.db.fetch("SELECT content FROM messages WHERE body IN ('2', '5') ORDER BY id")
     assert [json.loads(row[0]).get("row_id") for row in found] == ["hari:Selasa", None]
+
+
+async def test_a_recaps_button_places_the_order_in_the_simulator(shop):
+    await shop.api("POST", json={"kind": "simulator", "name": "Simulator"})
+    customers = f"/simulator/api/tenants/{shop.desk.tenant}/customers"
+    address = (await shop.http.post(customers, json={}, headers=shop.key)).json()["address"]
+
+    async def say(**message):
+        path = f"{customers}/{address}/messages"
+        assert (await shop.http.post(path, json=message, headers=shop.key)).status_code == 202
+        await shop.desk.drain()
+        await shop.send_all()
+        return (await shop.http.get(path, headers=shop.key)).json()["data"][-1]
+
+    recap = await say(text="pesan 2 kopi tubruk, ambil sendiri")
+    confirm, _ = recap["content"]["choices"]
+    await say(text=confirm["title"], choice_id=confirm["id"])
+
+    assert await orders(shop) == [("confirmed", 2 * PRICE)]
