@@ -1,31 +1,51 @@
-"""In the simulator: a customer subscribes, gets a broadcast, answers it and unsubscribes."""
+"""In the simulator: a customer subscribes, the owner broadcasts, and the reply fills a basket."""
 
-from tests.support.stack import Stack, a_product, until
+import pytest
+
+from commerce_agent.domain.value_objects.role import Role
+from tests.support.browser import looking
+from tests.support.console import PHONE, page_problems, sign_in
+from tests.support.stack import a_product, until
 from tests.support.waha_webhooks import CUSTOMER
 
 
-async def test_a_reply_to_a_broadcast_fills_the_basket(tmp_path, embedded_postgres):
-    async with Stack(tmp_path, postgres=embedded_postgres) as stack:
-        products = (a_product("Croissant", 25_000), a_product("Kopi Susu", 20_000))
-        shop = await stack.a_shop("kopi", products=products)
+@pytest.mark.browser
+async def test_a_reply_to_a_broadcast_fills_the_basket(stack, browser):
+    products = (a_product("Croissant", 25_000), a_product("Kopi Susu", 20_000))
+    shop = await stack.a_shop("kopi", products=products)
+    email = await stack.hire(shop.id, name="Sari", role=Role.OWNER)
 
-        async def shown(words):
-            query = "SELECT count(*) FROM simulator_messages WHERE strpos(body, $1) > 0"
-            await until(lambda: stack.database.fetchval(query, words))
+    async def customer_sees(words):
+        query = "SELECT count(*) FROM simulator_messages WHERE strpos(body, $1) > 0"
+        await until(lambda: stack.database.fetchval(query, words))
 
-        await shop.receives(shop.hooks.message("Langganan promo", chat=CUSTOMER))
-        await shown("Kabar promo akan kami kirim")
-        body = {"name": "Promo", "channel_id": shop.channel_id, "respects_quiet_hours": False}
-        created = await shop.call("POST", "/broadcasts", body | {"text": "*Croissant* ready!"})
-        url = f"/broadcasts/{created['id']}"
-        await shop.call("POST", f"{url}/schedule", {})
-        await shown("ready!")
+    await shop.receives(shop.hooks.message("Langganan promo", chat=CUSTOMER))
+    await customer_sees("Kabar promo akan kami kirim")
 
-        await shop.receives(shop.hooks.message("mau 2", chat=CUSTOMER))
-        await shown("50.000")
+    async with looking(browser, f"{stack.base_url}/console", viewport=PHONE) as (page, troubles):
+        await sign_in(page, email)
+        await page.locator(".shell, .console").wait_for()
+        await page.goto(f"{stack.base_url}/console/broadcasts/new")
+        await page.locator("[name=name]").fill("Promo")
+        await page.locator("[name=text]").fill("*Croissant* ready!")
+        await page.get_by_label("Paid orders, at least").fill("1")
+        await page.get_by_text("0 recipients").wait_for()
+        await page.get_by_label("Paid orders, at least").fill("")
+        await page.get_by_text("1 recipient", exact=True).wait_for()
+        await page.get_by_label("quiet hours").uncheck()
+        await page.get_by_role("button", name="Save and review").click()
+        await page.locator("#send-now").click()
+        await page.locator("#confirm [value=yes]").click()
+        await page.get_by_text("1 of 1 sent").wait_for()
+        await page.locator("#progress").get_by_text("Finished").wait_for()
+        assert await page_problems(page) + troubles == []
+        report = page.url.partition("/console")[2] + "/report"
 
-        report = await shop.call("GET", f"{url}/report")
-        assert [report[name] for name in ("delivered", "read", "replied")] == [1, 1, 1]
-        await shop.receives(shop.hooks.message("STOP PROMO", chat=CUSTOMER))
-        await shown("tidak akan mengirim promo")
-        assert (await shop.call("GET", f"{url}/report"))["opted_out"] == 1
+    await shop.receives(shop.hooks.message("mau 2", chat=CUSTOMER))
+    await customer_sees("50.000")
+    figures = await shop.call("GET", report)
+    assert [figures[name] for name in ("delivered", "read", "replied")] == [1, 1, 1]
+
+    await shop.receives(shop.hooks.message("STOP PROMO", chat=CUSTOMER))
+    await customer_sees("tidak akan mengirim promo")
+    assert (await shop.call("GET", report))["opted_out"] == 1
