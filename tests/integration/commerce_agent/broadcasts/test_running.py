@@ -192,6 +192,19 @@ async def test_merged_customers_get_one_message_and_erased_ones_none(shop):
     assert (await shop.report(broadcast)).progress == BroadcastProgress(sent=1)
 
 
+async def test_nobody_is_released_while_the_shops_webhooks_wait(shop):
+    await shop.subscribers(1)
+    await shop.deliver(shop.hooks.message("halo"))
+    await shop.db.execute("DELETE FROM queue_messages")
+    await shop.later(1)
+
+    await shop.start()
+    assert await shop.queued() == []
+
+    await shop.later()  # one that is stuck does not count
+    assert len(await shop.queued()) == 1
+
+
 async def test_the_sweep_restores_a_lost_task(shop):
     await shop.subscribers(2)
     await shop.start()

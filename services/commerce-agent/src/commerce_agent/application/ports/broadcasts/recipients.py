@@ -39,6 +39,8 @@ class ChannelLoad:
     """Queued or being sent."""
     sent_today: int
     """Including those in flight and those that may have been sent."""
+    is_inbox_behind: bool
+    """The shop's webhooks are waiting to be processed. One of them may be a question or a STOP."""
 
 
 class BroadcastRecipients(Protocol):

@@ -125,6 +125,9 @@ class BroadcastRunner:
         if pace.daily_limit is not None and load.sent_today >= pace.daily_limit:
             broadcast.wait(WaitReason.DAILY_LIMIT, at=now, until=today + timedelta(days=1))
             return
+        if load.is_inbox_behind:  # every message brings more webhooks: its receipts
+            broadcast.continue_at(now.astimezone(UTC) + _OUTCOME_POLL)
+            return
         size = pace.batch_size(in_flight=load.in_flight, sent_today=load.sent_today)
         for recipient in await recipients.waiting(broadcast, limit=size):
             try:

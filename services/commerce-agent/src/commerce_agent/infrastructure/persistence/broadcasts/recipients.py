@@ -107,13 +107,18 @@ _HEALTH: Final = text(
            ) AS opted_out
     """  # noqa: S608 - constants
 )
+# An old webhook is being retried, and must not hold a broadcast up for good.
 _LOAD: Final = text(
     f"""
     SELECT (SELECT count(*) FROM sends s
             WHERE {_OPEN_SENDS} AND s.state <> 'unknown' AND s.channel_id = :channel) AS in_flight,
            (SELECT count(*) FROM sends
             WHERE tenant_id = :tenant AND channel_id = :channel AND kind = 'broadcast'
-              AND created_at >= :day AND state <> 'cancelled') AS sent_today
+              AND created_at >= :day AND state <> 'cancelled') AS sent_today,
+           EXISTS (SELECT FROM inbox_events WHERE tenant_id = :tenant AND state = 'received'
+                   AND received_at < (SELECT platform_now() - interval '100 milliseconds')
+                   AND received_at > (SELECT platform_now() - interval '30 seconds')
+           ) AS is_inbox_behind
     """  # noqa: S608 - constants
 )
 # Where both are recipients, the entry that has a message remains.
