@@ -234,6 +234,18 @@ SENDING = (
         rule="ECHO",
     ),
     Mutant(
+        name="window-not-enforced",
+        breaks="text is sent to Meta more than 24 hours after the customer's last message",
+        file=f"{MESSENGER}/infrastructure/service_window.py",
+        old="    if row.is_allowed:\n",
+        new="    if row:\n",
+        tests=(
+            "tests/integration/messenger/test_service_window.py"
+            "::test_text_outside_the_window_fails_without_a_call[notice]",
+        ),
+        says='assert (row["state"], row["error_code"]) == ("failed", "window_closed")',
+    ),
+    Mutant(
         name="broadcast-ignores-stop",
         breaks="a queued broadcast message is sent after the customer's STOP",
         file=BROADCAST_MIGRATION,
