@@ -5,7 +5,7 @@ from pathlib import Path
 
 REPOSITORY = Path(__file__).parents[3]
 FAULTS = (REPOSITORY / "docs/testing/faults.md").read_text()
-ROWS = {*range(1, 28), *range(30, 35), 37, 39, 40, 44, 45}
+ROWS = {*range(1, 28), *range(30, 35), 37, 39, 40, 44, 45, 50}
 NAMED = re.compile(r"`(?P<file>[\w/]+\.py|…)::(?P<test>\w+)(?P<more>…?)`(?: \((?P<count>\w+)\))?")
 COUNTS = {"two": 2, "three": 3, "four": 4, "five": 5, "six": 6}
 

@@ -11,12 +11,14 @@ MODULES_WITH_METRICS = (
     "shared.inbox",
     "shared.messaging.consume",
     "shared.messaging.relay",
+    "gateway.application.services.readiness",
+    "gateway.infrastructure.queue_health",
     "gateway.interface.http.context",
     "llm_worker.infrastructure.llm.metrics",
     "llm_worker.interface.handlers.message_handler",
     "messenger.application.metrics",
 )
-PREFIXES = ("http_", "inbox_", "queue_", "llm_", "messenger_")
+PREFIXES = ("dependency_", "http_", "inbox_", "queue_", "llm_", "messenger_")
 
 
 def test_every_metric_is_listed_with_its_type() -> None:
