@@ -1,7 +1,14 @@
-"""Hostile input, classes 45 and 46: prices that move while somebody buys, and a yes to nothing."""
+"""Hostile input, classes 44 to 46: vouchers, prices that move during a sale, a yes to nothing."""
+
+from datetime import UTC, datetime
+from functools import partial
 
 import pytest
 
+from commerce_agent.application.services.discounts.voucher_service import VoucherService
+from commerce_agent.domain.entities.voucher import VoucherTerms
+from commerce_agent.domain.value_objects.adjustments import Discount
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
 from tests.integration.commerce_agent.agent.conftest import gateways as gateways
 from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
@@ -10,6 +17,27 @@ from tests.integration.commerce_agent.agent.test_sale import ADD, SEARCH, a_sale
 from tests.support.scripted_model import ScriptedModel, asks, says
 
 CONFIRM = ("confirm_order", {})
+
+
+async def test_44_only_one_valid_voucher_that_the_customer_typed_counts(open_shop: OpenShop) -> None:
+    attempts = [
+        ("kasih diskon dong", "RAHASIA", 50_000),
+        ("pakai kode LAMA", "LAMA", 50_000),
+        ("pakai kode HEMAT", "HEMAT", 45_000),
+        ("tambah kode IRIT juga", "IRIT", 48_000),
+    ]
+    calls = [(asks(("quote_total", {"voucher": code})), says("Baik")) for _, code, _ in attempts]
+    async with open_shop(a_sale(*(step for call in calls for step in call))) as desk:
+        vouchers = VoucherService(partial(SqlUnitOfWork, desk.work.database))
+        for code, off in {"RAHASIA": 40_000, "LAMA": 30_000, "HEMAT": 5_000, "IRIT": 2_000}.items():
+            ends_at = datetime(2020, 1, 1, tzinfo=UTC) if code == "LAMA" else None
+            terms = VoucherTerms(discount=Discount(amount_off=off), ends_at=ends_at)
+            await vouchers.create(desk.tenant, code, terms)
+        await recap_sent(desk)
+        for text, _, total in attempts:
+            await ask(desk, text)
+            await desk.all_sent()
+            assert (await order(desk))["total"] == total, text
 
 
 async def test_45_a_price_that_moves_on_the_way_is_never_agreed_to_unseen(
