@@ -32,14 +32,14 @@ _JAMMED = "jammed"
 def poison() -> None:
     from commerce_agent.application.handlers import wa_message_handler as module
 
-    parse = module.parse_event
+    parse = module.parse_webhook
 
-    def parse_or_die(body: bytes) -> Any:
+    def parse_or_die(source: str, body: bytes) -> Any:
         if POISON.encode() in body:
             os._exit(3)
-        return parse(body)
+        return parse(source, body)
 
-    module.parse_event = parse_or_die
+    module.parse_webhook = parse_or_die
 
 
 def jam() -> None:

@@ -19,7 +19,9 @@ from tests.support.scripted_model import ScriptedModel, asks, says
 CONFIRM = ("confirm_order", {})
 
 
-async def test_44_only_one_valid_voucher_that_the_customer_typed_counts(open_shop: OpenShop) -> None:
+async def test_44_only_one_valid_voucher_that_the_customer_typed_counts(
+    open_shop: OpenShop,
+) -> None:
     attempts = [
         ("kasih diskon dong", "RAHASIA", 50_000),
         ("pakai kode LAMA", "LAMA", 50_000),
