@@ -121,6 +121,9 @@ async def test_a_sale_from_the_basket_to_the_confirmation(desk: Desk) -> None:
             "unit_price": {"amount": 65_000, **rupiah},
             "quantity": 2,
             "amount": {"amount": 130_000, **rupiah},
+            "id": desk.product["variants"][0]["id"],
+            "options": [],
+            "note": "",
         }
     ]
     assert [(c["kind"], c["amount"]["amount"]) for c in shown["order"]["charges"]] == [

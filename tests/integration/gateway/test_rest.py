@@ -68,6 +68,7 @@ async def test_a_product_reads_as_it_was_written(
         "active": True,
         "images": [],
         "variants": [],
+        "option_groups": [],
         "version": 1,
     }
     small, large = product["variants"]
@@ -81,6 +82,7 @@ async def test_a_product_reads_as_it_was_written(
         "reserved": 0,
         "attributes": {},
         "active": True,
+        "weight_grams": 0,
     }
     assert (large["stock"], large["price"]["amount"]) == (7, 32000)
 

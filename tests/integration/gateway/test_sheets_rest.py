@@ -49,7 +49,7 @@ async def test_a_catalogue_is_taken_in_and_given_out(
     given = await http.get(f"{products}/export", headers=key)
     assert given.headers["content-type"] == "text/csv; charset=utf-8"
     assert given.headers["content-disposition"] == 'attachment; filename="products.csv"'
-    assert given.text.splitlines()[1] == "001,Teh Tarik,,,,12000,5,yes,,"
+    assert given.text.splitlines()[1] == "001,Teh Tarik,,,,12000,5,yes,,,"
 
     workbook = await http.get(f"{products}/export?format=xlsx", headers=key)
     again = await http.post(f"{products}/import", content=workbook.content, headers=key)
@@ -78,7 +78,7 @@ async def test_a_dry_run_names_what_is_not_read_and_the_caller_can_map_it(
     assert (await post(**mapped)).json()["faults"][0]["code"] == "ambiguous_number"
     assert (await post(**mapped, number_format="decimal_point")).json()["created"] == 1
     exported = await http.get(f"{products}/export", headers=key)
-    assert exported.text.splitlines()[1:] == ["MI,Mi Goreng,,,,17000,24,yes,,"]
+    assert exported.text.splitlines()[1:] == ["MI,Mi Goreng,,,,17000,24,yes,,,"]
 
     is_problem(await post(column="Di rak"), 422, "bad_import_option")
     is_problem(await post(sheet="Camilan"), 422, "bad_import_option")
