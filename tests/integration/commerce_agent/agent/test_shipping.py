@@ -1,8 +1,10 @@
 """What a model can and cannot do about shipping."""
 
 from dataclasses import replace
+from datetime import datetime, time, timedelta
 from functools import partial
 
+import pytest
 import pytest_asyncio
 
 from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
@@ -10,6 +12,7 @@ from commerce_agent.application.ports.couriers import CouriersUnavailable
 from commerce_agent.infrastructure.couriers.sandbox import SandboxCouriers
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.integration.commerce_agent.agent.test_consent import chat as chat
+from tests.integration.commerce_agent.agent.test_consent import consent
 from tests.integration.commerce_agent.agent.test_sale import ADD, QUOTE, SEARCH
 from tests.support.scripted_model import asks, says
 
@@ -78,6 +81,28 @@ async def test_staff_are_asked_when_the_couriers_give_no_rates(shop, monkeypatch
     assert ("tanyakan ke staf" in reply, "Rp10.000" in reply) == (True, False)
     [note] = await shop.desk.db.fetch("SELECT * FROM notes")
     assert SURABAYA in str(dict(note))
+
+
+@pytest.mark.parametrize(
+    ("recap", "yes"),
+    [
+        ({"note": "buat lusa"}, "oke, saya ambil jam 10"),
+        ({"time": "lusa jam 10"}, "oke, saya ambil jam 10"),
+        ({}, "oke, saya ambil lusa jam 10"),
+    ],
+)
+async def test_a_time_with_the_yes_is_on_the_agreed_day_and_in_the_hash(shop, recap, yes):
+    steps = (asks(SEARCH), asks(ADD), quote(delivery="pick_up", **recap), says("[[order]]"))
+    await shop.say(f"2 es kopi, ambil di toko {' '.join(recap.values())}", *steps)
+
+    await shop.say(yes, consent(yes), says("Terima kasih!"))
+
+    async with SqlUnitOfWork(shop.desk.work.database, shop.desk.tenant) as uow:
+        order = await uow.orders.get(await shop.desk.db.fetchval("SELECT id FROM orders"))
+    agreed = order.delivery.scheduled_for
+    day = order.created_at.astimezone(agreed.tzinfo).date() + timedelta(days=2)
+    assert (order.status, agreed) == ("confirmed", datetime.combine(day, time(10), agreed.tzinfo))
+    assert replace(order, note=recap.get("note", "")).recap == order.shown
 
 
 async def test_a_returning_customer_is_offered_their_last_address(chat):

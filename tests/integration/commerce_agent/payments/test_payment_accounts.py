@@ -3,10 +3,13 @@
 import asyncio
 from datetime import UTC, datetime
 from functools import partial
+from types import SimpleNamespace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
+from commerce_agent.application.services.payments.account_connection import PaymentAccountConnection
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
@@ -21,6 +24,7 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from gateway.interface.schemas.payment_accounts import PaymentAccountCreate
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -103,6 +107,20 @@ async def test_what_is_switched_off_takes_no_payments_and_nobody_steps_in(
     assert await accounts.ensure_sandbox(tenant) is None
     with pytest.raises(PaymentAccountOff):
         await accounts.update(tenant, real.id, is_default=True)
+
+
+async def test_only_the_console_gives_a_xendit_account_sessions_unasked(accounts, test_database):
+    tenant = await rows.a_tenant(test_database)
+    keys = {"is_production": False, "secret_key": "xnd_development_x", "webhook_secret": "token"}
+    body = PaymentAccountCreate(provider="xendit", name="REST", **keys)
+    probe = SimpleNamespace(ask=AsyncMock(return_value=None))
+
+    await accounts.create(tenant, **body.model_dump())
+    await accounts.create(tenant, provider=PaymentProvider.XENDIT, name="Environment", **keys)
+    await PaymentAccountConnection(accounts, probe).connect(tenant, PaymentProvider.XENDIT, **keys)
+
+    made = {each.name: each.uses_invoices for each in await accounts.list(tenant)}
+    assert made == {"REST": True, "Environment": True, "Xendit": False}
 
 
 async def test_a_shop_gets_one_sandbox_however_many_ask(

@@ -1,17 +1,26 @@
 """QRIS codes and virtual accounts at Midtrans and Xendit, from the code to the ledger."""
 
 from collections.abc import AsyncIterator
+from dataclasses import replace
+from io import BytesIO
 
 import pytest
 import pytest_asyncio
+import zxingcpp
+from PIL import Image
 
 from commerce_agent.application.ports.payment_gateway import (
     ProviderUnavailable,
     VirtualAccountRefund,
 )
+from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
+from shared.media.folder import MediaFolder
 from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.test_order_changes import changed
 from tests.integration.commerce_agent.payments.wired import WiredShop, wire
+from tests.support import fake_midtrans, fake_xendit_payments, rows
 from tests.support.fake_midtrans import FakeMidtrans
 from tests.support.fake_waha import Reset, Status
 from tests.support.fake_xendit_payments import FakeXenditPayments
@@ -53,6 +62,45 @@ async def test_a_qris_code_is_issued_once_paid_and_partly_refunded(shop):
         (await till.payment(payment)).balance.left == shop.fake.money(payment.reference) == 100_000
     )
     assert await till.tickets() == []
+
+
+async def test_the_image_that_is_sent_decodes_to_the_providers_string(shop, tmp_path):
+    media, till = MediaFolder(tmp_path), shop.till
+    checks = replace(till.checks, qr_images=StoredQrImages(media))
+    till.payments = replace(till.payments, checks=checks)
+    order, payment = await started(shop, "dynamic_qris")
+
+    sent = how_to_pay(order, payment, "id", timezone="Asia/Jakarta", now=order.confirmed_at)
+
+    provider = fake_midtrans if isinstance(shop.fake, FakeMidtrans) else fake_xendit_payments
+    with Image.open(BytesIO(await media.find(sent.image))) as image:
+        assert [each.text for each in zxingcpp.read_barcodes(image)] == [provider.QR_STRING]
+
+
+@pytest.mark.parametrize(("method", "name"), [("dynamic_qris", "QRIS"), ("bca_va", "BCA VA")])
+async def test_a_paid_code_gets_a_receipt_that_names_it(shop, method, name):
+    till = shop.till
+    channel = await rows.a_channel(till.db, till.tenant_id)
+    await rows.a_conversation(till.db, till.tenant_id, channel, till.customer_id)
+    order, payment = await started(shop, method)
+
+    shop.fake.pay(payment.reference)
+    await shop.notify(payment.reference)
+
+    [(receipt,)] = await till.db.fetch("SELECT body FROM sends")
+    assert f"Struk {order.number}" in receipt
+    assert f"Lunas: {name}, " in receipt
+
+
+async def test_a_change_closes_the_code_and_the_new_order_gets_its_own(shop):
+    till = shop.till
+    order, old = await started(shop, "bca_va")
+
+    replacement = await (await changed(till, order, 3))()
+    new = await till.payments.start(till.tenant_id, replacement.id)
+
+    assert not (await till.payment(old)).status.is_open
+    assert (new.code_method, new.amount) == ("bca_va", replacement.total)
 
 
 async def test_each_bank_gives_an_account_number(shop):

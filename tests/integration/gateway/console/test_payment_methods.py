@@ -117,6 +117,17 @@ async def test_a_cod_order_ends_in_cash_or_in_stock(http, desk, owner, agent, en
     assert order["number"] in await text_of(http, page, owner)
 
 
+async def test_a_delivered_unpaid_order_can_still_come_back(http, desk, owner):
+    order = await place(desk, "cod")
+    for step in ("ship", "deliver"):
+        await desk.must("POST", f"/orders/{order['id']}/{step}", {})
+
+    page = await http.get(f"/console/orders/{order['id']}", headers=owner)
+
+    assert "Parcel refused" in page.text
+    assert "cash comes later" not in page.text
+
+
 async def test_a_proof_is_rejected_and_the_next_approved(http, desk, shop, uow, owner, agent):
     order = await place(desk, "bank_transfer")
     url, page = f"/orders/{order['id']}", f"/console/orders/{order['id']}"

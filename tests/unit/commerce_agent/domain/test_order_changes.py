@@ -6,7 +6,7 @@ import pytest
 
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from commerce_agent.domain.services.customer_texts.receipts import receipt_of
-from commerce_agent.domain.services.order_changes import start_change
+from commerce_agent.domain.services.order_changes import is_change_void, start_change
 from commerce_agent.domain.services.pricing import Charge, ChargeKind, sum_of
 from commerce_agent.domain.value_objects.adjustments import Adjustments, Discount, StaffDiscount
 from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
@@ -30,6 +30,16 @@ def test_only_an_unpaid_untouched_order_is_changed(state, reason):
         start_change(replace(confirmed(), **state), at=AT)
 
     assert refused.value.data["reason"] == reason
+
+
+def test_a_change_is_void_once_a_payment_overtakes_the_originals_cancellation():
+    original = confirmed()
+    original.request_cancellation(actor="Rina", reason="", at=AT)
+    assert not is_change_void(original)
+
+    original.pay(at=AT)
+
+    assert is_change_void(original)
 
 
 @pytest.mark.parametrize(

@@ -71,11 +71,16 @@ def with_time(
     return DeliveryDetails(delivery, rest if wish in rest else f"{rest}; {wish}".removeprefix("; "))
 
 
-def time_in(context: AgentContext, remarks: str) -> datetime | None:
-    """Return the time among the remarks that came with a yes, if the shop takes times."""
-    parts = remarks.split(", ") if context.delivery.takes_times else ()
-    times = (read_time(e, context.opening_hours, context.now) for e in parts if is_only_time(e))
-    return next(filter(None, times), None)
+def time_in(context: AgentContext, order: Order, remarks: str) -> datetime | None:
+    """Return the time among the remarks that came with a yes, if the shop takes times.
+
+    A bare hour is on the day that the remarks or the recap name.
+    """
+    words = " ".join(filter(is_only_time, remarks.split(", ")))
+    if not (words and context.delivery.takes_times and order.delivery):
+        return None
+    words = _with_day(context, order.delivery, words, order.note)
+    return read_time(words, context.opening_hours, context.now)
 
 
 def fits_recap(context: AgentContext, order: Order, time: datetime) -> bool:

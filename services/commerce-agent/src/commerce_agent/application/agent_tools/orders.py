@@ -227,7 +227,7 @@ class OrderTools:
         try:
             is_plain_yes = context.agreed is not None
             note = "" if is_plain_yes else await self.consent.verify(context, asked, order, consent)
-            time = time_in(context, note)
+            time = time_in(context, order, note)
             if time and not fits_recap(context, order, time):
                 return await self.quote_total(context, time=time.isoformat())
             is_requoted = _was_only_quoted_again(context, asked, order)
@@ -262,7 +262,7 @@ class OrderTools:
         )
         if not await self.consent.wants_cancelled(context, target):
             raise CancellationNotRequested
-        if target.proof_at is not None or target.unpaid_progress is not None:
+        if target.proof_at or target.unpaid_progress or target.is_free_and_in_shop:
             raise OnlyStaffCancel
         await self.orders.cancel(
             context.tenant_id,

@@ -222,6 +222,11 @@ class Order(Aggregate):
         return needs_proof and is_unpaid and self.called_off is None
 
     @property
+    def is_free_and_in_shop(self) -> bool:
+        """True for an order that counts as paid because its total is zero, until it is shipped."""
+        return self.status in (OrderStatus.PAID, OrderStatus.PROCESSING) and not self.total.amount
+
+    @property
     def has_unique_amount(self) -> bool:
         return any(each.kind is ChargeKind.UNIQUE_AMOUNT for each in self.charges)
 
@@ -335,11 +340,6 @@ class Order(Aggregate):
             self.delivery = delivery
             self._clear_recap()
 
-    def schedule(self, time: datetime) -> None:
-        """Record the time that the customer named with their yes, if the recap had none."""
-        if self.delivery is not None and self.delivery.scheduled_for is None:
-            self.delivery = replace(self.delivery, scheduled_for=time)
-
     def set_note(self, note: str) -> None:
         """Set the customer's note to the shop. Raises `OrderNotOpen`, `BadText`."""
         self._require_open()
@@ -437,12 +437,14 @@ class Order(Aggregate):
         at: datetime,
         in_chat: bool = False,
         note: str = "",
+        scheduled_for: datetime | None = None,
     ) -> None:
         """Confirm the order against the recap that the customer agreed to.
 
         With ``in_chat``, the recap must have been sent in a reply: a regenerated recap that was
         never sent cannot be confirmed. ``note`` is text that came with the confirmation, such as a
-        pick-up time, and is appended to the order's note.
+        pick-up time, and is appended to the order's note. ``scheduled_for`` is the time that it
+        names; the stored hash then covers it.
 
         Raises:
             IllegalOrderTransition: the order is not a draft.
@@ -455,12 +457,14 @@ class Order(Aggregate):
             raise RecapOutdated
         if self.recap != agreed or at - self.shown_at > RECAP_TTL:
             raise RecapOutdated
+        if scheduled_for is not None:
+            self._add_agreed_time(scheduled_for)
         if note.lower() not in self.note.lower():
             notes = "; ".join(filter(None, (self.note, note)))
             self.note = optional_line(notes[:MAX_NOTE], field="note", longest=MAX_NOTE)
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=30)
-        self.confirmed_at, self.expires_at = at, at + hold
+        self.confirmed_at, self.expires_at = at, self._reservation_end(hold, at)
         self._record(
             OrderConfirmed(
                 **self._event_fields(at),
@@ -620,12 +624,25 @@ class Order(Aggregate):
         if not self.is_paid_at_hand_over:
             self.fulfilment_status = FulfilmentStatus.UNFULFILLED
         expires = self.fulfilment_status is FulfilmentStatus.UNFULFILLED
-        self.status, self.expires_at = OrderStatus.CONFIRMED, at + hold if expires else None
+        self.status = OrderStatus.CONFIRMED
+        self.expires_at = self._reservation_end(hold, at) if expires else None
         self._record(
             OrderReopened(
                 **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
             )
         )
+
+    def _add_agreed_time(self, time: datetime) -> None:
+        """Add the time that came with the yes. Raises `RecapOutdated` if the recap has another."""
+        if self.delivery is None or self.delivery.scheduled_for not in (None, time):
+            raise RecapOutdated
+        self.delivery = replace(self.delivery, scheduled_for=time)
+        self.shown = self.recap
+
+    def _reservation_end(self, hold: timedelta, at: datetime) -> datetime:
+        """Count from the agreed time for cash and COD, which cannot be paid before it."""
+        agreed = self.delivery.scheduled_for if self.delivery else None
+        return (max(at, agreed) if agreed and self.is_paid_at_hand_over else at) + hold
 
     def _fulfil(self, target: FulfilmentStatus) -> None:
         """Advance the fulfilment. An unpaid cash order keeps its status and stops expiring."""

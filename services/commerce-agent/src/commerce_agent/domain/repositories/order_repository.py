@@ -33,12 +33,14 @@ class OrderRepository(Protocol):
         ...
 
     async def transfer_totals(
-        self, amounts: range, *, besides: OrderId, since: datetime | None = None
+        self, amounts: range, *, for_order: Order, since: datetime | None = None
     ) -> set[int]:
-        """Return those of the amounts that confirmed transfer and QRIS orders have as their total.
+        """Return those of the amounts that other unpaid transfer and QRIS orders have as a total.
 
-        With ``since``, younger baskets and expired orders count too. Callers are serialized until
-        they commit, so two cannot take the same free amount.
+        The order that ``for_order`` replaces does not count. With ``since``, totals that may still
+        be transferred do: those of recently expired orders, and of other customers' recent baskets
+        and cancelled orders. Callers are serialized until they commit, so two cannot take the same
+        free amount.
         """
         ...
 

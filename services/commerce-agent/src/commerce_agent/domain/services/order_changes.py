@@ -27,13 +27,14 @@ def require_changeable(order: Order) -> None:
 
 
 def has_lapsed(order: Order) -> bool:
-    """Check whether an order ended unpaid. A change to it then simply becomes a new order."""
-    return order.status in (OrderStatus.CANCELLED, OrderStatus.EXPIRED)
+    """Check whether an order ended unpaid and has no proof. Its change becomes a new order."""
+    return order.status in (OrderStatus.CANCELLED, OrderStatus.EXPIRED) and order.proof_at is None
 
 
 def is_change_void(original: Order) -> bool:
     """Check whether a begun change can no longer be placed, as when the original was paid."""
-    return not (is_changeable(original) or has_lapsed(original) or original.called_off)
+    is_being_cancelled = original.called_off and original.status is OrderStatus.CONFIRMED
+    return not (is_changeable(original) or has_lapsed(original) or is_being_cancelled)
 
 
 def start_change(original: Order, *, at: datetime) -> Order:
@@ -78,10 +79,10 @@ def _carried_adjustments(order: Order) -> Adjustments:
 def _obstacle(order: Order) -> tuple[str, str] | None:
     if order.status.is_paid:
         return "paid", "The order is paid and cannot be changed."
+    if order.proof_at is not None:
+        return "proof", "The order cannot be changed while its payment proof is being checked."
     if order.status is not OrderStatus.CONFIRMED or order.called_off is not None:
         return "not_awaiting_payment", "Only an order that awaits payment can be changed."
     if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
         return "prepared", "The shop has started on this order, so it cannot be changed."
-    if order.proof_at is not None:
-        return "proof", "The order cannot be changed while its payment proof is being checked."
     return None

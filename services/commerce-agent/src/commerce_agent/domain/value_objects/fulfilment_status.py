@@ -27,4 +27,6 @@ _NEXT = {
     FulfilmentStatus.UNFULFILLED: (FulfilmentStatus.PROCESSING, FulfilmentStatus.SHIPPED),
     FulfilmentStatus.PROCESSING: (FulfilmentStatus.SHIPPED,),
     FulfilmentStatus.SHIPPED: (FulfilmentStatus.DELIVERED, FulfilmentStatus.RETURNED),
+    # Otherwise a hand-over that was recorded by mistake could never be undone.
+    FulfilmentStatus.DELIVERED: (FulfilmentStatus.RETURNED,),
 }

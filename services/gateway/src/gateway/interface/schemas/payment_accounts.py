@@ -35,7 +35,7 @@ class PaymentAccountCreate(RequestBody):
         ),
     )
     simulated_only: bool = Field(default=False, description=_SIMULATED)
-    uses_invoices: bool = Field(default=False, description=_INVOICES)
+    uses_invoices: bool = Field(default=True, description=_INVOICES)
 
 
 class PaymentAccountUpdate(RequestBody):

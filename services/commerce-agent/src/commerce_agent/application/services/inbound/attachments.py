@@ -99,7 +99,7 @@ class AttachmentDownloader:
             metadata = {"problem": away.code}
         may_be_proof = "path" in metadata and not tenant.payment_settings.is_link_only
         async with self.uow(claim.tenant_id) as uow:
-            if may_be_proof and await _is_taken_as_proof(uow, message_id, data, metadata):
+            if may_be_proof and await _file_as_proof(uow, message_id, data, metadata):
                 metadata[PAYMENT_PROOF] = True
             if not await _record_download(uow, message_id, metadata):
                 if "path" in metadata:
@@ -126,7 +126,7 @@ class AttachmentDownloader:
         await _record_download(uow, MessageId(UUID(claim.key)), {"problem": code})
 
 
-async def _is_taken_as_proof(
+async def _file_as_proof(
     uow: UnitOfWork, message_id: MessageId, data: bytes, metadata: dict[str, Any]
 ) -> bool:
     found = await uow.messages.file_of(message_id)  # it may have been revoked during the download

@@ -49,13 +49,13 @@ class CashOrderService:
 
         Raises:
             OrderNotFound, BadText: nothing is changed.
-            IllegalOrderTransition: the order is paid, or is not shipped or ready for pick-up.
+            IllegalOrderTransition: the order is paid, or has not left the shop.
         """
         async with self.uow(tenant_id) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
             order.take_back(at=at)
             await uow.stock.put_back(order)
-            wish = CancellationRequest(actor=actor, reason=reason, at=at)
-            await cancel_order(uow, order, wish, at=at)
+            request = CancellationRequest(actor=actor, reason=reason, at=at)
+            await cancel_order(uow, order, request, at=at)
             await uow.commit()
         return order

@@ -388,9 +388,9 @@ class OrderService:
             await require_current_delivery(uow, order, at=at)
             if asked_in is not None:
                 order.record_recap_reply(asked_in, agreed)
-            await confirm_order(uow, order, agreed, at=at, in_chat=in_chat, note=note)
-            if scheduled_for is not None:
-                order.schedule(scheduled_for)
+            await confirm_order(
+                uow, order, agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for
+            )
             if effect is not None:
                 await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
             await uow.commit(journal_step_for(effect, order))
@@ -410,7 +410,8 @@ class OrderService:
 
         If a payment is open, the cancellation request is committed and the provider is checked
         first. If the provider does not respond, the order is returned still confirmed, with
-        ``called_off`` set, and `ReservationExpiry` keeps checking.
+        ``called_off`` set, and `ReservationExpiry` keeps checking. An order that had nothing to pay
+        counts as paid, so it ends as refunded.
 
         Raises:
             OrderNotFound, VersionConflict, BadText: nothing is changed.
@@ -420,6 +421,11 @@ class OrderService:
             order = await uow.orders.get(order_id)
             expect_version(order.version, expected_version)
             at = await uow.now()
+            if order.is_free_and_in_shop:
+                await uow.stock.put_back(order)
+                order.refund(at=at)
+                await uow.commit(journal_step_for(effect, order))
+                return order
             payment = await open_payment(uow, order)
             if payment is None:
                 await cancel_order(
@@ -489,6 +495,7 @@ async def confirm_order(
     at: datetime,
     in_chat: bool = False,
     note: str = "",
+    scheduled_for: datetime | None = None,
 ) -> None:
     """Number the order, reserve its stock, and schedule its reminder and expiry.
 
@@ -508,13 +515,22 @@ async def confirm_order(
     number = tenant.order_number(await uow.orders.next_number(tenant.month(at)), at=at)
     if replaced is not None:
         await uow.stock.lock(replaced, order)
-        wish = CancellationRequest(actor=PLATFORM, reason=f"Replaced by {number}", at=at)
-        await cancel_order(uow, replaced, wish, at=at)
+        request = CancellationRequest(actor=PLATFORM, reason=f"Replaced by {number}", at=at)
+        await cancel_order(uow, replaced, request, at=at)
         await uow.flush()  # what it held, such as a voucher use, is free for the replacement
-    order.confirm(agreed, number=number, hold=hold, at=at, in_chat=in_chat, note=note)
+    order.confirm(
+        agreed,
+        number=number,
+        hold=hold,
+        at=at,
+        in_chat=in_chat,
+        note=note,
+        scheduled_for=scheduled_for,
+    )
     await uow.stock.reserve(order)
     await take_voucher_use(uow, order, at=at)
-    if order.charges and not order.total.amount:  # discounts leave nothing to pay
+    # Free items in a shop that offers only links stay confirmed, as they always have.
+    if not order.total.amount and (order.charges or order.payment_method):
         await uow.flush()  # the database follows the statuses one at a time
         await complete_sale(uow, order, at=at)
         return

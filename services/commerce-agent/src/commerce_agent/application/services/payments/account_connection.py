@@ -45,6 +45,7 @@ class PaymentAccountConnection:
             secret_key=secret_key,
             webhook_secret=webhook_secret,
             is_default=False,
+            uses_invoices=False,  # the console lists the webhooks that sessions need
         )
         problem = await self.probe.ask(tenant_id, account.id)
         if isinstance(problem, AccountRefused):

@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from shared.kernel.money import Money
 
 _MAY_STILL_BE_PAID: Final = timedelta(days=3)
-"""A new unique amount also avoids the totals of baskets and expired orders of this age."""
+"""A new unique amount also avoids the totals of baskets and ended orders of this age."""
 
 
 async def with_payment_terms(
@@ -47,7 +47,7 @@ async def with_payment_terms(
     if method.needs_proof and settings.unique_amount:
         amounts = range(total.amount + 1, total.amount + max_unique_amount(total.currency) + 1)
         taken = await uow.orders.transfer_totals(
-            amounts, besides=order.id, since=at - _MAY_STILL_BE_PAID
+            amounts, for_order=order, since=at - _MAY_STILL_BE_PAID
         )
         return replace(terms, unique_amount=unique_amount(total, taken, seed=order.customer_id.int))
     return terms
@@ -89,7 +89,7 @@ async def require_current_payment_terms(uow: UnitOfWork, order: Order) -> None:
     if order.payment_method not in tenant.payment_settings.methods:
         raise RecapOutdated
     total = range(order.total.amount, order.total.amount + 1)
-    if order.has_unique_amount and await uow.orders.transfer_totals(total, besides=order.id):
+    if order.has_unique_amount and await uow.orders.transfer_totals(total, for_order=order):
         raise RecapOutdated
 
 

@@ -47,12 +47,13 @@ class PaymentAccountService:
         webhook_secret: str | None = None,
         is_default: bool | None = None,
         simulated_only: bool = False,
-        uses_invoices: bool = False,
+        uses_invoices: bool = True,
     ) -> PaymentAccount:
         """Connect a payment account.
 
         Unless ``is_default`` says otherwise, the shop's first account becomes the default, and so
         does a sandbox that replaces the automatic one. The account for test orders does not count.
+        A Xendit account makes invoices by default, because sessions need other webhooks.
 
         Raises:
             BadPaymentAccount, BadText: the settings are invalid.

@@ -4,7 +4,19 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import Select, and_, bindparam, delete, func, insert, or_, select, text, update
+from sqlalchemy import (
+    ColumnElement,
+    Select,
+    and_,
+    bindparam,
+    delete,
+    func,
+    insert,
+    or_,
+    select,
+    text,
+    update,
+)
 from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.ext.asyncio import AsyncConnection
 from sqlalchemy.types import Text
@@ -104,19 +116,18 @@ class SqlOrderRepository:
         return int((await self._connection.execute(query)).scalar_one())
 
     async def transfer_totals(
-        self, amounts: range, *, besides: OrderId, since: datetime | None = None
+        self, amounts: range, *, for_order: Order, since: datetime | None = None
     ) -> set[int]:
         await self._connection.execute(_LOCK_TOTALS, {"tenant": str(self._tenant_id)})
-        is_open = orders.c.status == OrderStatus.CONFIRMED
+        is_taken = or_(orders.c.status == OrderStatus.CONFIRMED, orders.c.proof_at.is_not(None))
         if since is not None:
-            may_open = orders.c.status.in_([OrderStatus.DRAFT, OrderStatus.EXPIRED])
-            is_open = or_(is_open, and_(may_open, orders.c.created_at > since))
+            is_taken = or_(is_taken, _may_still_be_paid(for_order.customer_id, since))
         query = select(orders.c.total).where(
             orders.c.tenant_id == self._tenant_id,
-            orders.c.id != besides,
+            orders.c.id.not_in([each for each in (for_order.id, for_order.replaces) if each]),
             orders.c.total.between(amounts[0], amounts[-1]),
             _NEEDS_PROOF,
-            is_open,
+            is_taken,
         )
         return set(await self._connection.scalars(query))
 
@@ -239,6 +250,18 @@ async def read_orders(
     for line in (await connection.execute(lines_query)).mappings():
         lines[line["order_id"]].append(line)
     return [_to_order(row, lines[row["id"]]) for row in rows]
+
+
+def _may_still_be_paid(customer_id: CustomerId, since: datetime) -> ColumnElement[bool]:
+    """Match recent expired orders, and other customers' recent baskets and cancelled orders."""
+    is_not_placed = orders.c.status.in_([OrderStatus.DRAFT, OrderStatus.CANCELLED])
+    return and_(
+        func.coalesce(orders.c.expires_at, orders.c.created_at) > since,
+        or_(
+            orders.c.status == OrderStatus.EXPIRED,
+            and_(is_not_placed, orders.c.customer_id != customer_id),
+        ),
+    )
 
 
 def _to_row(order: Order) -> Row:

@@ -13,7 +13,6 @@ from commerce_agent.application.services.payments.manual_payments import (
 )
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_method import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.inbox_dependencies import get_outreach
@@ -86,7 +85,7 @@ async def cancel(
         order = await view.container.orders.cancel(
             view.tenant_id, order_id, actor=view.caller.name, reason=form.reason
         )
-    if order.status is OrderStatus.CANCELLED:
+    if order.status.is_final:
         return done(_("The order is cancelled."))
     return done(_("The order will be cancelled once it is certain that it was not paid."))
 

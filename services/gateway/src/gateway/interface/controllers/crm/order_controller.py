@@ -248,8 +248,8 @@ async def cancel_order(
 
     If a payment may be in progress, the provider is asked first. If the provider does not respond,
     the order stays `confirmed` with `called_off` set, and is cancelled once the payment is known to
-    have ended unpaid. Returns 409 `illegal_order_transition` if the order's status does not allow
-    it.
+    have ended unpaid. An unshipped order that had nothing to pay ends as `refunded`. Returns 409
+    `illegal_order_transition` if the order's status does not allow it.
     """
     return await orders.cancel(
         tenant, order_id, actor=caller.name, reason=body.reason, expected_version=expected

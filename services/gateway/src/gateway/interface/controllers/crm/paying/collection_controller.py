@@ -105,7 +105,7 @@ async def return_order(
 ) -> Order:
     """Restock a cash or COD order that was refused or not collected, and cancel it.
 
-    Returns 409 `illegal_order_transition` unless it is unpaid and its fulfilment is `shipped`.
+    Returns 409 `illegal_order_transition` unless it is unpaid and has left the shop.
     """
     return await get_container(request).cash_orders.take_back(
         tenant, order_id, actor=caller.name, reason=body.reason

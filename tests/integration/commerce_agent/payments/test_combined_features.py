@@ -1,0 +1,197 @@
+"""Where order changes, vouchers, payment methods and agreed times meet."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from commerce_agent.application.services.orders.staff_orders import (
+    NewOrder,
+    OrderItem,
+    StaffOrderService,
+)
+from commerce_agent.domain.entities.order import IllegalOrderTransition
+from commerce_agent.domain.entities.order_errors import OrderNotChangeable
+from commerce_agent.domain.entities.voucher import VoucherUsedUp
+from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.refunds import RefundItems
+from tests.integration.commerce_agent.discounts import test_vouchers as vouchers
+from tests.integration.commerce_agent.payments.conftest import PRICE
+from tests.integration.commerce_agent.payments.test_manual_payments import record, reverse
+from tests.integration.commerce_agent.payments.test_order_changes import changed
+from tests.integration.commerce_agent.payments.test_payment_methods import (
+    passes,
+    placed,
+    prove,
+    shown,
+)
+from tests.integration.commerce_agent.payments.test_payment_methods import shop as shop
+from tests.support import rows
+from tests.support.paying import offer_every_method
+
+
+async def with_unique_amounts(shop):
+    await offer_every_method(shop.orders.uow, shop.tenant_id, unique_amount=True)
+
+
+async def test_staff_place_a_shown_basket_at_the_unique_total_of_their_preview(shop):
+    await with_unique_amounts(shop)
+    basket = (await shown(shop, "bank_transfer")).order
+    staff = StaffOrderService(shop.orders.uow)
+    new = NewOrder(
+        customer_id=shop.customer_id,
+        items=[OrderItem.of(each) for each in basket.lines],
+        delivery=PICK_UP,
+        payment_method=PaymentMethod.BANK_TRANSFER,
+    )
+
+    quoted = (await staff.quote(shop.tenant_id, new)).total
+    order = await staff.place(shop.tenant_id, new, actor="Dewi", expected_total=quoted.amount)
+
+    assert order.total == basket.total
+
+
+async def test_changes_that_leave_the_price_keep_the_unique_total(shop):
+    await with_unique_amounts(shop)
+    first = await placed(shop, "bank_transfer")
+
+    second = await (await changed(shop, first, 2))()
+    third = await (await changed(shop, second, 2))()
+
+    assert first.total == second.total == third.total
+
+
+@pytest.mark.parametrize("end", ["replaced", "expired"])
+async def test_a_total_that_may_still_be_transferred_goes_to_nobody_else(shop, monkeypatch, end):
+    monkeypatch.setattr(
+        "commerce_agent.domain.services.payment_choice.max_unique_amount", lambda _: 1
+    )
+    await with_unique_amounts(shop)
+    order = await placed(shop, "qris")
+    await shop.db.execute("UPDATE orders SET created_at = created_at - interval '4 days'")
+    if end == "replaced":
+        await (await changed(shop, order, 3))()
+    else:
+        await passes(shop, hours=4)
+
+    other = await placed(shop, "qris", customer=await vouchers.a_customer(shop))
+
+    assert other.total != order.total
+
+
+async def test_a_late_proof_for_the_original_voids_its_change(shop):
+    order = await placed(shop, "bank_transfer")
+    await passes(shop, minutes=170)
+    confirm = await changed(shop, order, 3)
+    await passes(shop, minutes=15)
+    assert await shop.standing(order) == ("expired", 10, 0)
+    assert await prove(shop)
+
+    with pytest.raises(OrderNotChangeable) as refused:
+        await confirm()
+
+    assert refused.value.data["reason"] == "proof"
+    assert (await shop.orders.open_draft(shop.tenant_id, shop.customer_id)).lines == ()
+
+
+async def test_an_expired_order_and_its_replacement_share_one_voucher_use(till):
+    await vouchers.a_voucher(till, max_uses=1)
+    original = await vouchers.confirm(till, await vouchers.shown(till))
+    await passes(till, minutes=50)
+    confirm = await changed(till, original, 2)
+    await passes(till, minutes=15)
+    replacement = await confirm()
+    await passes(till, hours=2)
+    await record(till, original, original.total.amount)
+
+    with pytest.raises(VoucherUsedUp):
+        await record(till, replacement, replacement.total.amount)
+
+
+async def test_a_hand_over_that_was_a_mistake_can_end_as_a_refused_parcel(shop):
+    order = await placed(shop, "cod")
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
+    with pytest.raises(IllegalOrderTransition):
+        await shop.cash.take_back(shop.tenant_id, order.id, actor="Dewi")
+    await reverse(shop, order)
+
+    await shop.cash.take_back(shop.tenant_id, order.id, actor="Dewi")
+
+    assert await shop.standing(order) == ("cancelled", 10, 0)
+    assert await shop.spent() == (0, 0)
+
+
+@pytest.mark.parametrize(("method", "status"), [("cash", "confirmed"), ("qris", "expired")])
+async def test_only_a_cash_order_is_kept_until_its_agreed_time(shop, method, status):
+    draft = (await shown(shop, method)).order
+    later = replace(PICK_UP, scheduled_for=draft.created_at + timedelta(days=3))
+    await shop.orders.set_delivery(shop.tenant_id, draft.id, later)
+    preview = await shop.orders.show(shop.tenant_id, draft.id)
+    order = await shop.orders.confirm(shop.tenant_id, draft.id, preview.recap)
+
+    await passes(shop, days=3, hours=1)
+    assert (await shop.standing(order))[0] == status
+    await passes(shop, days=1)
+    assert await shop.standing(order) == ("expired", 10, 0)
+
+
+async def test_staff_cancel_an_order_with_nothing_to_pay_until_it_is_shipped(till):
+    await vouchers.a_voucher(till, off=PRICE)
+    kept = await vouchers.confirm(till, await vouchers.shown(till))
+    dropped = await vouchers.confirm(till, await vouchers.shown(till))
+    await till.orders.ship(till.tenant_id, kept.id)
+
+    await till.orders.cancel(till.tenant_id, dropped.id, actor="Dewi")
+
+    for order in (kept, dropped):
+        with pytest.raises(IllegalOrderTransition):
+            await till.orders.cancel(till.tenant_id, order.id, actor="Dewi")
+    assert await till.standing(dropped) == ("refunded", 9, 0)
+    assert await till.spent() == (1, 0)
+
+
+async def test_free_items_wait_for_no_cash(shop):
+    await shop.db.execute("UPDATE variants SET price = 0")
+
+    assert await shop.standing(await placed(shop, "cash")) == ("paid", 8, 0)
+
+
+async def test_the_cod_fee_is_refunded_only_with_the_fees(shop):
+    order = await placed(shop, "cod")
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
+    payment_id = await shop.payments.get_settled_payment(shop.tenant_id, order.id)
+    left = []
+
+    for items in (RefundItems(lines={order.lines[0].id: 2}), RefundItems(fees=True)):
+        payment = await shop.payments.refund(shop.tenant_id, payment_id, actor="Ani", items=items)
+        left.append(payment.balance.left)
+
+    assert left == [2_000, 0]
+    assert await shop.standing(order) == ("refunded", 8, 0)
+
+
+@pytest.mark.parametrize(
+    ("method", "name", "charge"),
+    [
+        ("bank_transfer", "Transfer bank", "Kode unik: Rp"),
+        ("qris", "QRIS", "Kode unik: Rp"),
+        ("cash", "Tunai", "Total: Rp130.000"),
+        ("cod", "Tunai", "Biaya pembayaran (COD): Rp2.000"),
+    ],
+)
+async def test_money_that_staff_record_gets_one_receipt(shop, method, name, charge):
+    channel = await rows.a_channel(shop.db, shop.tenant_id)
+    await rows.a_conversation(shop.db, shop.tenant_id, channel, shop.customer_id)
+    await with_unique_amounts(shop)
+    order = await placed(shop, method)
+
+    if await prove(shop):
+        await shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi")
+    else:
+        await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
+    await shop.work()
+
+    [(receipt,)] = await shop.db.fetch("SELECT body FROM sends")
+    for part in (f"Struk {order.number}", "× 2 – Rp130.000", charge, f"Lunas: {name}, "):
+        assert part in receipt
