@@ -267,6 +267,7 @@ sends = Table(
     timestamp_column("unknown_since"),
     timestamp_column("ended_at"),
     Column("choices", JSONB(none_as_null=True)),
+    timestamp_column("quiet_from"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     UniqueConstraint("tenant_id", "conversation_id", "seq"),
@@ -299,7 +300,7 @@ sends = Table(
 
 This table and the SQL function ``claim_send`` are the whole contract between the commerce agent,
 which inserts rows, and the messenger, which sends them. ``slot_at`` is the message's time slot
-under its number's rate limit.
+under its number's rate limit. From ``quiet_from`` on, quiet hours forbid claiming it.
 """
 
 simulator_customers = Table(

@@ -44,7 +44,7 @@ _RULES: Final[Mapping[int, _Rule]] = {
         _Rule("meta_unavailable", Remedy.UNKNOWN, (1,)),
         _Rule("account_restricted", Remedy.ALERT, (368, 131031)),
         _Rule("sending_limited", Remedy.ALERT, (131048, 131064)),
-        _Rule("billing_problem", Remedy.ALERT, (131042,)),
+        _Rule("billing_problem", Remedy.ALERT, (131042, 131044)),
         _Rule("number_not_registered", Remedy.ALERT, (33, 131037, 131045, 133010)),
         _Rule("window_closed", Remedy.FAIL, (131047,)),
         _Rule("undeliverable", Remedy.FAIL, (130472, 130497, 131021, 131026, 131062, 137000)),

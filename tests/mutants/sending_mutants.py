@@ -2,7 +2,6 @@
 
 from tests.mutants.mutant import Mutant
 from tests.mutants.queue_mutants import CLAIM_SEND, RULES
-from tests.mutants.scratch import ROOT
 
 MESSENGER = "services/messenger/src/messenger"
 CLAIMNO = f"{RULES}::test_claimno_the_outcome_of_an_older_claim_ends_nothing"
@@ -11,7 +10,6 @@ STILL_SENDING = (
 )
 POSTPONED = 'assert await desk.send(await desk.claim_bubble()) == "postponed"'
 BROADCASTS = "tests/integration/commerce_agent/broadcasts/test_running.py"
-BROADCAST_MIGRATION = str(next(ROOT.glob("shared/**/versions/*_broadcasts.py")).relative_to(ROOT))
 
 SENDING = (
     Mutant(
@@ -248,9 +246,9 @@ SENDING = (
     Mutant(
         name="broadcast-ignores-stop",
         breaks="a queued broadcast message is sent after the customer's STOP",
-        file=BROADCAST_MIGRATION,
-        old="IF s.kind = 'broadcast' AND NOT EXISTS (",
-        new="IF false AND NOT EXISTS (",
+        file=CLAIM_SEND,
+        old="refusal := broadcast_obstacle(s.tenant_id, s.id);",
+        new="refusal := NULL;",
         tests=(f"{BROADCASTS}::test_stop_cancels_a_queued_message_and_skips_a_waiting_one",),
         says='assert await shop.claim_send(queued["id"]) == "cancelled"',
     ),

@@ -2,6 +2,7 @@
 
 import asyncio
 from itertools import permutations
+from uuid import uuid4
 
 from tests.support.fake_meta import graph_error
 from tests.support.fake_waha import Delay, Reset, Status
@@ -130,3 +131,18 @@ async def test_an_account_problem_fails_the_message_and_a_bad_token_holds_it(sho
 
     await report(shop, held, "failed", error=131031)
     assert await shop.channel_state() == ("failed", "account_restricted")
+
+
+async def test_a_status_of_an_unknown_message_changes_no_send(shop):
+    await open_window(shop)
+    send_id = await shop.notify()
+    strangers = [
+        status("wamid.other", "failed", error=131026),
+        status("wamid.other", "read", send_id=uuid4()),
+        status("wamid.other", "read", send_id=send_id),  # it was never claimed
+    ]
+
+    await shop.post(change(statuses=strangers))
+
+    assert await shop.send_row(send_id, "state", "ack") == ("pending", None)
+    assert await shop.desk.count("inbox_events", "state IN ('received', 'parked')") == 0

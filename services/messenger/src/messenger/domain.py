@@ -80,7 +80,7 @@ class OutgoingMessage:
     def yields_to_replies(self) -> bool:
         """True if it takes no slot of the number's rate limit, and waits until all are free.
 
-        It yields only briefly, because a reply in its own chat would be stuck behind it.
+        It yields only briefly, so that a busy number does not hold a broadcast up for good.
         """
         return self.is_broadcast and self.age < _MAX_YIELD
 

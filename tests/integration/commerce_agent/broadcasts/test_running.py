@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from ai_platform.backup.pending_work import settle_pending_work
 from commerce_agent.application.queries.broadcasts.queries import BroadcastProgress
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.broadcast import BroadcastStatusConflict, NoRecipients
@@ -224,3 +225,50 @@ async def test_an_unofficial_number_refuses_a_fast_pace_and_an_empty_audience(sh
             await shop.start(**changes)
     with pytest.raises(NoRecipients):
         await shop.start()
+
+
+async def test_a_message_held_into_quiet_hours_goes_out_in_the_morning(shop):
+    evening = datetime.now(UTC).replace(hour=13, minute=50) + timedelta(days=1)  # 20:50 in Jakarta
+    await shop.later((evening - datetime.now(UTC)).total_seconds())
+    await shop.subscribers(1)
+    broadcast = await shop.start(respects_quiet_hours=True)
+    (held,) = await shop.queued()
+
+    await shop.later(20 * 60)
+    assert await shop.claim_send(held["id"]) == "cancelled"
+    await shop.later()
+    assert (await shop.get(broadcast)).wait_reason == "quiet_hours"
+
+    await shop.later(11 * 3600)
+    (again,) = await shop.queued()
+    assert await shop.claim_send(again["id"]) == "claimed"
+
+
+@pytest.mark.parametrize(
+    ("action", "progress"),
+    [("pause", BroadcastProgress(waiting=1)), ("cancel", BroadcastProgress(skipped=1))],
+)
+async def test_a_refused_call_is_not_retried_after_staff_stopped_it(shop, action, progress):
+    await shop.subscribers(1)
+    broadcast = await shop.start()
+    (queued,) = await shop.queued()
+    await shop.claim_send(queued["id"])
+
+    await getattr(shop.service, action)(shop.tenant, broadcast)
+    await shop.db.execute("UPDATE sends SET state = 'pending'")
+
+    assert await shop.claim_send(queued["id"]) == "cancelled"
+    assert (await shop.report(broadcast)).progress == progress
+
+
+async def test_a_restore_pauses_it_and_what_was_queued_is_never_sent_again(shop):
+    await shop.subscribers(2)
+    broadcast = await shop.start()
+
+    async with shop.db.admin() as connection, connection.transaction():
+        await settle_pending_work(connection)
+    assert (await shop.get(broadcast)).pause_reason == "restored"
+
+    await shop.service.resume(shop.tenant, broadcast)
+    await shop.send(2)
+    assert (await shop.report(broadcast)).progress == BroadcastProgress(unknown=1, sent=1)

@@ -1,18 +1,22 @@
 """Messages that staff schedule."""
 
 from datetime import timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 
+from ai_platform.backup.pending_work import settle_pending_work
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     TemplateNeeded,
     UnusableTemplate,
 )
 from commerce_agent.domain.entities.whatsapp_template import (
+    MarketingNotAccepted,
     TemplateCategory,
     TemplateStatus,
     WhatsAppTemplate,
 )
+from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.template_content import TemplateContent
 from tests.support import rows
@@ -23,6 +27,24 @@ SCHEDULED = FollowUpKind.SCHEDULED
 async def schedule(shop, text="Jadi pesan?", hours=2, **more):
     chat, at = await shop.desk.conversation_id(), shop.now() + timedelta(hours=hours)
     return await shop.actions.schedule(shop.tenant, chat, text, send_at=at, actor="Ani", **more)
+
+
+async def move_to_cloud_number(shop, category):
+    """Put the chat on a Cloud API number with the approved template "note"."""
+    cloud = await rows.a_cloud_channel(shop.desk.db, shop.tenant)
+    await shop.desk.db.execute("UPDATE conversations SET channel_id = $1", cloud)
+    template = WhatsAppTemplate.draft(
+        tenant_id=shop.tenant,
+        channel_id=cloud,
+        name="note",
+        language="id",
+        category=category,
+        content=TemplateContent(body="Pesan dari toko kami: {{message}} Terima kasih."),
+    )
+    template.status = TemplateStatus.APPROVED
+    async with shop.uow(shop.tenant) as uow:
+        uow.whatsapp_templates.add(template)
+        await uow.commit()
 
 
 async def test_it_is_sent_once_although_its_author_has_the_chat(shop):
@@ -60,20 +82,7 @@ async def test_stop_holds_back_even_an_unconditional_one(shop):
 
 async def test_outside_the_window_it_goes_as_its_template_or_is_skipped(shop):
     await shop.customer("halo")
-    cloud = await rows.a_cloud_channel(shop.desk.db, shop.tenant)
-    await shop.desk.db.execute("UPDATE conversations SET channel_id = $1", cloud)
-    template = WhatsAppTemplate.draft(
-        tenant_id=shop.tenant,
-        channel_id=cloud,
-        name="note",
-        language="id",
-        category=TemplateCategory.UTILITY,
-        content=TemplateContent(body="Pesan dari toko kami: {{message}} Terima kasih."),
-    )
-    template.status = TemplateStatus.APPROVED
-    async with shop.uow(shop.tenant) as uow:
-        uow.whatsapp_templates.add(template)
-        await uow.commit()
+    await move_to_cloud_number(shop, TemplateCategory.UTILITY)
 
     with pytest.raises(TemplateNeeded):
         await schedule(shop, hours=30)
@@ -106,3 +115,52 @@ async def test_a_yes_to_it_does_not_place_an_earlier_recap(shop):
     await shop.customer("ya")
 
     assert await shop.desk.count("orders", "status <> 'draft'") == 0
+
+
+async def test_a_marketing_template_needs_consent_or_a_stock_request(shop):
+    await shop.customer("halo")
+    await move_to_cloud_number(shop, TemplateCategory.MARKETING)
+    with pytest.raises(MarketingNotAccepted):
+        await schedule(shop, hours=30, template="note")
+
+    consent = "UPDATE customers SET marketing_consent_at = $1, marketing_consent_source = $2"
+    await shop.desk.db.execute(consent, shop.now(), "staff")
+    await schedule(shop, hours=30, template="note")
+    await shop.desk.db.execute(consent, None, None)
+    assert await shop.after(hours=31) == []
+
+    await shop.switch(FollowUpKind.BACK_IN_STOCK, enabled=True, template="note")
+    product, chat = await shop.set_stock("cinnamon roll", 0), await shop.desk.conversation_id()
+    await shop.stock_requests.record(shop.tenant, chat, product, None)
+    await shop.set_stock("cinnamon roll", 5)
+    await shop.wait(seconds=1)
+    [message] = await shop.after(minutes=6)
+    assert message.startswith("Pesan dari toko kami: Kabar baik")
+
+
+@pytest.mark.parametrize(
+    ("held_minutes", "outcome"), [(12, ("sent", None)), (20, ("skipped", "quiet_hours"))]
+)
+async def test_one_that_is_held_in_the_queue_respects_quiet_hours(shop, held_minutes, outcome):
+    await shop.customer("halo")
+    begins = shop.now().astimezone(ZoneInfo("Asia/Jakarta")) + timedelta(minutes=70)
+    hours = QuietHours(begins.time(), (begins + timedelta(hours=8)).time())
+    await shop.settings.set_quiet_hours(shop.tenant, hours)
+    await schedule(shop, hours=0.9)
+    await shop.wait(hours=1)
+
+    await shop.after(minutes=held_minutes)
+
+    assert await shop.outcomes(SCHEDULED) == [outcome]
+
+
+async def test_a_restore_skips_what_was_due_and_keeps_the_rest(shop):
+    await shop.customer("halo")
+    await schedule(shop, "Mungkin sudah terkirim", hours=1)
+    await schedule(shop, "Nanti", hours=3)
+    await shop.desk.db.jump(2 * 3600)
+
+    async with shop.desk.db.admin() as connection, connection.transaction():
+        await settle_pending_work(connection)
+
+    assert await shop.after(hours=4) == ["Nanti"]

@@ -1,5 +1,6 @@
 """Customers who asked are told once when a product is back."""
 
+from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 
 STOCK = FollowUpKind.BACK_IN_STOCK
@@ -44,3 +45,20 @@ async def test_a_request_expires(shop):
     await shop.wait(days=61)
 
     assert await shop.outcomes(STOCK) == [("skipped", "expired")]
+
+
+async def test_merged_customers_who_both_asked_are_told_once(shop):
+    await shop.customer("halo")
+    await shop.desk.hears("halo", chat="6281200000009@c.us")
+    await shop.desk.drain()
+    product = await shop.set_stock("cinnamon roll", 0)
+    chats = await shop.desk.db.fetch("SELECT id, customer_id FROM conversations")
+    for chat in chats:
+        await shop.stock_requests.record(shop.tenant, chat["id"], product, None)
+
+    customers = CustomerService(shop.uow, shop.now)
+    await customers.merge(shop.tenant, *(chat["customer_id"] for chat in chats))
+    await shop.set_stock("cinnamon roll", 5)
+    await shop.wait(seconds=1)
+
+    assert len(await shop.after(minutes=6)) == 1

@@ -12,6 +12,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from py_vapid import Vapid
 
+from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastDraft, PauseReason
 from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -207,6 +208,26 @@ async def test_paid_orders_cash_orders_and_proofs_are_announced(platform, shop):
         await platform.work()
 
     assert owner.titles[1:] == ["Pesanan baru KB-1", "Cek pembayaran KB-1"]
+
+
+async def test_owners_hear_of_a_broadcast_that_stops_by_itself(platform, shop):
+    owner, agent = await a_browser(platform, shop, "owner"), await a_browser(platform, shop)
+
+    for reason in (PauseReason.STAFF, PauseReason.OPT_OUTS):
+        async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
+            at = await uow.now()
+            draft = BroadcastDraft(name=reason, channel_id=shop.channel_id, text="Hai")
+            broadcast = Broadcast.create(shop.id, draft, actor="Ani", at=at)
+            broadcast.schedule(None, at=at)
+            broadcast.pause(reason, at=at)
+            uow.broadcasts.add(broadcast)
+            await uow.commit()
+        await platform.work()
+
+    assert [(each["title"], each["url"]) for each in owner.alerts] == [
+        ("Broadcast opt_outs berhenti otomatis", f"/console/broadcasts/{broadcast.id}")
+    ]
+    assert agent.alerts == []
 
 
 async def test_each_outage_is_announced_once(platform, shop):

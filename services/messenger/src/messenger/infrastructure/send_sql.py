@@ -17,6 +17,8 @@ LOAD = text(
            OR (s.kind IN ('ai', 'holding')
                AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch))
            OR (s.kind = 'follow_up' AND follow_up_obstacle(s.tenant_id, s.reply_id) IS NOT NULL)
+           OR (s.kind = 'broadcast' AND broadcast_obstacle(s.tenant_id, s.id) IS NOT NULL)
+           OR coalesce(s.quiet_from <= platform_now(), false)
            OR (s.kind = 'ai' AND NOT EXISTS (
                SELECT FROM messages m WHERE m.tenant_id = s.tenant_id
                AND m.answered_by = s.reply_id AND m.revoked_at IS NULL)) AS doomed,

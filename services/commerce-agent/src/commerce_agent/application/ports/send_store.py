@@ -69,8 +69,13 @@ class SendStore(Protocol):
         turn_id: TurnId | None = None,
         author: str | None = None,
         reply_to: str | None = None,
+        quiet_from: datetime | None = None,
     ) -> list[SendId]:
-        """Append messages to the conversation's send queue, with the messenger's tasks."""
+        """Append messages to the conversation's send queue, with the messenger's tasks.
+
+        They are cancelled if they still wait at ``quiet_from``. A broadcast message or follow-up
+        that waits ahead of them is woken, so that its claim can end it without delaying them.
+        """
         ...
 
     async def has(self, reply_id: ReplyId) -> bool:

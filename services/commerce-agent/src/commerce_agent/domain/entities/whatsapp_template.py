@@ -1,7 +1,8 @@
 """WhatsApp template entity: a message that Meta approves for use outside the 24-hour window."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
@@ -70,6 +71,11 @@ class TemplateVariablesMissing(Invalid):
 class FilledTemplateTooLong(Invalid):
     code = "filled_template_too_long"
     message = "With these values the template is longer than 1024 characters."
+
+
+class MarketingNotAccepted(Conflict):
+    code = "marketing_template_not_accepted"
+    message = "This is a marketing template, and the customer has not agreed to receive promotions."
 
 
 class UnfitForNotification(Invalid):
@@ -175,6 +181,11 @@ class WhatsAppTemplate(Aggregate):
         return self.status is TemplateStatus.APPROVED and self.content.is_supported
 
     @property
+    def is_marketing(self) -> bool:
+        """True if it needs marketing consent. Meta may change the category after approving it."""
+        return self.category is TemplateCategory.MARKETING
+
+    @property
     def variables(self) -> tuple[str, ...]:
         """The names for which `fill` needs a value."""
         return tuple(dict.fromkeys(self.variable_of(slot) for slot in self.content.slots))
@@ -260,6 +271,21 @@ class WhatsAppTemplate(Aggregate):
             "components": [_component(kind, part) for kind, part in parts.items() if part],
         }
         return FilledTemplate(text=content.render(texts.__getitem__), payload=payload)
+
+
+def fill_best(
+    templates: Iterable[WhatsAppTemplate],
+    values: TemplateValues,
+    language: str,
+    *,
+    allows_marketing: bool,
+) -> FilledTemplate | None:
+    """Fill the first template that can be sent, preferring those in ``language``."""
+    allowed = (each for each in templates if allows_marketing or not each.is_marketing)
+    for template in sorted(allowed, key=lambda each: each.base_language != language):
+        with suppress(TemplateNotSendable, TemplateVariablesMissing, FilledTemplateTooLong):
+            return template.fill(values)
+    return None
 
 
 def _parameter(value: str | None) -> str:

@@ -19,6 +19,10 @@ _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
             "WhatsApp {name} terputus",
             "Pelanggan tidak dibalas sampai nomor dihubungkan lagi.",
         ),
+        AlertKind.BROADCAST_STOPPED: (
+            "Broadcast {name} berhenti otomatis",
+            "Cek penyebabnya sebelum melanjutkan.",
+        ),
         None: ("Tes notifikasi", "Notifikasi dari toko Anda akan muncul seperti ini."),
     },
     Language.ENGLISH: {
@@ -33,6 +37,10 @@ _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
             "WhatsApp {name} is disconnected",
             "Customers get no replies until you reconnect the number.",
         ),
+        AlertKind.BROADCAST_STOPPED: (
+            "The broadcast {name} stopped automatically",
+            "Check why before you resume it.",
+        ),
         None: ("Test alert", "Alerts from your shop will look like this."),
     },
 }
@@ -43,7 +51,7 @@ _UNNAMED: Final = {Language.INDONESIAN: "Pelanggan", Language.ENGLISH: "A custom
 def alert_text(
     kind: AlertKind | None, language: Language, *, name: str = "", actor: str = "", amount: str = ""
 ) -> tuple[str, str]:
-    """Return the title and the body. ``name`` is the customer's, order's or number's.
+    """Return the title and the body. ``name`` names the alert's subject, such as a customer.
 
     A ``kind`` of ``None`` is the test alert. Messages and notes are never quoted, because alerts
     appear on locked screens.

@@ -31,6 +31,8 @@ class AlertKind(StrEnum):
     PAYMENT_PROOF = "payment_proof"
     CASH_ORDER = "cash_order"
     """A cash or COD order was placed. No payment announces it."""
+    BROADCAST_STOPPED = "broadcast_stopped"
+    """A broadcast paused itself."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -33,6 +33,13 @@ class QuietHours:
         day = at.date() + timedelta(days=now >= self.ends)
         return datetime.combine(day, self.ends, tzinfo=at.tzinfo)
 
+    def next_start(self, at: datetime) -> datetime | None:
+        """Return when quiet hours next begin after local time ``at``, or ``None`` if never."""
+        if self.begins == self.ends:
+            return None
+        day = at.date() + timedelta(days=at.time() >= self.begins)
+        return datetime.combine(day, self.begins, tzinfo=at.tzinfo)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VipRule:

@@ -48,6 +48,9 @@ _CUSTOMER: Final = """
 _ORDER: Final = text(
     "SELECT number, total, currency, is_test FROM orders WHERE tenant_id = :tenant AND id = :id"
 )
+_PAUSED_BROADCAST: Final = text(
+    "SELECT name FROM broadcasts WHERE tenant_id = :tenant AND id = :id AND status = 'paused'"
+)
 _CHANNEL: Final = text(
     "SELECT coalesce(phone, name) FROM channels"
     " WHERE tenant_id = :tenant AND id = :id AND state <> 'working'"
@@ -188,6 +191,9 @@ async def _write(
         case AlertKind.DISCONNECTED:
             name = await tx.connection.scalar(_CHANNEL, subject)
             url = "/console/home" if member.role is Role.AGENT else "/console/settings/numbers"
+        case AlertKind.BROADCAST_STOPPED:
+            name = await tx.connection.scalar(_PAUSED_BROADCAST, subject)
+            url = f"/console/broadcasts/{alert.subject_id}"
         case _:
             seen = VisibilityFilter.by(member.viewer)
             query = seen.text(_CUSTOMER.format(visible=seen.condition))

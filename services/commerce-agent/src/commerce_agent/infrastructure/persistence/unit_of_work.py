@@ -189,7 +189,9 @@ class SqlUnitOfWork:
     participants: LazyStore[Participants] = tenant_store(SqlParticipants)
     labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
     broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
-    broadcast_recipients: LazyStore[BroadcastRecipients] = tenant_store(SqlBroadcastRecipients)
+    broadcast_recipients: LazyStore[BroadcastRecipients] = LazyStore(
+        lambda unit: SqlBroadcastRecipients(unit.tx)
+    )
     quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
     knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
     questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)

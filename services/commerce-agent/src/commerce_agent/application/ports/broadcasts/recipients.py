@@ -80,8 +80,8 @@ class BroadcastRecipients(Protocol):
 
     async def skip_waiting(self, broadcast_id: BroadcastId, reason: str) -> None: ...
 
-    async def has_open_sends(self, broadcast_id: BroadcastId) -> bool:
-        """Check whether a released message has no final outcome yet."""
+    async def is_unfinished(self, broadcast_id: BroadcastId) -> bool:
+        """Check whether a recipient waits, or has a message without a final outcome."""
         ...
 
     async def health(self, broadcast: Broadcast) -> Health: ...

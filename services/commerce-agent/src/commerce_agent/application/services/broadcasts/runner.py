@@ -39,6 +39,7 @@ from commerce_agent.domain.entities.whatsapp_template import (
 )
 from commerce_agent.domain.services.alias_rules import phone_address
 from commerce_agent.domain.services.broadcasts.limits import sending_limits
+from commerce_agent.domain.services.quiet_hours import after_quiet_hours, quiet_from
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId
 from commerce_agent.domain.value_objects.service_window import WindowClosed
@@ -87,7 +88,7 @@ class BroadcastRunner:
             broadcast.start(at=now)
         elif await recipients.waiting(broadcast, limit=1):
             await self._continue(uow, broadcast, now)
-        elif await recipients.has_open_sends(broadcast.id):
+        elif await recipients.is_unfinished(broadcast.id):
             broadcast.continue_at(now + _OUTCOME_POLL)
         else:
             broadcast.finish(at=now)
@@ -96,13 +97,13 @@ class BroadcastRunner:
         message = await BroadcastMessage.load(uow, broadcast.draft)
         channel = await uow.channels.get(broadcast.draft.channel_id)
         local = now.astimezone(ZoneInfo(message.shop.timezone))
-        quiet_until = message.shop.selling.quiet_hours.over_at(local)
+        quiet_until = after_quiet_hours(message.shop, now)
         alarm = (await uow.broadcast_recipients.health(broadcast)).alarm
         if reason := alarm or _template_problem(message):
             await pause_broadcast(uow, broadcast, reason)
         elif not _can_send(message.shop, channel):
             broadcast.wait(WaitReason.CHANNEL, at=now)
-        elif quiet_until is not None and broadcast.draft.respects_quiet_hours:
+        elif quiet_until > now and broadcast.draft.respects_quiet_hours:
             broadcast.wait(WaitReason.QUIET_HOURS, at=now, until=quiet_until)
         elif await uow.broadcasts.has_earlier_running(broadcast):
             broadcast.wait(WaitReason.OTHER_BROADCAST, at=now)
@@ -131,7 +132,7 @@ class BroadcastRunner:
         size = pace.batch_size(in_flight=load.in_flight, sent_today=load.sent_today)
         for recipient in await recipients.waiting(broadcast, limit=size):
             try:
-                await _release(uow, broadcast, message, recipient)
+                await _release(uow, broadcast, message, recipient, now)
             except _Skipped as skipped:
                 await recipients.skip(broadcast.id, recipient.customer_id, skipped.reason)
         pause = pace.pause_after(size, self.random) if size else _OUTCOME_POLL
@@ -153,7 +154,11 @@ def _template_problem(message: BroadcastMessage) -> PauseReason | None:
 
 
 async def _release(
-    uow: UnitOfWork, broadcast: Broadcast, message: BroadcastMessage, recipient: WaitingRecipient
+    uow: UnitOfWork,
+    broadcast: Broadcast,
+    message: BroadcastMessage,
+    recipient: WaitingRecipient,
+    now: datetime,
 ) -> None:
     """Queue one recipient's message. The messenger checks consent again when it claims it."""
     customer = await uow.customers.find(recipient.customer_id)
@@ -177,6 +182,7 @@ async def _release(
         kind=SendKind.BROADCAST,
         reply_id=ReplyId(new_id()),
         author=broadcast.draft.name,
+        quiet_from=quiet_from(message.shop, now) if broadcast.draft.respects_quiet_hours else None,
     )
     await uow.broadcast_recipients.release(broadcast.id, customer.id, send_id)
 

@@ -6,15 +6,13 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.services.follow_ups.sending import (
-    after_quiet_hours,
-    queue_follow_up,
-)
+from commerce_agent.application.services.follow_ups.sending import queue_follow_up
 from commerce_agent.application.services.follow_ups.stock_requests import is_in_stock
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpState, SkipReason
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId
 from commerce_agent.domain.value_objects.service_window import WindowClosed

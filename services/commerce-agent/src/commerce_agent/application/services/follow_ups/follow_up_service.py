@@ -2,14 +2,11 @@
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Final
 
 from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.services.follow_ups.sending import (
-    after_quiet_hours,
-    fill_template,
-    queue_follow_up,
-)
+from commerce_agent.application.services.follow_ups.sending import fill_template, queue_follow_up
 from commerce_agent.application.services.notifications.proactive import (
     customer_values,
     service_window,
@@ -20,6 +17,8 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpClosed, FollowUpNotFound
 from commerce_agent.domain.entities.ticket import TicketLinks
+from commerce_agent.domain.entities.whatsapp_template import MarketingNotAccepted
+from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
@@ -74,7 +73,7 @@ class FollowUpService:
 
         Raises:
             ConversationNotFound, BadSendTime, NothingToSend, ReplyIncomplete, RecipientOptedOut,
-            TemplateNeeded, UnusableTemplate: nothing is scheduled.
+            TemplateNeeded, UnusableTemplate, MarketingNotAccepted: nothing is scheduled.
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
@@ -148,8 +147,9 @@ async def _require_sendable(uow: UnitOfWork, conversation: Conversation, message
         tenant = await uow.tenants.get(message.tenant_id)
         customer = await uow.customers.get(conversation.customer_id)
         values = customer_values(tenant, customer) | {"message": message.text}
-        if not await fill_template(uow, conversation, message.template, values, tenant.language):
-            raise UnusableTemplate
+        fill = partial(fill_template, uow, conversation, message.template, values, tenant.language)
+        if not await fill(allows_marketing=customer.accepts_marketing):
+            raise MarketingNotAccepted if await fill(allows_marketing=True) else UnusableTemplate
     elif not message.is_unconditional:  # a reply would reopen the window, but also stop the message
         window = await service_window(uow, conversation)
         if not window.is_open or (window.closes_at and window.closes_at <= message.due_at):

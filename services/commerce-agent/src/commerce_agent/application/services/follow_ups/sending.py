@@ -1,8 +1,6 @@
 """Renders a follow-up's message and queues it for the messenger."""
 
-from contextlib import suppress
 from datetime import datetime
-from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.send_store import SendKind
 from commerce_agent.application.services.notifications.proactive import (
@@ -11,14 +9,12 @@ from commerce_agent.application.services.notifications.proactive import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.follow_up import FollowUp
-from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import (
     FilledTemplate,
-    FilledTemplateTooLong,
-    TemplateNotSendable,
     TemplateValues,
-    TemplateVariablesMissing,
+    fill_best,
 )
 from commerce_agent.domain.services.customer_texts.follow_ups import (
     RATING_LIST_LABEL,
@@ -26,13 +22,10 @@ from commerce_agent.domain.services.customer_texts.follow_ups import (
     text_in_effect,
 )
 from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.quiet_hours import quiet_from
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.channels.choices import Choice, Choices
-
-
-def after_quiet_hours(tenant: Tenant, at: datetime) -> datetime:
-    """Return ``at``, or the end of the shop's quiet hours if it falls within them."""
-    return tenant.selling.quiet_hours.over_at(at.astimezone(ZoneInfo(tenant.timezone))) or at
 
 
 async def queue_follow_up(
@@ -53,29 +46,45 @@ async def queue_follow_up(
         text = render_follow_up(follow_up.kind, own_text, values, language)
         template_name = rule.template
     values["message"] = text
+    allows_marketing = _allows_marketing(customer, follow_up)
+    template = await fill_template(
+        uow, conversation, template_name, values, language, allows_marketing=allows_marketing
+    )
     await queue_proactive(
         uow,
         conversation,
         text=text,
-        template=await fill_template(uow, conversation, template_name, values, language),
+        template=template,
         reply_id=ReplyId(follow_up.id),
         author=follow_up.author if rule is None else None,
         kind=SendKind.FOLLOW_UP,
         choices=_rating_choices(language) if follow_up.kind.is_rating else None,
+        quiet_from=quiet_from(tenant, at),
     )
     follow_up.queue(text, at=at)
 
 
 async def fill_template(
-    uow: UnitOfWork, conversation: Conversation, name: str, values: TemplateValues, language: str
+    uow: UnitOfWork,
+    conversation: Conversation,
+    name: str,
+    values: TemplateValues,
+    language: str,
+    *,
+    allows_marketing: bool,
 ) -> FilledTemplate | None:
     """Fill the number's usable template of this name, preferably in the customer's language."""
     templates = await uow.whatsapp_templates.list(conversation.channel_id) if name else ()
     named = (each for each in templates if each.name == name)
-    for template in sorted(named, key=lambda each: not each.language.startswith(language)):
-        with suppress(TemplateNotSendable, TemplateVariablesMissing, FilledTemplateTooLong):
-            return template.fill(values)
-    return None
+    return fill_best(named, values, language, allows_marketing=allows_marketing)
+
+
+def _allows_marketing(customer: Customer, follow_up: FollowUp) -> bool:
+    """Check consent. Asking to hear of a restock is consent to that one message."""
+    is_requested = follow_up.kind is FollowUpKind.BACK_IN_STOCK
+    return customer.accepts_marketing or (
+        is_requested and not customer.refused_marketing_after(follow_up.created_at)
+    )
 
 
 async def _subject_values(uow: UnitOfWork, follow_up: FollowUp) -> dict[str, str | None]:

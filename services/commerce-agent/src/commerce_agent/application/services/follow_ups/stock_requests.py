@@ -55,11 +55,8 @@ class StockRequestService:
         async with self.uow(tenant_id, effect) as uow:
             conversation = await uow.conversations.get(conversation_id)
             product = await uow.products.get(product_id)
-            if (
-                not (await uow.tenants.get(tenant_id))
-                .follow_ups[FollowUpKind.BACK_IN_STOCK]
-                .enabled
-            ):
+            tenant = await uow.tenants.get(tenant_id)
+            if not tenant.follow_ups[FollowUpKind.BACK_IN_STOCK].enabled:
                 raise StockAlertsOff
             if is_in_stock(product, variant_id):
                 raise AlreadyInStock

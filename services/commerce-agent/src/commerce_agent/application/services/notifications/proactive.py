@@ -1,6 +1,7 @@
 """Messages that the shop starts: text inside the 24-hour window, a template outside it."""
 
 from dataclasses import replace
+from datetime import datetime
 
 from commerce_agent.application.ports.send_store import MessagePart, SendKind
 from commerce_agent.application.services.notifications.send import split_into_parts
@@ -45,6 +46,7 @@ async def queue_proactive(
     author: str | None,
     kind: SendKind = SendKind.NOTICE,
     choices: Choices | None = None,
+    quiet_from: datetime | None = None,
 ) -> tuple[SendId, ...]:
     """Queue ``text`` if the window is open, and ``template`` if it is closed or there is no text.
 
@@ -67,7 +69,9 @@ async def queue_proactive(
             parts[0] = replace(parts[0], fallback=template_part(template))
     else:
         raise WindowClosed
-    sent = await uow.sends.add(conversation, parts, kind=kind, reply_id=reply_id, author=author)
+    sent = await uow.sends.add(
+        conversation, parts, kind=kind, reply_id=reply_id, author=author, quiet_from=quiet_from
+    )
     return tuple(sent)
 
 

@@ -18,20 +18,14 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import OrderNotFound
 from commerce_agent.domain.entities.whatsapp_template import (
-    TemplateCategory,
+    MarketingNotAccepted,
     WhatsAppTemplate,
     WhatsAppTemplateNotFound,
 )
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.value_objects.ids import OrderId, UserId, WhatsAppTemplateId
 from commerce_agent.domain.value_objects.service_window import ServiceWindow
-from shared.kernel.errors import Conflict
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
-
-
-class MarketingNotAccepted(Conflict):
-    code = "marketing_template_not_accepted"
-    message = "This is a marketing template, and the customer has not agreed to receive promotions."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,7 +96,7 @@ class ChatTemplates:
             template, values = await _load(uow, conversation, choice)
             customer = await uow.customers.get(conversation.customer_id)
             respect_opt_out(customer)
-            if template.category is TemplateCategory.MARKETING and not customer.accepts_marketing:
+            if template.is_marketing and not customer.accepts_marketing:
                 raise MarketingNotAccepted
             parts = [template_part(template.fill(values))]
             sent = await queue_staff_reply(

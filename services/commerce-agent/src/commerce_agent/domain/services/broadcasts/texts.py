@@ -6,12 +6,12 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.domain.services.customer_texts.order_notifications import (
-    UnknownPlaceholder,
     name_or_default,
+    require_known_placeholders,
 )
 from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
-from llm_worker.domain.services.template_renderer import find_placeholders, render
+from llm_worker.domain.services.template_renderer import render
 
 VARIABLES: Final = ("name", "first_name", "phone", "shop")
 """The variables that are filled for each recipient."""
@@ -26,11 +26,7 @@ _PLAIN_NAME: Final = re.compile(rf"{_WORD}(?: {_WORD}){{0,2}}")
 
 def validate_text(text: str) -> None:
     """Check a text's variables. Raises `InvalidTemplate`, `UnknownPlaceholder`."""
-    unknown = sorted({each.name for each in find_placeholders(text)} - set(VARIABLES))
-    if unknown:
-        raise UnknownPlaceholder(
-            f"unknown placeholder: {', '.join(unknown)}", names=unknown, known=list(VARIABLES)
-        )
+    require_known_placeholders(text, VARIABLES)
 
 
 def recipient_values(

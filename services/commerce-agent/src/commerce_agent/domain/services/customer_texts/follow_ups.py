@@ -4,12 +4,11 @@ from collections.abc import Mapping
 from typing import Final
 
 from commerce_agent.domain.services.customer_texts.order_notifications import (
-    UnknownPlaceholder,
     render_notification,
+    require_known_placeholders,
 )
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind, FollowUpRule
 from commerce_agent.domain.value_objects.text import paragraph
-from llm_worker.domain.services.template_renderer import find_placeholders
 
 MAX_TEXT_LENGTH: Final = 1000
 
@@ -64,11 +63,7 @@ def validate_follow_up_text(kind: FollowUpKind, text: str) -> str:
         BadText, InvalidTemplate, UnknownPlaceholder: the text is invalid.
     """
     cleaned = paragraph(text, field="text", longest=MAX_TEXT_LENGTH)
-    known = PLACEHOLDERS[kind]
-    if unknown := sorted({each.name for each in find_placeholders(cleaned)} - set(known)):
-        raise UnknownPlaceholder(
-            f"unknown placeholder: {', '.join(unknown)}", names=unknown, known=list(known)
-        )
+    require_known_placeholders(cleaned, PLACEHOLDERS[kind])
     return cleaned
 
 

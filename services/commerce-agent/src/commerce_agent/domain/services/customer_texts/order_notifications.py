@@ -1,6 +1,6 @@
 """Order notification templates: defaults, validation and rendering."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from enum import StrEnum
 from typing import Final
 
@@ -142,14 +142,16 @@ def validate_notification_template(template: str) -> str:
         UnknownPlaceholder: a placeholder is not in `PLACEHOLDERS`.
     """
     cleaned = paragraph(template, field="text", longest=2000)
-    unknown = sorted(
-        {placeholder.name for placeholder in find_placeholders(cleaned)} - PLACEHOLDERS.keys()
-    )
-    if unknown:
-        raise UnknownPlaceholder(
-            f"unknown placeholder: {', '.join(unknown)}", names=unknown, known=list(PLACEHOLDERS)
-        )
+    require_known_placeholders(cleaned, PLACEHOLDERS)
     return cleaned
+
+
+def require_known_placeholders(text: str, known: Collection[str]) -> None:
+    """Check a text's placeholders. Raises `InvalidTemplate`, `UnknownPlaceholder`."""
+    if unknown := sorted({each.name for each in find_placeholders(text)} - set(known)):
+        raise UnknownPlaceholder(
+            f"unknown placeholder: {', '.join(unknown)}", names=unknown, known=list(known)
+        )
 
 
 def render_notification(template: str, values: Mapping[str, str | None], language: str) -> str:

@@ -8,8 +8,10 @@ from uuid import UUID
 from sqlalchemy import Row, select, text
 
 from commerce_agent.application.tasks.alerts import Alert, dispatch_alerts_task
+from commerce_agent.domain.entities.broadcast import PauseReason
 from commerce_agent.domain.entities.channel import ChannelState
 from commerce_agent.domain.entities.conversation import SHOP_PAUSE
+from commerce_agent.domain.events.broadcast_events import BroadcastMoved
 from commerce_agent.domain.events.conversation_events import (
     ConversationAssigned,
     ConversationHandedOver,
@@ -21,6 +23,7 @@ from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid,
 from commerce_agent.domain.events.tenant_events import ChannelStateChanged
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from shared.alerts import MAX_ALERT_AGE
@@ -39,6 +42,7 @@ _KINDS: Final = {
     OrderProofReceived.name: AlertKind.PAYMENT_PROOF,
     OrderConfirmed.name: AlertKind.CASH_ORDER,
     ChannelStateChanged.name: AlertKind.DISCONNECTED,
+    BroadcastMoved.name: AlertKind.BROADCAST_STOPPED,
 }
 # No new event can appear below the oldest running transaction, so events are read up to there.
 _NEW_EVENTS: Final = text(
@@ -138,6 +142,9 @@ def _subject(kind: AlertKind, event: Row[Any], down: set[UUID]) -> UUID | None:
         return UUID(event.body["order_id"]) if is_cash else None
     if kind in (AlertKind.ORDER_PAID, AlertKind.PAYMENT_PROOF):
         return UUID(event.body["order_id"])
+    if kind is AlertKind.BROADCAST_STOPPED:
+        is_automatic = event.body.get("reason") not in (None, PauseReason.STAFF)
+        return UUID(event.body["broadcast_id"]) if is_automatic else None
     if kind is AlertKind.DISCONNECTED:
         return event.channel_id if _starts_outage(event, down) else None
     if kind is AlertKind.CUSTOMER_REPLY and not event.starts_wait:
@@ -179,6 +186,8 @@ def _audience(
                 included = event.body["assignee"] == str(member.id) and not is_own_action
             case AlertKind.MENTIONED:
                 included = str(member.id) in event.body["mentions"] and not is_own_action
+            case AlertKind.BROADCAST_STOPPED:
+                included = member.role is not Role.AGENT
             case _:
                 included = True
         if included:

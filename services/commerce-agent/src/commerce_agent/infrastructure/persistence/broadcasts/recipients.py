@@ -5,7 +5,6 @@ from datetime import datetime
 from typing import Any, Final
 
 from sqlalchemy import CursorResult, TextClause, text
-from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.broadcasts.recipients import (
     AudienceCount,
@@ -22,7 +21,9 @@ from commerce_agent.infrastructure.persistence.broadcasts.outcomes import (
     STATUS,
     WITH_SEND,
 )
-from shared.kernel.ids import ChannelId, SendId, TenantId
+from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
+from shared.kernel.ids import ChannelId, SendId
+from shared.persistence.unit_of_work import Transaction
 
 _COUNT: Final = """
     SELECT count(*) AS matching, count(*) FILTER (WHERE {consent}) AS agreed,
@@ -78,15 +79,25 @@ _WITHDRAW: Final = text(
     WITH withdrawn AS (
         UPDATE sends s SET state = 'cancelled', error_code = 'broadcast_stopped',
                            ended_at = platform_now()
-        WHERE {_OPEN_SENDS} AND s.state = 'pending' AND {_OF_BROADCAST} RETURNING id
+        WHERE {_OPEN_SENDS} AND s.state = 'pending' AND {_OF_BROADCAST}
+        RETURNING id, conversation_id, seq
+    ), waiting_again AS (
+        UPDATE broadcast_recipients SET send_id = NULL, released_at = NULL
+        WHERE tenant_id = :tenant AND send_id = ANY (ARRAY(SELECT id FROM withdrawn))
     )
-    UPDATE broadcast_recipients SET send_id = NULL, released_at = NULL
-    WHERE tenant_id = :tenant AND send_id = ANY (ARRAY(SELECT id FROM withdrawn))
+    SELECT * FROM withdrawn
     """  # noqa: S608 - constants
 )
-_HAS_OPEN_SENDS: Final = text(
-    f"SELECT EXISTS (SELECT FROM sends s WHERE {_OPEN_SENDS} AND {_OF_BROADCAST})"  # noqa: S608
+# One statement, because a claim can turn an open send back into a waiting recipient.
+_IS_UNFINISHED: Final = text(
+    f"""
+    SELECT EXISTS (SELECT FROM sends s WHERE {_OPEN_SENDS} AND {_OF_BROADCAST})
+        OR EXISTS (SELECT FROM broadcast_recipients
+                   WHERE tenant_id = :tenant AND broadcast_id = :broadcast
+                     AND send_id IS NULL AND skip_reason IS NULL)
+    """  # noqa: S608 - constants
 )
+
 _RELEASED: Final = """
     broadcast_recipients r
     WHERE r.tenant_id = :tenant AND r.broadcast_id = :broadcast AND r.released_at >= :since
@@ -145,9 +156,8 @@ _FOLLOW_CUSTOMER: Final = (
 class SqlBroadcastRecipients:
     """SQL implementation of `BroadcastRecipients`."""
 
-    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
-        self._connection = connection
-        self._tenant_id = tenant_id
+    def __init__(self, tx: Transaction) -> None:
+        self._tx = tx
 
     async def count(self, channel_id: ChannelId, audience: Audience, reach: Reach) -> AudienceCount:
         row = (await self._select(_COUNT, channel_id, audience, reach)).one()
@@ -182,13 +192,15 @@ class SqlBroadcastRecipients:
         await self._run(_SKIP, broadcast=broadcast_id, customer=customer_id, reason=reason)
 
     async def withdraw(self, broadcast_id: BroadcastId) -> None:
-        await self._run(_WITHDRAW, broadcast=broadcast_id)
+        for send in await self._run(_WITHDRAW, broadcast=broadcast_id):
+            # a task that waits for a retry would hold up the chat's next message
+            await self._tx.enqueue(send_task(send.id, send.conversation_id, send.seq))
 
     async def skip_waiting(self, broadcast_id: BroadcastId, reason: str) -> None:
         await self._run(_SKIP_WAITING, broadcast=broadcast_id, reason=reason)
 
-    async def has_open_sends(self, broadcast_id: BroadcastId) -> bool:
-        return bool((await self._run(_HAS_OPEN_SENDS, broadcast=broadcast_id)).scalar())
+    async def is_unfinished(self, broadcast_id: BroadcastId) -> bool:
+        return bool((await self._run(_IS_UNFINISHED, broadcast=broadcast_id)).scalar())
 
     async def health(self, broadcast: Broadcast) -> Health:
         since = broadcast.running_since or broadcast.created_at
@@ -212,4 +224,6 @@ class SqlBroadcastRecipients:
         return await self._run(text(statement), **values, **more)
 
     async def _run(self, statement: TextClause, **values: Any) -> CursorResult[Any]:
-        return await self._connection.execute(statement, {"tenant": self._tenant_id, **values})
+        return await self._tx.connection.execute(
+            statement, {"tenant": self._tx.tenant_id, **values}
+        )

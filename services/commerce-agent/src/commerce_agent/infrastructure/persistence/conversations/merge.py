@@ -95,6 +95,22 @@ _QUESTIONS = text(
     "UPDATE knowledge_questions SET conversation_id = :kept WHERE tenant_id = :tenant"
     " AND conversation_id = :gone"
 )
+# A customer who asked for a product in both conversations is told once. The wider request remains.
+_SECOND_STOCK_REQUESTS = text(
+    """
+    WITH requests AS (
+        SELECT id, product_id, variant_id FROM follow_ups
+        WHERE tenant_id = :tenant AND conversation_id IN (:kept, :gone)
+          AND kind = 'back_in_stock' AND state IN ('waiting', 'scheduled')
+    )
+    UPDATE follow_ups SET state = 'cancelled', version = version + 1
+    WHERE tenant_id = :tenant AND id IN (
+        SELECT r.id FROM requests r JOIN requests other USING (product_id)
+        WHERE CASE WHEN other.variant_id IS NOT DISTINCT FROM r.variant_id THEN other.id < r.id
+                   ELSE other.variant_id IS NULL END)
+    """
+)
+
 _FOLLOW_UPS = text(
     "UPDATE follow_ups SET conversation_id = :kept WHERE tenant_id = :tenant"
     " AND conversation_id = :gone"
@@ -153,6 +169,7 @@ async def merge_conversations(
         _TICKETS,
         _NOTES,
         _QUESTIONS,
+        _SECOND_STOCK_REQUESTS,
         _FOLLOW_UPS,
         _PARTICIPANTS,
         _DRAFTS,

@@ -1,7 +1,7 @@
 """SQL storage for outbound messages. The commerce agent inserts them; the messenger sends them."""
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from sqlalchemy import func, or_, select, text, update
@@ -27,18 +27,24 @@ from shared.persistence.unit_of_work import Transaction
 
 SEND_TASK = "send"
 
+_UNPROMPTED_AND_WAITING = """
+    e.tenant_id = :tenant AND e.conversation_id = :conversation AND e.state = 'pending'
+    AND e.kind IN ('broadcast', 'follow_up') AND e.reply_id <> :reply
+"""
+
 _ADD = Prepared(
-    """
+    f"""
     INSERT INTO sends (tenant_id, channel_id, conversation_id, kind, reply_id, turn_id, author,
-                       owner_epoch, id, seq, body, media, reply_to, fallback, choices)
+                       owner_epoch, quiet_from, id, seq, body, media, reply_to, fallback, choices)
     SELECT :tenant, :channel, :conversation, :kind, :reply, :turn, :author, :owner_epoch,
-           b.id, b.seq, b.body, b.media, b.reply_to, b.fallback, b.choices
+           :quiet_from, b.id, b.seq, b.body, b.media, b.reply_to, b.fallback, b.choices
     FROM jsonb_to_recordset(:bubbles) AS b (
         id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb, choices jsonb)
-    RETURNING created_at
-    """,
+    RETURNING created_at, EXISTS (SELECT FROM sends e WHERE {_UNPROMPTED_AND_WAITING}) AS is_held_up
+    """,  # noqa: S608 - constants
     bubbles=JSONB,
 )
+_HOLDING_UP = text(f"SELECT id, seq FROM sends e WHERE {_UNPROMPTED_AND_WAITING}")  # noqa: S608
 
 # The echo's id is always stored. The state becomes 'sent' only if no send call can still be
 # running: the last claim's window has passed, or the message is queued for a resend.
@@ -117,6 +123,7 @@ class SqlSendStore:
         turn_id: TurnId | None = None,
         author: str | None = None,
         reply_to: str | None = None,
+        quiet_from: datetime | None = None,
     ) -> list[SendId]:
         rows: list[dict[str, Any]] = [
             {
@@ -140,12 +147,15 @@ class SqlSendStore:
             "turn": turn_id,
             "author": author,
             "owner_epoch": conversation.owner_epoch,
-            "bubbles": rows,
+            "quiet_from": quiet_from,
         }
         is_bulk = kind is SendKind.BROADCAST
-        for added in await _ADD.fetch(self._connection, values):
-            if not is_bulk:
-                conversation.see(added["created_at"])
+        added = await _ADD.fetch(self._connection, values | {"bubbles": rows})
+        if added and not is_bulk:
+            conversation.see(added[-1]["created_at"])
+            if added[-1]["is_held_up"]:
+                for earlier in await self._connection.execute(_HOLDING_UP, values):
+                    await self._tx.enqueue(send_task(earlier.id, conversation.id, earlier.seq))
         for row in rows:
             task = send_task(row["id"], conversation.id, row["seq"], priority=-1 if is_bulk else 0)
             await self._tx.enqueue(task)

@@ -24,6 +24,7 @@ KINDS: Final = {
     AlertKind.PAYMENT_PROOF: N_("A customer sends a payment proof"),
     AlertKind.CASH_ORDER: N_("A cash or COD order is placed"),
     AlertKind.DISCONNECTED: N_("The WhatsApp number is disconnected"),
+    AlertKind.BROADCAST_STOPPED: N_("A broadcast stops automatically"),
 }
 
 

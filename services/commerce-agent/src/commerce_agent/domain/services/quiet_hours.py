@@ -1,0 +1,25 @@
+"""A shop's quiet hours, applied to follow-ups and broadcasts in the shop's time zone."""
+
+from datetime import datetime, timedelta
+from typing import Final
+from zoneinfo import ZoneInfo
+
+from commerce_agent.domain.entities.tenant import Tenant
+
+_GRACE: Final = timedelta(minutes=5)
+"""Lets a message that was queued just before quiet hours wait for its turn."""
+
+
+def after_quiet_hours(tenant: Tenant, at: datetime) -> datetime:
+    """Return ``at``, or the end of the shop's quiet hours if it falls within them."""
+    return tenant.selling.quiet_hours.over_at(_local(tenant, at)) or at
+
+
+def quiet_from(tenant: Tenant, queued_at: datetime) -> datetime | None:
+    """Return the time from which quiet hours forbid sending a message that is queued now."""
+    start = tenant.selling.quiet_hours.next_start(_local(tenant, queued_at))
+    return start + _GRACE if start else None
+
+
+def _local(tenant: Tenant, at: datetime) -> datetime:
+    return at.astimezone(ZoneInfo(tenant.timezone))
