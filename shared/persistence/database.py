@@ -17,6 +17,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
 
 from shared.config.settings import DatabaseSettings
+from shared.kernel.audit_actor import AUDIT_ACTOR
 from shared.kernel.errors import Unavailable
 from shared.kernel.tasks import Queue, Waker
 from shared.persistence.connect import (
@@ -222,6 +223,8 @@ async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[A
         DatabaseUnavailable: the server is unreachable.
         Contended: the transaction conflicted with another one.
     """
+    if (actor := AUDIT_ACTOR.get()) is not None:  # for the audit triggers; hex needs no quoting
+        settings = f"SET LOCAL app.actor = '{to_json(actor).encode().hex()}'; {settings}"
     opened = await _acquire(engine, lambda driver: driver.begin(settings))
     try:
         yield opened

@@ -251,4 +251,13 @@ DOORS = (
         ),
         says="assert answer in outcome.text",
     ),
+    Mutant(
+        name="totp-code-works-twice",
+        breaks="a code that somebody saw being typed signs them in too",
+        file="services/gateway/src/gateway/infrastructure/persistence/second_factors.py",
+        old="factors.c.last_step < step",
+        new="factors.c.last_step <= step",
+        tests=("tests/integration/gateway/staff/test_two_factor.py::test_a_code_works_once",),
+        says="assert sorted(each.status_code for each in answers) == [201, 401, 401]",
+    ),
 )

@@ -1,6 +1,7 @@
 """Options that several commands share."""
 
 import asyncio
+import getpass
 from collections.abc import Coroutine
 from pathlib import Path
 from typing import Annotated, Any, TypeVar
@@ -8,6 +9,7 @@ from typing import Annotated, Any, TypeVar
 import typer
 
 from ai_platform.errors import CommandFailed, root_cause
+from shared.kernel.audit_actor import ActorKind, AuditActor, Via, acting_as
 
 T = TypeVar("T")
 
@@ -29,7 +31,8 @@ def run(work: Coroutine[Any, Any, T]) -> T:
         CommandFailed: the request was rejected, or a dependency is unavailable.
     """
     try:
-        return asyncio.run(work)
+        with acting_as(AuditActor(kind=ActorKind.OPERATOR, name=_user_name(), via=Via.CLI)):
+            return asyncio.run(work)
     except CommandFailed:
         raise  # already a message for the user
     except Exception as error:
@@ -37,6 +40,13 @@ def run(work: Coroutine[Any, Any, T]) -> T:
         if message is None:
             raise
         raise CommandFailed(message) from error
+
+
+def _user_name() -> str:
+    try:
+        return getpass.getuser()
+    except (KeyError, OSError):  # a container's user may have no name
+        return ""
 
 
 def _error_message(error: Exception) -> str | None:

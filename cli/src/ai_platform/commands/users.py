@@ -60,6 +60,30 @@ def set_password(
     typer.echo(f"{email} has a new password" + (f" in {shops} shops" if shops > 1 else ""))
 
 
+@_users.command("reset-two-factor")
+def reset_two_factor(
+    email: Annotated[str, typer.Argument(help="The staff member's e-mail address.")],
+    data_dir: DataDirOption = None,
+    tenant: Annotated[
+        str | None, typer.Option(help="Slug or id of one shop; by default all of their shops.")
+    ] = None,
+) -> None:
+    """Turn off a staff member's two-step sign-in and end their sessions, as after a lost phone."""
+    shops = run(_reset_two_factor(email, tenant, data_dir))
+    typer.echo(f"{email} signs in without a code" + (f" in {shops} shops" if shops > 1 else ""))
+
+
+async def _reset_two_factor(email: str, tenant: str | None, data_dir: Path | None) -> int:
+    from ai_platform.targets import find_target
+    from commerce_agent.domain.entities.member import normalize_email
+    from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
+    from gateway.infrastructure.persistence.staff import SqlAccounts
+
+    async with find_target(data_dir).open() as database:
+        tenant_id = (await SqlTenantQueries(database).named(tenant)).id if tenant else None
+        return await SqlAccounts(database).reset_second_factor(normalize_email(email), tenant_id)
+
+
 def _new_password() -> str:
     if not sys.stdin.isatty():
         return sys.stdin.readline().rstrip("\r\n")

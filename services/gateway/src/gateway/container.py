@@ -79,6 +79,7 @@ from commerce_agent.application.services.whatsapp_templates.template_service imp
     WhatsAppTemplateService,
 )
 from commerce_agent.domain.value_objects.role import Viewer
+from gateway.application.ports.audit_log import AuditLog
 from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.ports.setup import SetupQueries
@@ -87,6 +88,7 @@ from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
 from gateway.application.services.auth.password_links import PasswordLinks
 from gateway.application.services.auth.staff import StaffService
+from gateway.application.services.auth.two_factor import TwoFactor
 from gateway.application.services.conversations.attachments import MessageFileReader
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.presence import Presence
@@ -189,6 +191,8 @@ class AuthServices:
     staff: StaffService
     password_links: PasswordLinks = added_service()
     alert_settings: AlertSettings = added_service()
+    two_factor: TwoFactor = added_service()
+    audit_log: AuditLog = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

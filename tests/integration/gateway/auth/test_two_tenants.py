@@ -93,6 +93,8 @@ async def test_their_things_cannot_be_named_in_a_body_or_a_query(
 
 THEIRS = {
     "assignee": "user_id",
+    "actor_id": "user_id",
+    "subject_id": "product_id",
     "watcher": "user_id",
     "photo_product_id": "product_id",
     "watchers": "user_id",

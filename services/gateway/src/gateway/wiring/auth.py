@@ -8,14 +8,18 @@ from commerce_agent.infrastructure.persistence.alerts.settings import SqlAlertSe
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
+from gateway.application.services.auth.one_time_codes import OneTimeCodes
 from gateway.application.services.auth.password_links import PasswordLinks
 from gateway.application.services.auth.passwords import Passwords
 from gateway.application.services.auth.staff import StaffService
+from gateway.application.services.auth.two_factor import TwoFactor
 from gateway.container import (
     AuthServices,
 )
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
+from gateway.infrastructure.persistence.audit_log import SqlAuditLog
 from gateway.infrastructure.persistence.password_links import SqlPasswordLinks
+from gateway.infrastructure.persistence.second_factors import SqlSecondFactors
 from gateway.infrastructure.persistence.staff import SqlAccounts, SqlSessions
 from gateway.wiring.resources import Resources
 from shared.security.addresses import AllowedHosts
@@ -26,13 +30,17 @@ def build_auth(resources: Resources, pepper: SecretStr) -> AuthServices:
     uow = partial(SqlUnitOfWork, database)
     key_store = SqlApiKeyStore(database)
     passwords = Passwords()
-    login = StaffLogin(SqlSessions(database), passwords, pepper)
+    second_factors = SqlSecondFactors(database, resources.ciphers)
+    codes = OneTimeCodes(second_factors, pepper)
+    login = StaffLogin(SqlSessions(database), passwords, pepper, codes=codes)
     staff = StaffService(uow, SqlAccounts(database), passwords, login.clear_cache)
     settings = resources.settings
     return AuthServices(
         authentication=Authentication(key_store, pepper, staff=login),
         login=login,
         staff=staff,
+        two_factor=TwoFactor(second_factors, codes, login),
+        audit_log=SqlAuditLog(database),
         password_links=PasswordLinks(
             staff=staff,
             sessions=SqlSessions(database),

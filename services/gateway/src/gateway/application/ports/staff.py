@@ -19,6 +19,8 @@ class Membership:
     tenant_id: TenantId
     tenant_slug: str
     password_hash: str | None = field(repr=False)
+    name: str = ""
+    has_second_factor: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -94,6 +96,10 @@ class Sessions(Protocol):
         """Count a wrong password against an account that is not locked."""
         ...
 
+    async def record_failure(self, membership: Membership, reason: str) -> None:
+        """Write a failed sign-in to the shop's audit log."""
+        ...
+
     async def begin(
         self,
         user_id: UserId,
@@ -141,6 +147,7 @@ class Accounts(Protocol):
     async def unlock(self, user_id: UserId) -> None:
         """Clear the failed sign-ins of a person who is a member of only one shop.
 
-        With several, one shop could lift the lock that protects the password of another.
+        With several, one shop could lift the lock that protects the password of another. With
+        two-step sign-in the lock stays too, or each password link would buy more guesses.
         """
         ...

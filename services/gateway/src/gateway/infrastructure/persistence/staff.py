@@ -14,6 +14,7 @@ from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session
+from gateway.domain.entities.second_factor import TwoFactorIsOff
 from gateway.domain.entities.staff import TooManyLogins
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
 from shared.kernel.ids import TenantId, new_id
@@ -23,8 +24,10 @@ from shared.persistence.unit_of_work import Transaction
 _FIND_ACCOUNT = text(
     """
     SELECT u.id, u.password_hash AS first_hash, u.active, m.tenant_id, t.slug, m.password_hash,
+           m.name, f.confirmed_at IS NOT NULL AS has_second_factor,
            CASE WHEN locked_until > platform_now() THEN locked_until - platform_now() END AS locked
     FROM users u LEFT JOIN memberships m ON m.id = u.id LEFT JOIN tenants t ON t.id = m.tenant_id
+    LEFT JOIN second_factors f ON f.tenant_id = m.tenant_id AND f.member_id = m.id
     WHERE u.email = :email
     ORDER BY m.active AND t.status = 'active' DESC, m.password_hash IS NULL, t.name, t.id
     """
@@ -45,6 +48,10 @@ _BEGIN = text(
     INSERT INTO login_sessions (digest, user_id, tenant_id, ends_at)
     SELECT :digest, id, tenant_id, platform_now() + interval '14 days' FROM member
     """
+)
+_RECORD_FAILURE = text(
+    "SELECT audit_write(:tenant, 'session.failed', :user, :name,"
+    " jsonb_build_object('reason', CAST(:reason AS text)))"
 )
 _REPLACE_PASSWORD = text(
     "UPDATE memberships SET password_hash = :new, version = version + 1"
@@ -98,6 +105,22 @@ _UNLOCK = text("UPDATE users SET failures = 0, locked_until = NULL WHERE email =
 _UNLOCK_IF_ONE_SHOP = text(
     "UPDATE users SET failures = 0, locked_until = NULL"
     " WHERE id = :user AND (SELECT count(id) FROM memberships WHERE id = :user) = 1"
+    " AND NOT EXISTS (SELECT FROM second_factors WHERE member_id = :user"
+    " AND confirmed_at IS NOT NULL)"
+)
+_RESET_SECOND_FACTOR = text(
+    """
+    WITH removed AS (
+        DELETE FROM second_factors f USING users u
+        WHERE u.email = :email AND f.member_id = u.id AND f.confirmed_at IS NOT NULL
+          AND (CAST(:tenant AS uuid) IS NULL OR f.tenant_id = :tenant)
+        RETURNING f.tenant_id, f.member_id
+    ), ended AS (
+        DELETE FROM login_sessions s USING removed r
+        WHERE s.tenant_id = r.tenant_id AND s.user_id = r.member_id
+    )
+    SELECT count(*) FROM removed
+    """
 )
 
 
@@ -124,6 +147,8 @@ class SqlSessions:
                     tenant_id=row.tenant_id,
                     tenant_slug=row.slug,
                     password_hash=row.password_hash,
+                    name=row.name,
+                    has_second_factor=row.has_second_factor,
                 )
                 for row in rows
                 if row.tenant_id is not None
@@ -133,6 +158,12 @@ class SqlSessions:
     async def note_failure(self, user_id: UserId) -> None:
         with suppress(TooManyLogins):
             await self.throttle.charge(LoginAttempt(address=b"", user_id=user_id, client=None))
+
+    async def record_failure(self, membership: Membership, reason: str) -> None:
+        async with Transaction(self._database, membership.tenant_id) as tx:
+            member = {"tenant": tx.tenant_id, "user": membership.user_id, "name": membership.name}
+            await tx.connection.execute(_RECORD_FAILURE, member | {"reason": reason})
+            await tx.commit()
 
     async def begin(
         self,
@@ -202,6 +233,19 @@ class SqlAccounts:
             shops = (await connection.execute(_SET_PASSWORD, parameters)).rowcount
             if not shops:
                 raise MemberNotFound("no member has this e-mail address")
+            await connection.execute(_UNLOCK, {"email": email})
+        return shops
+
+    async def reset_second_factor(self, email: str, tenant_id: TenantId | None = None) -> int:
+        """Turn two-step sign-in off in one shop or in all, and return in how many.
+
+        It also ends the member's sessions there and unlocks the account. Raises `TwoFactorIsOff`.
+        """
+        async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
+            parameters = {"email": email, "tenant": tenant_id}
+            shops: int = await connection.scalar(_RESET_SECOND_FACTOR, parameters)
+            if not shops:
+                raise TwoFactorIsOff("no member with this e-mail address has two-step sign-in")
             await connection.execute(_UNLOCK, {"email": email})
         return shops
 

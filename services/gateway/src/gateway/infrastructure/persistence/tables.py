@@ -1,6 +1,7 @@
 """The gateway's tables: API keys, idempotency keys, audit log, users and login sessions."""
 
 from sqlalchemy import (
+    BigInteger,
     Boolean,
     CheckConstraint,
     Column,
@@ -61,9 +62,15 @@ audit_log = Table(
     Column("subject", Text, nullable=False),
     Column("data", JSONB, nullable=False, server_default="{}"),
     timestamp_column("created_at", now=True),
+    Column("actor_kind", Text, nullable=False, server_default="system"),
+    Column("actor_id", UUID),
+    Column("via", Text),
+    Column("address", Text),
+    Column("subject_id", UUID),
     PrimaryKeyConstraint("tenant_id", "id"),
+    Index("ix_audit_log_tenant_id_created_at_id", "tenant_id", "created_at", "id"),
 )
-"""Append-only: the runtime role may insert and read."""
+"""Append-only: the runtime role may insert and read. The triggers named ``audit_…`` write it."""
 
 users = Table(
     "users",
@@ -115,6 +122,23 @@ login_sessions = Table(
     Index("ix_login_sessions_user_id", "user_id"),
 )
 """``digest``: HMAC of the token that the browser keeps."""
+
+second_factors = Table(
+    "second_factors",
+    metadata,
+    tenant_id(),
+    Column("member_id", UUID, nullable=False),
+    Column("secret_ciphertext", LargeBinary, nullable=False),
+    Column("recovery_digests", ARRAY(LargeBinary), nullable=False, server_default="{}"),
+    Column("last_step", BigInteger, nullable=False, server_default="0"),
+    timestamp_column("created_at", now=True),
+    timestamp_column("confirmed_at"),
+    PrimaryKeyConstraint("tenant_id", "member_id"),
+    ForeignKeyConstraint(
+        ["tenant_id", "member_id"], ["memberships.tenant_id", "memberships.id"], ondelete="CASCADE"
+    ),
+)
+"""Members' TOTP secrets. ``last_step``: the time step of the last accepted code."""
 
 password_links = Table(
     "password_links",

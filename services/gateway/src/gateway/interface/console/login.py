@@ -5,7 +5,9 @@ from urllib.parse import parse_qs, quote
 from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
+from gateway.application.services.auth.login import SignedIn
 from gateway.crm.dependencies import get_container
+from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
 from gateway.interface.console.access import (
     LOGIN,
@@ -19,6 +21,7 @@ from gateway.interface.console.access import (
     return_path,
     set_session_cookie,
 )
+from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.origin import origin_of
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message
@@ -43,19 +46,28 @@ async def login_page(request: Request, shop: str = "", password_changed: bool = 
 
 @router.post(LOGIN, dependencies=PUBLIC)
 async def sign_in(request: Request) -> Response:
-    """Check the password and set the session cookie."""
+    """Check the password, then the code if the member needs one, and set the session cookie."""
     if not may_sign_in(request):
         return _login_form(request)
     check_origin(request)
     form = await read_form(request)
     email, shop = form.get("email", ""), form.get("shop", "")
-    login = get_container(request).login
     try:
-        signed_in = await login.sign_in(
-            email, form.get("password", ""), tenant=shop or None, client=client_address_of(request)
-        )
-    except (WrongLogin, TooManyLogins, NoShop, PasswordNotSet) as error:
-        response = _login_form(request, email=email, shop=shop, refusal=error_message(error))
+        signed_in = await _check_credentials(request, form)
+    except CodeRequired as error:
+        return _code_form(email, error.tenant, error.ticket)
+    except (
+        WrongLogin,
+        WrongLoginCode,
+        SignInExpired,
+        TooManyLogins,
+        NoShop,
+        PasswordNotSet,
+    ) as error:
+        if "ticket" in form and isinstance(error, WrongLoginCode | TooManyLogins):
+            response = _code_form(email, shop, form["ticket"], refusal=error_message(error))
+        else:
+            response = _login_form(request, email=email, shop=shop, refusal=error_message(error))
         response.status_code = 429 if isinstance(error, TooManyLogins) else 403
         return response
     response = RedirectResponse(return_path(request) or HOME, status_code=303)
@@ -81,6 +93,25 @@ async def read_form(request: Request) -> dict[str, str]:
     body = (await request.body()).decode(errors="replace")
     fields = parse_qs(body, keep_blank_values=True, max_num_fields=50)
     return {name: values[0] for name, values in fields.items()}
+
+
+async def _check_credentials(request: Request, form: dict[str, str]) -> SignedIn:
+    attribute_to_visitor(request)
+    login, client = get_container(request).login, client_address_of(request)
+    email, shop = form.get("email", ""), form.get("shop", "")
+    if "ticket" in form:
+        return await login.finish_sign_in(
+            email, tenant=shop, ticket=form["ticket"], code=form.get("code", ""), client=client
+        )
+    return await login.sign_in(email, form.get("password", ""), tenant=shop or None, client=client)
+
+
+def _code_form(email: str, shop: str, ticket: str, *, refusal: str | None = None) -> Response:
+    response = page(
+        "console/two_factor/sign_in.html", email=email, shop=shop, ticket=ticket, refusal=refusal
+    )
+    response.headers["cache-control"] = "no-store"
+    return response
 
 
 def _login_form(

@@ -122,6 +122,9 @@ SETTINGS: Final = {
             Scope.TENANT_READ,
             N_("Be told when something needs you"),
         ),
+        Link(
+            "settings/audit-log", N_("Audit log"), Scope.ALL, N_("Who signed in and changed what")
+        ),
         Link("account", N_("Your account"), Scope.TENANT_READ, N_("Breaks, language and password")),
     ),
     N_("For developers"): (

@@ -7,6 +7,7 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.password_link import LinkExpired
+from gateway.domain.entities.second_factor import CodeRequired
 from gateway.domain.entities.staff import BadPassword, NoShop, TooManyLogins, WrongLogin
 from gateway.interface.console.access import (
     LOGIN,
@@ -15,6 +16,7 @@ from gateway.interface.console.access import (
     set_session_cookie,
 )
 from gateway.interface.console.login import HOME, check_origin, read_form
+from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _, current_language
@@ -33,6 +35,7 @@ async def forgot_password_page(request: Request, shop: str = "") -> Response:
 async def request_link(request: Request, background: BackgroundTasks) -> Response:
     """Answer the same for every address, and look it up only after the response is sent."""
     check_origin(request)
+    attribute_to_visitor(request)
     form = await read_form(request)
     background.add_task(
         get_container(request).password_links.request,
@@ -51,10 +54,11 @@ async def join_page(request: Request, token: str) -> Response:
 
 @router.post("/join/{token}")
 async def join(request: Request, token: str) -> Response:
-    """Set the password and sign the member in."""
+    """Set the password and sign the member in, unless they also need a code."""
     if not may_sign_in(request):
         return await _join_form(request, token)
     check_origin(request)
+    attribute_to_visitor(request)
     container, form = get_container(request), await read_form(request)
     password = form.get("password", "")
     if password != form.get("repeated_password"):
@@ -68,7 +72,7 @@ async def join(request: Request, token: str) -> Response:
         signed_in = await container.login.sign_in(
             holder.member.email, password, tenant=slug, client=client_address_of(request)
         )
-    except (TooManyLogins, WrongLogin, NoShop):
+    except (CodeRequired, TooManyLogins, WrongLogin, NoShop):
         return RedirectResponse(f"{LOGIN}?shop={quote(slug)}&password_changed=true", 303)
     response = RedirectResponse(HOME, status_code=303)
     seconds = (signed_in.session.ends_at - utc_now()).total_seconds()

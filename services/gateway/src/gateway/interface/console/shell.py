@@ -36,7 +36,10 @@ async def settings_page(view: CurrentView) -> Response:
 @router.get("/account")
 async def account_page(view: CurrentView) -> Response:
     me = await view.container.staff.get(view.tenant_id, view.session.session.user_id)
-    return await view.page("console/shell/account.html", on_break=not me.available)
+    two_factor = await view.container.two_factor.status(view.session.session)
+    return await view.page(
+        "console/shell/account.html", on_break=not me.available, has_two_factor=two_factor.enabled
+    )
 
 
 @router.post("/account/availability")

@@ -8,6 +8,7 @@ from gateway.domain.entities.staff import MembersOnly, TlsRequired
 from gateway.interface.console.access import client_address_of, may_sign_in
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
+from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.members import PasswordLinkRedemption, PasswordResetRequest
 from gateway.interface.schemas.sessions import (
@@ -29,12 +30,20 @@ async def sign_in(body: SessionCreate, request: Request) -> NewSessionResponse:
     Returns 401 `wrong_login` for wrong credentials, 401 `password_not_set` if the member has no
     password for the shop, 403 `no_shop` if they do not belong to it, 403 `tls_needed` for a remote
     request without TLS and 429 `too_many_logins` after repeated failures.
+
+    A member with two-step sign-in also sends `code`. With the right password, a missing code
+    returns 401 `code_required`, and a wrong or used one 401 `wrong_login_code`.
     """
     if not may_sign_in(request):
         raise TlsRequired
+    attribute_to_visitor(request)
     login = get_container(request).login
     signed_in = await login.sign_in(
-        body.email, body.password, tenant=body.tenant, client=client_address_of(request)
+        body.email,
+        body.password,
+        tenant=body.tenant,
+        client=client_address_of(request),
+        code=body.code or "",
     )
     return NewSessionResponse.of(signed_in.session, signed_in.token)
 
@@ -47,6 +56,7 @@ async def request_password_reset(
 
     The response is the same whether or not the address is a member's.
     """
+    attribute_to_visitor(request)
     links = get_container(request).password_links
     background.add_task(links.request, body.email, tenant=body.tenant)
 
@@ -62,6 +72,7 @@ async def redeem_password_link(body: PasswordLinkRedemption, request: Request) -
     """
     if not may_sign_in(request):
         raise TlsRequired
+    attribute_to_visitor(request)
     await get_container(request).password_links.redeem(body.token, body.password)
 
 

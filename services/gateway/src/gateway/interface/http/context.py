@@ -15,6 +15,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors
+from shared.kernel.audit_actor import AUDIT_ACTOR
 from shared.observability.logging import REQUEST_ID
 from shared.observability.meters import Counter, Histogram
 
@@ -77,6 +78,7 @@ class RequestContext:
             return send(message)
 
         token = REQUEST_ID.set(request_id)
+        actor_token = AUDIT_ACTOR.set(None)  # a connection's requests can share a context
         try:
             await self._app(scope, receive, send_dressed)
         except Exception as error:
@@ -89,6 +91,7 @@ class RequestContext:
             caller = scope["state"].get("caller")
             record_request(scope["method"], _route(scope), status, self._now() - started, caller)
             REQUEST_ID.reset(token)
+            AUDIT_ACTOR.reset(actor_token)
 
 
 def record_request(

@@ -10,6 +10,7 @@ from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from gateway.domain.entities.api_key import Caller
+from gateway.interface.http.audit_actor import attribute_to_caller
 from shared.kernel.errors import Forbidden, Unauthorized, Unavailable
 
 CHECK_INTERVAL: Final = timedelta(seconds=2)
@@ -19,8 +20,9 @@ Reauthenticate: TypeAlias = Callable[[timedelta], Awaitable[Caller | None]]
 
 
 def set_caller(request: Request, caller: Caller, reauthenticate: Reauthenticate) -> None:
-    """Store the request's caller for routes, log lines and `StreamGuard`."""
+    """Store the request's caller for routes, log lines, the audit log and `StreamGuard`."""
     request.scope["state"].update(caller=caller, reauthenticate=reauthenticate)
+    attribute_to_caller(request, caller)
 
 
 class StreamGuard:

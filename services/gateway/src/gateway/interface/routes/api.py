@@ -16,10 +16,12 @@ from gateway.interface.console import (
     reports,
     shell,
     tickets,
+    two_factor,
 )
 from gateway.interface.console import jobs as console_jobs
 from gateway.interface.console import knowledge as console_knowledge
 from gateway.interface.console import stream as console_stream
+from gateway.interface.console.audit_log import page as audit_log_page
 from gateway.interface.console.broadcasts import consent, editor
 from gateway.interface.console.broadcasts import pages as broadcast_pages
 from gateway.interface.console.discounts import order_adjustments, refund_items, tax, vouchers
@@ -53,6 +55,7 @@ from gateway.interface.controllers import (
     prompt_template_controller,
     session_controller,
     stream_controller,
+    two_factor_controller,
     wa_controller,
     webhook_delivery_controller,
 )
@@ -84,11 +87,14 @@ def include_routes(app: FastAPI) -> None:
         llm_budget_controller.router,
         session_controller.own,
         session_controller.router,
+        two_factor_controller.router,
         media_controller.router,
         page_controller.router,
         health_controller.router,
         login.router,
         password.router,
+        two_factor.router,
+        audit_log_page.router,
         password_links.router,
         installable.router,
         team.router,

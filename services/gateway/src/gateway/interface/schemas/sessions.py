@@ -21,6 +21,29 @@ class SessionCreate(RequestBody):
         max_length=63,
         description="The shop's slug. Defaults to the first shop that accepts the password.",
     )
+    code: str | None = Field(
+        default=None, max_length=50, description="A TOTP or recovery code, for two-step sign-in."
+    )
+
+
+class PasswordAndCode(RequestBody):
+    password: str = Field(max_length=1000)
+    code: str = Field(max_length=50)
+
+
+class TwoFactorResponse(ResponseBody):
+    enabled: bool
+    recovery_codes_left: int
+
+
+class EnrolmentResponse(ResponseBody):
+    secret: str = Field(description="Base32, for SHA-1, six digits and 30 seconds.")
+    otpauth_url: str
+    qr_code: str = Field(description="`otpauth_url` as a PNG in a `data:` URL.")
+
+
+class RecoveryCodesResponse(ResponseBody):
+    recovery_codes: list[str] = Field(description="Each works once. They are not shown again.")
 
 
 class PasswordChange(RequestBody):

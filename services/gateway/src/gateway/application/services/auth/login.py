@@ -5,7 +5,7 @@ import hashlib
 import hmac
 import secrets
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from time import monotonic
 
@@ -16,9 +16,16 @@ from commerce_agent.domain.entities.member import BadEmail, normalize_email
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right, Role, Viewer, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session, Sessions
+from gateway.application.services.auth.one_time_codes import OneTimeCodes
 from gateway.application.services.auth.passwords import Passwords
 from gateway.application.ttl_cache import TtlCache
 from gateway.domain.entities.api_key import Caller
+from gateway.domain.entities.second_factor import (
+    CodeRequired,
+    SignInExpired,
+    WrongCode,
+    WrongLoginCode,
+)
 from gateway.domain.entities.staff import (
     ROLE_SCOPES,
     NoShop,
@@ -28,6 +35,8 @@ from gateway.domain.entities.staff import (
     WrongPassword,
     check_password,
 )
+from shared.kernel.audit_actor import acting_as, current_actor, member_actor
+from shared.kernel.clock import utc_now
 from shared.security.crypto import read_secret_key
 
 log = structlog.get_logger()
@@ -36,6 +45,8 @@ _MAX_PARALLEL_CHECKS = 2
 """Further sign-ins wait here, so that a flood of them cannot take all database connections."""
 SESSION_CACHE_TTL = timedelta(seconds=10)
 """Upper bound on the time a session ended by another process still works in this one."""
+TICKET_TTL = timedelta(minutes=10)
+"""The time between the password and the code in the console."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +55,16 @@ class SignedIn:
 
     session: Session
     token: str = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True, repr=False)
+class _Credentials:
+    email: str
+    tenant: str | None
+    password: str = ""
+    ticket: str | None = None
+    code: str | None
+    """``None`` skips the second step, for a member who is already signed in."""
 
 
 class StaffLogin:
@@ -56,7 +77,9 @@ class StaffLogin:
         pepper: SecretStr,
         *,
         now: Callable[[], float] = monotonic,
+        codes: OneTimeCodes | None = None,
     ) -> None:
+        self._codes = codes
         self._store = store
         self._passwords = passwords
         self._checks = asyncio.Semaphore(_MAX_PARALLEL_CHECKS)
@@ -66,32 +89,57 @@ class StaffLogin:
         )
 
     async def sign_in(
-        self, email: str, password: str, *, tenant: str | None = None, client: str | None = None
+        self,
+        email: str,
+        password: str,
+        *,
+        tenant: str | None = None,
+        client: str | None = None,
+        code: str = "",
     ) -> SignedIn:
         """Open a session in ``tenant`` (a slug), or in the first shop that the password opens.
 
         Args:
             client: the IP address or network whose failed attempts are limited together.
+            code: a TOTP or recovery code, for a member with two-step sign-in.
 
         Raises:
             WrongLogin: address, password or shop is wrong; which one is not revealed.
+            CodeRequired, WrongLoginCode: the password is right, but the code is missing or wrong.
             TooManyLogins: the address or the client is locked for a while.
             PasswordNotSet: the password was set by another shop, and this one has set none.
             NoShop: the password is right, but the member or the shop is inactive.
         """
-        membership = await self._verify(email, password, tenant, client)
-        if membership.password_hash is None:
-            raise PasswordNotSet
-        token = secrets.token_urlsafe(32)
-        session = await self._store.begin(
-            membership.user_id,
-            self._digest(token),
-            tenant=membership.tenant_slug,
-            password_hash=membership.password_hash,
+        given = _Credentials(email=email, password=password, tenant=tenant, code=code)
+        return await self._open_session(await self._verify(given, client))
+
+    async def finish_sign_in(
+        self, email: str, *, tenant: str, ticket: str, code: str, client: str | None = None
+    ) -> SignedIn:
+        """Sign in with the ticket of a `CodeRequired` instead of the password.
+
+        Raises `SignInExpired` for a ticket that is no longer valid, and the errors of `sign_in`.
+        """
+        given = _Credentials(email=email, ticket=ticket, tenant=tenant, code=code)
+        return await self._open_session(await self._verify(given, client))
+
+    async def reauthenticate(
+        self, session: Session, password: str, *, code: str | None = None, client: str | None = None
+    ) -> Membership:
+        """Check a signed-in member's password, and their one-time code unless it is ``None``.
+
+        Raises:
+            WrongPassword, WrongCode, TooManyLogins: attempts are limited as sign-ins are.
+        """
+        given = _Credentials(
+            email=session.email, password=password, tenant=session.tenant_slug, code=code
         )
-        if session is None:
-            raise NoShop
-        return SignedIn(session=session, token=token)
+        try:
+            return await self._verify(given, client)
+        except WrongLogin:
+            raise WrongPassword from None
+        except (CodeRequired, WrongLoginCode):
+            raise WrongCode from None
 
     async def change_password(
         self, session: Session, current: str, new: str, *, client: str | None = None
@@ -103,10 +151,7 @@ class StaffLogin:
             WrongPassword, TooManyLogins: the current one is checked and limited as a sign-in is.
         """
         check_password(new)
-        try:
-            membership = await self._verify(session.email, current, session.tenant_slug, client)
-        except WrongLogin:
-            raise WrongPassword from None
+        membership = await self.reauthenticate(session, current, client=client)
         if not await self._store.replace_password(membership, await self._passwords.hash(new)):
             raise WrongPassword
         self.clear_cache()
@@ -120,7 +165,9 @@ class StaffLogin:
         self, token: str | None, max_age: timedelta = SESSION_CACHE_TTL
     ) -> Session | None:
         """Return the token's session, if it was valid at most ``max_age`` ago."""
-        return await self._sessions.get_newer(self._digest(token), max_age) if token else None
+        return (
+            await self._sessions.get_newer(self.session_digest(token), max_age) if token else None
+        )
 
     def clear_cache(self) -> None:
         """Make changes to members take effect in this process at once."""
@@ -128,9 +175,13 @@ class StaffLogin:
 
     async def sign_out(self, token: str) -> None:
         """End the session, here at once and elsewhere within ten seconds."""
-        digest = self._digest(token)
+        digest = self.session_digest(token)
         await self._store.end(digest)
         await self._sessions.get_newer(digest, timedelta(0))
+
+    def session_digest(self, token: str) -> bytes:
+        """Return the value under which the token's session is stored."""
+        return self._hmac("session", token)
 
     def form_token(self, token: str) -> str:
         """Derive the session's CSRF token, which every state-changing form must send.
@@ -142,30 +193,89 @@ class StaffLogin:
     def is_own_form(self, token: str, given: str | None) -> bool:
         return hmac.compare_digest(self.form_token(token).encode(), (given or "").encode())
 
-    async def _verify(
-        self, email: str, password: str, tenant: str | None, client: str | None
-    ) -> Membership:
+    async def _open_session(self, membership: Membership) -> SignedIn:
+        if membership.password_hash is None:
+            raise PasswordNotSet
+        token = secrets.token_urlsafe(32)
+        with acting_as(member_actor(membership.user_id, membership.name)):
+            session = await self._store.begin(
+                membership.user_id,
+                self.session_digest(token),
+                tenant=membership.tenant_slug,
+                password_hash=membership.password_hash,
+            )
+        if session is None:
+            await self._store.record_failure(membership, NoShop.code)
+            raise NoShop
+        return SignedIn(session=session, token=token)
+
+    async def _verify(self, given: _Credentials, client: str | None) -> Membership:
         async with self._checks:
             try:
-                account = await self._store.find_account(normalize_email(email))
+                account = await self._store.find_account(normalize_email(given.email))
             except BadEmail:
                 account = None
             attempt = LoginAttempt(
-                address=self._hmac("address", email.strip().lower()),
+                address=self._hmac("address", given.email.strip().lower()),
                 user_id=account.id if account else None,
                 client=self._hmac("client", client) if client else None,
             )
             try:
                 await self._store.throttle.charge(attempt)
-                membership = await self._match(account, password, tenant)
-            except (TooManyLogins, WrongLogin) as error:
+                membership = await self._check_password(account, given)
+                await self._check_code(membership, given.code)
+            except CodeRequired:
+                await self._store.throttle.refund(attempt, reset=False)
+                raise
+            except (TooManyLogins, WrongLogin, WrongLoginCode) as error:
                 _log_failure(attempt, error.code)
                 raise
-            # Knowing the password of one shop must not reset the count that protects another's.
-            hashes = {each.password_hash for each in account.memberships} if account else set()
-            reset = hashes <= {membership.password_hash, None}
+            reset = _opens_all_shops(account, membership, with_code=given.code is not None)
             await self._store.throttle.refund(attempt, reset=reset)
             return membership
+
+    async def _check_password(self, account: Account | None, given: _Credentials) -> Membership:
+        memberships = account.memberships if account else ()
+        tried = [each for each in memberships if given.tenant in (None, each.tenant_slug)]
+        if given.ticket is not None:
+            if not tried or not self._is_valid_ticket(tried[0], given.ticket):
+                raise SignInExpired
+            return tried[0]
+        try:
+            return await self._match(account, given.password, given.tenant)
+        except WrongLogin:
+            # Any shop can add any address as a member, and must not learn where its owner is.
+            actor = current_actor() if len(tried) == 1 else replace(current_actor(), address=None)
+            with acting_as(actor):
+                for membership in tried:
+                    await self._store.record_failure(membership, WrongPassword.code)
+            raise
+
+    async def _check_code(self, membership: Membership, code: str | None) -> None:
+        if code is None or not membership.has_second_factor:
+            return
+        if not code:
+            error = CodeRequired()
+            error.tenant = membership.tenant_slug
+            error.ticket = self._ticket(membership, f"{(utc_now() + TICKET_TTL).timestamp():.0f}")
+            raise error
+        if self._codes is None or not await self._codes.consume(
+            membership.tenant_id, membership.user_id, code
+        ):
+            await self._store.record_failure(membership, WrongCode.code)
+            raise WrongLoginCode
+
+    def _ticket(self, membership: Membership, expiry: str) -> str:
+        signed = f"{membership.tenant_id} {membership.user_id} {membership.password_hash} {expiry}"
+        return f"{expiry}.{self._hmac('ticket', signed).hex()}"
+
+    def _is_valid_ticket(self, membership: Membership, ticket: str) -> bool:
+        expiry = ticket.partition(".")[0]
+        return (
+            membership.has_second_factor
+            and hmac.compare_digest(self._ticket(membership, expiry).encode(), ticket.encode())
+            and int(expiry) > utc_now().timestamp()
+        )
 
     async def _match(
         self, account: Account | None, password: str, tenant: str | None
@@ -182,12 +292,18 @@ class StaffLogin:
                 return membership
         raise WrongLogin
 
-    def _digest(self, token: str) -> bytes:
-        return self._hmac("session", token)
-
     def _hmac(self, purpose: str, value: str) -> bytes:
         message = f"{purpose} {value}".encode(errors="replace")
         return hmac.new(self._key, message, hashlib.sha256).digest()
+
+
+def _opens_all_shops(account: Account | None, proven: Membership, *, with_code: bool) -> bool:
+    """Check that a sign-in may reset the failure count, which protects all of their shops."""
+    return all(
+        each.password_hash in (proven.password_hash, None)
+        and (not each.has_second_factor or (with_code and each is proven))
+        for each in (account.memberships if account else ())
+    )
 
 
 def _log_failure(attempt: LoginAttempt, code: str) -> None:

@@ -30,6 +30,7 @@ from gateway.domain.entities.password_link import (
     link_email,
 )
 from gateway.domain.entities.staff import check_password
+from shared.kernel.audit_actor import acting_as, member_actor
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
@@ -171,14 +172,15 @@ class PasswordLinks:
             LinkExpired: the link is unknown, used, revoked or too old.
             BadPassword: the link stays valid.
         """
-        await self.holder(token)  # before the slow hash
+        member = (await self.holder(token)).member  # before the slow hash
         hashed = await self.staff.passwords.hash(check_password(password))
         link = LinkToken.parse(token)
-        async with self.staff.uow(link.tenant_id) as uow:
-            await uow.members.owners()  # the lock that changes of access take first
-            holder = await self._holder(uow, link, consume=True)
-            holder.member.set_password(hashed, at=await uow.now())
-            await uow.commit()
+        with acting_as(member_actor(member.id, member.name)):
+            async with self.staff.uow(link.tenant_id) as uow:
+                await uow.members.owners()  # the lock that changes of access take first
+                holder = await self._holder(uow, link, consume=True)
+                holder.member.set_password(hashed, at=await uow.now())
+                await uow.commit()
         self.staff.on_change()
         await self.staff.accounts.unlock(holder.member.id)
         return holder

@@ -26,10 +26,12 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.numbers import waha_state
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.view import CurrentView, get_view
+from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.translations import _
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import console_session, has_simulator
+from shared.kernel.audit_actor import ActorKind
 from shared.kernel.clock import utc_now
 
 public = APIRouter(include_in_schema=False)
@@ -75,6 +77,7 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
     if not may_sign_in(request):
         raise TlsRequired
     check_origin(request)
+    attribute_to_visitor(request, ActorKind.OPERATOR)  # only the operator has the set-up link
     container = get_container(request)
     with (
         errors_by_field(),

@@ -1,0 +1,127 @@
+"""TOTP secrets, encrypted with the shop's key, and recovery codes in PostgreSQL."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+from typing import Final
+
+from sqlalchemy import (
+    ColumnElement,
+    LargeBinary,
+    Update,
+    any_,
+    delete,
+    func,
+    literal,
+    select,
+    update,
+)
+from sqlalchemy.dialects.postgresql import insert
+
+from commerce_agent.domain.value_objects.ids import UserId
+from gateway.application.ports.second_factors import SecondFactor
+from gateway.infrastructure.persistence.tables import login_sessions
+from gateway.infrastructure.persistence.tables import second_factors as factors
+from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.unit_of_work import Transaction
+
+_SET_UP_TIME: Final = timedelta(hours=1)
+_COLUMN: Final = {"table": "second_factors", "column": "secret_ciphertext"}
+
+
+class SqlSecondFactors:
+    """Implements `SecondFactors`."""
+
+    def __init__(self, database: Database, ciphers: TenantCiphers) -> None:
+        self._database = database
+        self._ciphers = ciphers
+
+    async def find(self, tenant_id: TenantId, member_id: UserId) -> SecondFactor | None:
+        cipher = await self._ciphers.of(tenant_id)
+        query = select(factors, func.platform_now().label("now")).where(
+            factors.c.tenant_id == tenant_id, factors.c.member_id == member_id
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).one_or_none()
+        if row is None or (row.confirmed_at is None and row.now - row.created_at > _SET_UP_TIME):
+            return None
+        return SecondFactor(
+            tenant_id=tenant_id,
+            member_id=member_id,
+            secret=cipher.open(row.secret_ciphertext, row=member_id, **_COLUMN),
+            is_confirmed=row.confirmed_at is not None,
+            recovery_codes_left=len(row.recovery_digests),
+            created_at=row.created_at,
+            read_at=row.now,
+        )
+
+    async def start(self, tenant_id: TenantId, member_id: UserId, secret: str) -> bool:
+        sealed = (await self._ciphers.of(tenant_id)).seal(secret, row=member_id, **_COLUMN)
+        statement = (
+            insert(factors)
+            .values(tenant_id=tenant_id, member_id=member_id, secret_ciphertext=sealed)
+            .on_conflict_do_update(
+                index_elements=["tenant_id", "member_id"],
+                set_={"secret_ciphertext": sealed, "created_at": func.platform_now()},
+                where=factors.c.confirmed_at.is_(None),
+            )
+            .returning(factors.c.member_id)
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            stored = await tx.connection.scalar(statement)
+            await tx.commit()
+        return stored is not None
+
+    async def confirm(
+        self, factor: SecondFactor, step: int, recovery: Sequence[bytes], *, keep_session: bytes
+    ) -> bool:
+        confirm = (
+            update(factors)
+            .where(_row_of(factor), factors.c.confirmed_at.is_(None))
+            .values(confirmed_at=func.platform_now(), last_step=step, recovery_digests=recovery)
+        )
+        end_sessions = delete(login_sessions).where(
+            login_sessions.c.tenant_id == factor.tenant_id,
+            login_sessions.c.user_id == factor.member_id,
+            login_sessions.c.digest != keep_session,
+        )
+        async with Transaction(self._database, factor.tenant_id) as tx:
+            if not (await tx.connection.execute(confirm)).rowcount:
+                return False
+            await tx.connection.execute(end_sessions)
+            await tx.commit()
+        return True
+
+    async def use_step(self, factor: SecondFactor, step: int) -> bool:
+        use = update(factors).where(factors.c.last_step < step).values(last_step=step)
+        return await self._update(factor, use)
+
+    async def use_recovery_code(self, factor: SecondFactor, digest: bytes) -> bool:
+        given, stored = literal(digest, LargeBinary), factors.c.recovery_digests
+        use = update(factors).where(given == any_(stored))
+        remaining = func.array_remove(stored, given)
+        return await self._update(factor, use.values(recovery_digests=remaining))
+
+    async def replace_recovery_codes(self, factor: SecondFactor, recovery: Sequence[bytes]) -> bool:
+        return await self._update(factor, update(factors).values(recovery_digests=recovery))
+
+    async def remove(self, factor: SecondFactor) -> None:
+        async with Transaction(self._database, factor.tenant_id) as tx:
+            await tx.connection.execute(delete(factors).where(_row_of(factor)))
+            await tx.commit()
+
+    async def _update(self, factor: SecondFactor, statement: Update) -> bool:
+        async with Transaction(self._database, factor.tenant_id) as tx:
+            result = await tx.connection.execute(statement.where(_row_of(factor)))
+            await tx.commit()
+        return result.rowcount == 1
+
+
+def _row_of(factor: SecondFactor) -> ColumnElement[bool]:
+    """Match the factor's row only while it holds the secret that was read."""
+    return (
+        (factors.c.tenant_id == factor.tenant_id)
+        & (factors.c.member_id == factor.member_id)
+        & (factors.c.created_at == factor.created_at)
+    )

@@ -1,0 +1,109 @@
+"""The old and new values of an audit log entry, as people read them."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Final
+from zoneinfo import ZoneInfo
+
+from babel.dates import get_day_names
+
+from gateway.domain.entities.audit_entry import AuditEntry
+from gateway.interface.console.audit_log.labels import FIELDS, VALUES
+from gateway.interface.console.formatting import money_in, number, words
+from gateway.interface.i18n.translations import _, current_language
+
+_MONEY_FIELDS: Final = frozenset(
+    {"price", "amount", "amount_off", "max_discount", "min_spend", "shipping_fee", "limit"}
+    | {"fee", "fee_per_kg", "flat_fee", "service_fee", "free_from", "spent"}
+)
+_CODED_FIELDS: Final = frozenset({"role", "sees", "status", "methods", "agent_rights", "outside"})
+_CONTAINERS: Final = frozenset(
+    {"profile", "selling", "service", "tax", "delivery", "payment_settings", "discount"}
+)
+"""Columns that only group their fields, and so need no place in a label."""
+
+
+@dataclass(frozen=True, slots=True)
+class ChangeLine:
+    """An empty text stands for no value."""
+
+    label: str
+    old: str
+    new: str
+
+
+def change_lines(entry: AuditEntry, currency: str, zone: ZoneInfo) -> list[ChangeLine]:
+    """List what changed. For something added or deleted, only the values that were recorded."""
+    values = _Formatter(entry.details.get("currency", currency), zone)
+    lines = []
+    for change in entry.changes:
+        name = change.field.rpartition(".")[2]
+        old, new = values.format(name, change.old), values.format(name, change.new)
+        if not change.hidden:
+            lines.append(ChangeLine(_label(change.field), old, new))
+        elif entry.action.endswith(".updated"):
+            lines.append(ChangeLine(_label(change.field), "", _("Changed (not shown)")))
+    return lines
+
+
+def _label(field: str) -> str:
+    first, *rest = field.split(".")
+    parts = rest if rest and first in _CONTAINERS else [first, *rest]
+    return ": ".join(_(FIELDS[each]) if each in FIELDS else words(each) for each in parts)
+
+
+@dataclass(frozen=True, slots=True)
+class _Formatter:
+    currency: str
+    zone: ZoneInfo
+
+    def format(self, name: str, value: Any) -> str:
+        match value:
+            case None:
+                return ""
+            case bool():
+                return _("Yes") if value else _("No")
+            case int() | float():
+                return self._number(name, value)
+            case {"amount": int(amount), "currency": str(currency)}:
+                return money_in(amount, currency)
+            case dict():
+                keys = sorted(value, key=lambda key: key != "name")
+                return ", ".join(self._part(key, value[key]) for key in keys if value[key])
+            case list() if name == "week":
+                return _opening_hours(value)
+            case list():
+                separator = "\n" if any(isinstance(each, dict | list) for each in value) else ", "
+                return separator.join(self.format(name, each) for each in value)
+            case _:
+                return self._text(name, value)
+
+    def _part(self, name: str, value: Any) -> str:
+        text = self.format(name, value)
+        return text if isinstance(value, str | dict | list) else f"{_label(name)} {text}"
+
+    def _number(self, name: str, value: float) -> str:
+        if name in _MONEY_FIELDS:
+            return money_in(int(value), self.currency)
+        return f"{number(value / 100)}%" if name.endswith("basis_points") else number(value)
+
+    def _text(self, name: str, value: str) -> str:
+        if name.endswith("_at"):
+            return f"{datetime.fromisoformat(value).astimezone(self.zone):%d/%m/%Y %H:%M}"
+        if name in _CODED_FIELDS:
+            return _(VALUES[value]) if value in VALUES else words(value)
+        return value
+
+
+def _opening_hours(week: list[list[list[int]]]) -> str:
+    """Format each day's shifts, which are stored as minutes since midnight."""
+    names = get_day_names("abbreviated", locale=current_language.get().value)
+    return "\n".join(
+        f"{names[day]} {_clock(opens)}–{_clock(closes)}"
+        for day, shifts in enumerate(week)
+        for opens, closes in shifts
+    )
+
+
+def _clock(minutes: int) -> str:
+    return f"{minutes // 60:02}:{minutes % 60:02}"

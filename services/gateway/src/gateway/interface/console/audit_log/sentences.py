@@ -1,0 +1,93 @@
+"""Audit log entries as sentences in the reader's language."""
+
+from typing import Final
+
+from gateway.domain.entities.audit_entry import AuditCategory, AuditEntry
+from gateway.interface.console.formatting import money_in, words
+from gateway.interface.i18n.translations import N_, _
+from shared.kernel.audit_actor import ActorKind, AuditActor, Via
+
+CATEGORIES: Final = {
+    AuditCategory.SIGN_INS: N_("Sign-ins"),
+    AuditCategory.MEMBERS: N_("Team"),
+    AuditCategory.KEYS: N_("API keys"),
+    AuditCategory.SETTINGS: N_("Settings"),
+    AuditCategory.PRICES: N_("Prices"),
+    AuditCategory.DISCOUNTS: N_("Vouchers and discounts"),
+    AuditCategory.PAYMENTS: N_("Payments and refunds"),
+}
+ACTIONS: Final = {
+    "session.created": N_("%(name)s signed in."),
+    "password_link.created": N_("%(actor)s made a password link for %(name)s."),
+    "two_factor.enabled": N_("%(name)s turned on two-step sign-in."),
+    "two_factor.disabled": N_("%(actor)s turned off two-step sign-in for %(name)s."),
+    "recovery_code.used": N_("A recovery code of %(name)s was used."),
+    "recovery_code.renewed": N_("%(name)s made new recovery codes."),
+    "payment.recorded": N_("%(actor)s recorded a payment of %(amount)s for order %(name)s."),
+    "payment.reversed": N_("%(actor)s reversed a payment of %(amount)s for order %(name)s."),
+    "refund.requested": N_("%(actor)s requested a refund of %(amount)s for order %(name)s."),
+    "refund.recorded": N_("%(actor)s recorded a refund of %(amount)s for order %(name)s."),
+    "refund.completed": N_("The provider refunded %(amount)s for order %(name)s."),
+    "refund.dropped": N_("The requested refund of %(amount)s for order %(name)s was not made."),
+}
+_FAILURES: Final = {
+    "wrong_password": N_("Somebody entered a wrong password for %(name)s."),
+    "wrong_code": N_("Somebody entered the right password but a wrong code for %(name)s."),
+    "no_shop": N_("%(name)s tried to sign in, but has no access."),
+}
+_VERBS: Final = {
+    "created": N_("%(actor)s added %(thing)s."),
+    "updated": N_("%(actor)s changed %(thing)s."),
+    "deleted": N_("%(actor)s deleted %(thing)s."),
+}
+THINGS: Final = {
+    "member": N_("the team member %(name)s"),
+    "api_key": N_("the API key “%(name)s”"),
+    "signing_secret": N_("the signing secret of job callbacks"),
+    "shop": N_("the shop %(name)s"),
+    "tax": N_("the tax and service charge"),
+    "delivery": N_("the delivery zones and couriers"),
+    "payment_methods": N_("the payment methods"),
+    "payment_account": N_("the payment account “%(name)s”"),
+    "channel": N_("the WhatsApp number “%(name)s”"),
+    "model": N_("the AI model “%(name)s”"),
+    "prompt": N_("the prompt template “%(name)s”"),
+    "agent": N_("the job agent “%(name)s”"),
+    "budget": N_("the AI budget"),
+    "webhook": N_("the webhook to %(name)s"),
+    "notification": N_("the customer notification “%(name)s”"),
+    "price": N_("the price of %(name)s"),
+    "product_options": N_("the options of %(name)s"),
+    "voucher": N_("the voucher %(name)s"),
+    "order_discount": N_("the discount or shipping fee of order %(name)s"),
+}
+_ACTORS: Final = {
+    ActorKind.API_KEY: N_("The API key “%(name)s”"),
+    ActorKind.OPERATOR: N_("The server's operator"),
+    ActorKind.ANONYMOUS: N_("Somebody"),
+    ActorKind.SYSTEM: N_("The system"),
+}
+_VIA: Final = {
+    Via.CONSOLE: N_("in the console"),
+    Via.API: N_("through the API"),
+    Via.MCP: N_("through MCP"),
+    Via.CLI: N_("on the command line"),
+}
+
+
+def sentence(entry: AuditEntry) -> str:
+    """Say who did what. An action without a text of its own is named by its code."""
+    details, verb = entry.details, entry.action.partition(".")[2]
+    name = entry.subject or _("(draft)")
+    actor = _(_ACTORS.get(entry.actor.kind, "%(name)s"), name=entry.actor.name)
+    if text := _FAILURES.get(details.get("reason", "")) or ACTIONS.get(entry.action):
+        amount = money_in(details["amount"], details["currency"]) if "amount" in details else ""
+        return _(text, actor=actor, name=name, amount=amount)
+    known = THINGS.get(entry.kind)
+    thing = _(known, name=name) if known else f"{words(entry.kind)} {entry.subject}".strip()
+    return _(_VERBS.get(verb, _VERBS["updated"]), actor=actor, thing=thing)
+
+
+def origin(actor: AuditActor) -> list[str]:
+    """Say how and from where the actor came."""
+    return [part for part in (actor.via and _(_VIA[actor.via]), actor.address) if part]

@@ -1,0 +1,84 @@
+"""The console page on which members manage their own two-step sign-in."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Annotated
+
+from fastapi import Form, Response
+from pydantic import BaseModel, Field
+
+from gateway.domain.entities.second_factor import WrongCode
+from gateway.domain.entities.staff import WrongPassword
+from gateway.interface.console.access import client_address_of, cookie_name
+from gateway.interface.console.forms import done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console/account/two-factor")
+
+
+class PasswordAndCodeForm(BaseModel):
+    """Not a `FormModel`, which would strip the spaces around a password."""
+
+    password: str = Field(max_length=1000)
+    code: str = Field(max_length=50)
+
+
+Proof = Annotated[PasswordAndCodeForm, Form()]
+
+
+@router.get("")
+async def two_factor_page(view: CurrentView) -> Response:
+    """Show a started set-up again: a phone may reload the page after a visit to the app."""
+    two_factor = await view.container.two_factor.status(view.session.session)
+    return _uncached(await view.page("console/two_factor/page.html", two_factor=two_factor))
+
+
+@router.post("/start")
+async def start(view: CurrentView) -> Response:
+    await view.container.two_factor.start(view.session.session)
+    return done(reload=True)
+
+
+@router.post("/enable")
+async def enable(view: CurrentView, form: Proof) -> Response:
+    token, client = view.request.cookies[cookie_name(view.request)], client_address_of(view.request)
+    with _field_errors():
+        codes = await view.container.two_factor.enable(
+            view.session.session, token, **form.model_dump(), client=client
+        )
+    return _recovery_codes(view, codes)
+
+
+@router.post("/recovery-codes")
+async def renew_recovery_codes(view: CurrentView, form: Proof) -> Response:
+    with _field_errors():
+        codes = await view.container.two_factor.renew_recovery_codes(
+            view.session.session, **form.model_dump(), client=client_address_of(view.request)
+        )
+    return _recovery_codes(view, codes)
+
+
+@router.post("/disable")
+async def disable(view: CurrentView, form: Proof) -> Response:
+    with _field_errors():
+        await view.container.two_factor.disable(
+            view.session.session, **form.model_dump(), client=client_address_of(view.request)
+        )
+    return done(_("Two-step sign-in is off."), reload=True)
+
+
+@contextmanager
+def _field_errors() -> Iterator[None]:
+    with errors_on("password", WrongPassword), errors_on("code", WrongCode):
+        yield
+
+
+def _recovery_codes(view: View, codes: list[str]) -> Response:
+    return _uncached(view.fragment("console/two_factor/recovery_codes.html", codes=codes))
+
+
+def _uncached(response: Response) -> Response:
+    response.headers["cache-control"] = "no-store"
+    return response

@@ -1,0 +1,58 @@
+"""A new table or column cannot be added without a decision about the audit log."""
+
+import re
+
+from gateway.interface.console.audit_log.sentences import ACTIONS, THINGS
+
+NOT_AUDITED = {
+    # conversations and customers, which the log must not hold
+    "conversations", "conversation_labels", "customers", "customer_aliases", "drafts", "messages",
+    "message_anomalies", "notes", "participants", "sends", "follow_ups", "turns", "turn_steps",
+    "broadcasts", "broadcast_recipients", "simulator_customers", "simulator_messages",
+    # everyday work and content, with no effect on access or money
+    "labels", "quick_replies", "search_synonyms", "whatsapp_templates", "alert_preferences",
+    "push_subscriptions", "knowledge_entries", "knowledge_passages", "knowledge_questions",
+    "knowledge_terms", "knowledge_uploads", "tickets", "ticket_boards", "ticket_comments",
+    "ticket_events", "ticket_numbers", "ticket_templates", "jobs", "job_attempts", "job_batches",
+    # histories of their own; the payment or price that results is audited
+    "order_lines", "order_numbers", "stock_movements", "ledger_entries", "payment_events",
+    "payment_proofs", "sandbox_payments", "reconciliations", "import_runs", "voucher_misses",
+    # the platform's bookkeeping
+    "audit_log", "alert_senders", "dead_letters", "domain_events", "early_events", "embeddings",
+    "idempotency_keys", "inbox_events", "llm_usage", "queue_messages", "removed_job_usage",
+    "report_changes", "report_facts", "report_totals", "webhook_attempts", "webhook_deliveries",
+}  # fmt: skip
+
+TRIGGERS = """
+    SELECT tgrelid::regclass::text AS name, pg_get_triggerdef(oid) AS definition
+    FROM pg_trigger WHERE tgname LIKE 'audit%'
+"""
+COLUMNS = """
+    SELECT table_name, array_agg(column_name::text) FROM information_schema.columns
+    WHERE table_schema = 'public' GROUP BY 1
+"""
+
+
+async def test_every_table_of_a_shop_is_audited_or_listed_here(gateway_db):
+    tables = {name for name, columns in await gateway_db.fetch(COLUMNS) if "tenant_id" in columns}
+    audited = {row["name"] for row in await gateway_db.fetch(TRIGGERS)}
+
+    assert tables - audited - NOT_AUDITED == set(), "see docs/architecture/audit-log.md"
+    assert not audited & NOT_AUDITED
+
+
+async def test_a_trigger_on_some_columns_names_all_others_as_ignored(gateway_db):
+    columns, checked = dict(map(tuple, await gateway_db.fetch(COLUMNS))), set()
+    for table, definition in await gateway_db.fetch(TRIGGERS):
+        if "UPDATE OF" in definition and "audit_row" in definition and "'*'" not in definition:
+            assert set(columns[table]) - set(re.findall(r"\w+", definition)) == set(), table
+            checked.add(table)
+
+    assert checked >= {"memberships", "api_keys", "channels", "webhook_endpoints"}
+
+
+async def test_every_trigger_has_a_sentence_in_the_console(gateway_db):
+    definitions = " ".join(row["definition"] for row in await gateway_db.fetch(TRIGGERS))
+
+    assert set(re.findall(r"audit_row\('(\w+)'", definitions)) - THINGS.keys() == set()
+    assert set(re.findall(r"audit_member_event\('([\w.]+)'", definitions)) - ACTIONS.keys() == set()
