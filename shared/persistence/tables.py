@@ -68,6 +68,7 @@ tenants = Table(
     Column("ai_paused_by", Text),
     Column("checking_model", Text),
     Column("delivery", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("custom_tools", JSONB, nullable=False, server_default=text("'[]'")),
     CheckConstraint("status in ('active', 'suspended')", name="status"),
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),
 )

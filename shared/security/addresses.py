@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 
 from shared.kernel.errors import Forbidden
 
+_MAX_URL_LENGTH = 2000
 _NAT64 = ip_network("64:ff9b::/96")
 
 
@@ -52,6 +53,18 @@ class AllowedHosts:
         except ValueError:  # a malformed URL is the caller's to report
             return None
         return None
+
+
+def is_plain_url(url: str) -> bool:
+    """Check that a URL is well-formed HTTP or HTTPS, in ASCII and without credentials."""
+    if len(url) > _MAX_URL_LENGTH or not url.isascii() or not url.isprintable() or " " in url:
+        return False
+    try:
+        parts = urlsplit(url)
+        host, _ = parts.hostname, parts.port
+    except ValueError:
+        return False
+    return parts.scheme in ("http", "https") and bool(host) and parts.username is None
 
 
 def _literal_addresses(host: str) -> list[str]:

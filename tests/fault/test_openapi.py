@@ -202,6 +202,7 @@ async def everything(house: House) -> Mapping[str, str]:
         "entry_id": entry["id"],
         "whatsapp_template_id": str(new_id()),
         "question_id": str(new_id()),
+        "tool_id": str(new_id()),  # a tool that exists would be called
         "device_id": str(new_id()),
         "key_id": "abcdefghijkl",  # a key that exists would be the one that asks
         "follow_up_id": str(new_id()),

@@ -12,6 +12,7 @@ from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
 from tests.mutants.sending_mutants import SENDING
 from tests.mutants.shipping_mutants import SHIPPING
+from tests.mutants.tool_mutants import CUSTOM_TOOLS
 from tests.mutants.turn_mutants import TURN
 
 AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
@@ -24,6 +25,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Money and stock", MONEY),
     ("Vouchers", DISCOUNTS),
     ("Shipping", SHIPPING),
+    ("Custom tools", CUSTOM_TOOLS),
     ("Between tenants", TENANCY),
     ("Webhooks and other input", DOORS),
 )

@@ -27,6 +27,7 @@ class Reply:
     status: int = 204
     headers: Mapping[str, str] = field(default_factory=dict)
     slowly: bool = False
+    body: bytes = b""
 
 
 @dataclass(frozen=True)
@@ -124,6 +125,7 @@ class Receiver:
             await writer.drain()
             await asyncio.sleep(0.1)
         told = "".join(f"{name}: {value}\r\n" for name, value in reply.headers.items())
-        head = f"HTTP/1.1 {reply.status} Told\r\nconnection: close\r\ncontent-length: 0\r\n"
-        writer.write(f"{head}{told}\r\n".encode())
+        length = f"content-length: {len(reply.body)}\r\n"
+        head = f"HTTP/1.1 {reply.status} Told\r\nconnection: close\r\n{length}"
+        writer.write(f"{head}{told}\r\n".encode() + reply.body)
         await writer.drain()

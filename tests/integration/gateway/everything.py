@@ -5,13 +5,25 @@ import json
 from typing import Any
 
 import httpx2
+import orjson
 
+from commerce_agent.domain.services.custom_tools.schema import parse_schema
 from commerce_agent.domain.value_objects.adjustments import Discount
+from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import discount_row
+from commerce_agent.infrastructure.persistence.tenants.custom_tools import custom_tools_row
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import Shop, a_shop
 from tests.support.postgres import TestDatabase
 from tests.support.rows import a_payment
+
+TOOL = {
+    "name": "xx",
+    "description": "X",
+    "url": "https://tool.example",
+    "parameters": {"type": "object", "properties": {"x": {"type": "string"}}, "required": ["x"]},
+}
+"""Its required argument keeps a test call with an empty body from being sent."""
 
 BODIES: dict[str, Any] = {
     "/current/language": {"language": None},
@@ -109,6 +121,8 @@ BODIES: dict[str, Any] = {
     "/register": {"pin": "246810"},
     "/pairing-code": {"phone": "+628123456789"},
     "/passkey": {"id": "X", "rawId": "X", "response": {}},
+    "/tools": TOOL,
+    "/tools/{tool_id}": TOOL,
     "/webhook-endpoints": {"url": "https://example.com"},
     "/replay": {"since": "2026-01-01T00:00:00Z"},
     "/sessions": {"email": "x@example.com", "password": "X"},
@@ -209,6 +223,15 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "INSERT INTO broadcasts (tenant_id, id, channel_id, name, text, created_by)"
         " VALUES ($1, $2, $3, 'rahasia', 'rahasia', 'Ani')",
         *(shop.id, ids["broadcast"], shop.channel_id),
+    )
+    definition = ToolDefinition(
+        **TOOL | {"name": "rahasia", "parameters": parse_schema(TOOL["parameters"])}
+    )
+    tool = CustomTool(id=new_id(), definition=definition, secret_ciphertext=b"x")
+    ids["tool"] = str(tool.id)
+    await gateway_db.execute(
+        "UPDATE tenants SET custom_tools = $2 WHERE id = $1",
+        *(shop.id, orjson.dumps(custom_tools_row([tool])).decode()),
     )
     ids["whatsapp_template"] = str(new_id())
     await gateway_db.execute(
@@ -339,6 +362,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "batch_id": ids["batch"],
         "delivery_id": ids["delivery"],
         "endpoint_id": ids["endpoint"],
+        "tool_id": ids["tool"],
         "name": "rahasia",
         "type": "main",
         "product_id": ids["product"],

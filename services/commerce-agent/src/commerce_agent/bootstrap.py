@@ -32,6 +32,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
+from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
@@ -74,6 +75,7 @@ from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
 from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
+from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.email.smtp import SmtpMailer
 from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
@@ -328,6 +330,8 @@ async def _open_agent(
             publisher = BreakerStatusPublisher(cache, models.circuits, "commerce-agent")
             await opened.enter_async_context(publisher.kept())
         couriers = await opened.enter_async_context(aclosing(HttpCourierGateways.of(settings)))
+        endpoints = HttpToolEndpoints(settings.security.outbound_allow_hosts)
+        opened.push_async_callback(endpoints.aclose)
         uow = partial(SqlUnitOfWork, database)
         media = open_media(settings.http.media_dir, settings.bucket)
         yield shop_agent(
@@ -339,6 +343,7 @@ async def _open_agent(
             embedder=embedder,
             shipping=ShippingService(uow, DeliverySettings(uow, keys, couriers)),
             media=media,
+            tool_caller=CustomToolCaller(uow, keys, endpoints),
         )
 
 
@@ -351,6 +356,7 @@ def shop_agent(
     embedder: Embedder | None = None,
     shipping: ShippingService | None = None,
     media: MediaStore | None = None,
+    tool_caller: CustomToolCaller | None = None,
 ) -> ShopAgent:
     """Build the agent and its tools. ``build_runner`` creates the loop that calls the model."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, database)
@@ -371,6 +377,7 @@ def shop_agent(
         map_links=HttpMapLinkResolver(),
         stock_requests=StockRequestService(uow, conversations.announcements),
         shipping=shipping,
+        tool_caller=tool_caller,
         knowledge=KnowledgeTools(
             KnowledgeSearch(SqlKnowledgeIndex(database), semantic),
             QuestionService(uow, conversations.announcements),

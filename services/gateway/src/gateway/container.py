@@ -36,6 +36,8 @@ from commerce_agent.application.services.conversations.conversation_service impo
     ConversationService,
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
 from commerce_agent.application.services.discounts.voucher_service import VoucherService
@@ -207,6 +209,8 @@ class WebhookServices:
     webhook_secrets: WebhookSecrets
     cloud_webhook_access: WebhookAccess = added_service()
     cloud_setup: CloudSetup = added_service()
+    custom_tools: CustomToolService = added_service()
+    tool_caller: CustomToolCaller = added_service()
 
 
 @dataclass(frozen=True, kw_only=True)

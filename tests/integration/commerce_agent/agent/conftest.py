@@ -1,7 +1,7 @@
 """A coffee shop with the real agent over the real database; a test chooses only the model."""
 
 from collections.abc import AsyncIterator, Callable, Mapping
-from contextlib import AbstractAsyncContextManager, asynccontextmanager
+from contextlib import AbstractAsyncContextManager, aclosing, asynccontextmanager
 from functools import partial
 from pathlib import Path
 from typing import Any, TypeAlias
@@ -12,8 +12,10 @@ from commerce_agent.application.services.catalogue.product_service import Produc
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
+from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
 from commerce_agent.bootstrap import assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
+from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
@@ -77,7 +79,10 @@ def open_shop(
             conversation=chat_settings(),
             http=HttpSettings(media_dir=media_dir),
         )
-        async with open_queue_runtime(settings) as work:
+        async with (
+            open_queue_runtime(settings) as work,
+            aclosing(HttpToolEndpoints(["127.0.0.1"])) as endpoints,
+        ):
             keys, cache = KeyRing(rows.MASTER_KEY), MemoryCache()
             uow = partial(SqlUnitOfWork, work.database)
             if before is None:
@@ -102,6 +107,7 @@ def open_shop(
                 SqlLLMSettingsSource(work.database, keys),
                 partial(CRMLangGraphRunner, caller),
                 shipping=sandbox_shipping(work.database, keys),
+                tool_caller=CustomToolCaller(uow, keys, endpoints),
             )
             servers = FakeServers()
             yield Desk(

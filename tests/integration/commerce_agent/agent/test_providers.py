@@ -20,9 +20,12 @@ from commerce_agent.application.ports.shop_agent import (
     HistoryMessage,
     ModelResponseStep,
 )
+from commerce_agent.domain.services.custom_tools.schema import parse_schema
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
+from shared.kernel.ids import new_id
 from shared.security.addresses import AllowedHosts
 from shared.security.outbound import safe_transport
 from shared.security.transport import CheckedTransport
@@ -59,6 +62,25 @@ async def shop(provider: Provider) -> AsyncIterator[AgentShop]:
         factory=factory,
     )
     await factory.aclose()
+
+
+async def test_a_custom_tools_schema_is_sent_last_and_unchanged(
+    provider: Provider, shop: AgentShop
+) -> None:
+    days = {"type": "array", "items": {"type": "string", "format": "date"}}
+    schema = parse_schema({"type": "object", "properties": {"days": days}})
+    definition = ToolDefinition(name="book", description="Book.", url="", parameters=schema)
+    tool = CustomTool(id=new_id(), definition=definition, secret_ciphertext=b"")
+    provider.llm.script(Say("Halo Kak."), Say("Halo Kak."))
+
+    await shop.run(shop.journal("halo"))
+    shop.turn = replace(shop.turn, shop=replace(shop.turn.shop, custom_tools=(tool,)))
+    await shop.run(shop.journal("halo"))
+
+    without, with_tool = (request.body for request in provider.llm.requests)
+    *built_in, custom = with_tool["tools"]
+    assert with_tool | {"tools": built_in} == without
+    assert schema in orjson.dumps(custom).decode()
 
 
 async def test_a_whole_turn_with_tools_and_a_repair(provider: Provider, shop: AgentShop) -> None:

@@ -7,7 +7,7 @@ import pytest
 from tests.integration.gateway.console.conftest import INDONESIAN, console_member, field_errors
 
 URL = "/console/settings"
-PAGES = ("team", "notifications", "labels", "quick-replies", "api-keys", "webhooks")
+PAGES = ("team", "notifications", "labels", "quick-replies", "api-keys", "webhooks", "tools")
 HOSTILE = '"><b>x'
 
 

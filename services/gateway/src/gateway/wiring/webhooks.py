@@ -4,6 +4,9 @@ from datetime import timedelta
 from functools import partial
 
 from commerce_agent.application.services.channels.cloud_setup import CloudSetup
+from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
+from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebhookEndpoints
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
@@ -31,13 +34,14 @@ def build_webhooks(
     settings, database = resources.settings, resources.database
     endpoints = SqlEndpointSource(webhook_database, resources.keys)
     graph = GraphClients(resources.keys, settings.outbound_hosts, _META_TIMEOUT)
+    uow = partial(SqlUnitOfWork, database)
+    tool_endpoints = HttpToolEndpoints(settings.security.outbound_allow_hosts)
+    database.on_close(tool_endpoints.aclose)
     return WebhookServices(
         inbox=inbox,
         webhook_access=WebhookAccess(endpoints),
         cloud_webhook_access=WebhookAccess(endpoints, scheme=META_SIGNATURE),
-        cloud_setup=CloudSetup(
-            partial(SqlUnitOfWork, database), resources.keys, GraphCloudNumbers(graph)
-        ),
+        cloud_setup=CloudSetup(uow, resources.keys, GraphCloudNumbers(graph)),
         payment_webhook_access=PaymentWebhookAccess(
             StoredPaymentEndpoints(
                 partial(SqlUnitOfWork, webhook_database),
@@ -50,4 +54,6 @@ def build_webhooks(
             database, resources.keys, AllowedHosts(settings.security.outbound_allow_hosts)
         ),
         webhook_secrets=SqlWebhookSecrets(database, resources.keys),
+        custom_tools=CustomToolService(uow, resources.keys, tool_endpoints),
+        tool_caller=CustomToolCaller(uow, resources.keys, tool_endpoints),
     )

@@ -18,6 +18,7 @@ from commerce_agent.domain.value_objects.block import Block as Block
 from commerce_agent.domain.value_objects.block import Question as Question
 from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.facts import NO_FACTS, TurnFacts
 from commerce_agent.domain.value_objects.facts import Fact as Fact
@@ -87,6 +88,8 @@ class ShopInfo:
     payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
     opening_hours: BusinessHours = field(default_factory=BusinessHours)
+    custom_tools: tuple[CustomTool, ...] = ()
+    """The shop's own tools that are switched on."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

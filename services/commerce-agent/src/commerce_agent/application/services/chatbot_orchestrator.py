@@ -6,6 +6,7 @@ from typing import Protocol
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
 from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import ToolExecutor
+from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL, CustomToolExecutor
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.customers import CustomerTools
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
@@ -30,6 +31,7 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
+from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
@@ -38,6 +40,7 @@ from commerce_agent.application.services.payments.payment_service import Payment
 from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.services.shipping.offer import NoShippingRate
+from commerce_agent.domain.value_objects.custom_tool import CustomToolNotFound
 from llm_worker.application.ports.llm_settings import (
     LLMSettingsSource,
     TenantLLMSettings,
@@ -76,6 +79,7 @@ class ChatbotOrchestrator:
         knowledge: KnowledgeTools | None = None,
         stock_requests: StockRequestService | None = None,
         shipping: ShippingService | None = None,
+        tool_caller: CustomToolCaller | None = None,
     ) -> None:
         self._llm_settings = setups
         self._catalogue = CatalogueTools(
@@ -99,6 +103,7 @@ class ChatbotOrchestrator:
         self._overview = SaleOverview(customer_orders, products)
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
+        self._custom = CustomToolExecutor(tool_caller) if tool_caller else _no_custom_tools
         self._knowledge = knowledge or KnowledgeTools()
         self._runner = build_runner(self._register_tool_executors())
 
@@ -118,6 +123,7 @@ class ChatbotOrchestrator:
         return {
             SALE_OVERVIEW: self._overview,
             CURRENT_ORDERS: self._current_orders,
+            CALL_CUSTOM_TOOL: self._custom,
             "search_products": self._catalogue.search_products,
             "get_product_details": self._catalogue.get_product_details,
             "check_stock": self._catalogue.check_stock,
@@ -151,3 +157,7 @@ class ChatbotOrchestrator:
 
 async def _no_rates(*_: object, **__: object) -> None:
     raise NoShippingRate
+
+
+async def _no_custom_tools(*_: object, **__: object) -> None:
+    raise CustomToolNotFound

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from enum import StrEnum
 from urllib.parse import urlsplit
+from uuid import UUID
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from commerce_agent.domain.events.tenant_events import (
@@ -21,6 +22,13 @@ from commerce_agent.domain.services.shipping.rules import DeliveryRules
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.currency import currency as read_currency
+from commerce_agent.domain.value_objects.custom_tool import (
+    MAX_TOOLS,
+    CustomTool,
+    CustomToolNotFound,
+    ToolNameTaken,
+    TooManyTools,
+)
 from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES, FollowUpRules
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
@@ -149,6 +157,7 @@ class Tenant(Aggregate):
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
     follow_ups: FollowUpRules = field(default_factory=lambda: DEFAULT_RULES)
     payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
+    custom_tools: tuple[CustomTool, ...] = ()
 
     @classmethod
     def create(
@@ -249,6 +258,32 @@ class Tenant(Aggregate):
             self.payment_settings = settings
             fields = ("payment_settings",)
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
+
+    def get_tool(self, tool_id: UUID) -> CustomTool:
+        """Return a custom tool. Raises `CustomToolNotFound`."""
+        for tool in self.custom_tools:
+            if tool.id == tool_id:
+                return tool
+        raise CustomToolNotFound
+
+    def save_tool(self, tool: CustomTool, *, at: datetime) -> None:
+        """Add or replace a custom tool. Raises `ToolNameTaken` or `TooManyTools`."""
+        tools = {each.id: each for each in (*self.custom_tools, tool)}.values()
+        if len({each.definition.name for each in tools}) < len(tools):
+            raise ToolNameTaken
+        if len(tools) > MAX_TOOLS:
+            raise TooManyTools
+        self._set_tools(tuple(tools), at)
+
+    def remove_tool(self, tool_id: UUID, *, at: datetime) -> None:
+        """Remove a custom tool. Raises `CustomToolNotFound`."""
+        removed = self.get_tool(tool_id)
+        self._set_tools(tuple(each for each in self.custom_tools if each is not removed), at)
+
+    def _set_tools(self, tools: tuple[CustomTool, ...], at: datetime) -> None:
+        if tools != self.custom_tools:
+            self.custom_tools = tools
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("custom_tools",)))
 
     def hold(self, method: PaymentMethod | None) -> timedelta:
         """Return how long an unpaid order with this payment method reserves its stock."""

@@ -61,6 +61,14 @@ class AmountFact:
 
 
 @dataclass(frozen=True, slots=True)
+class LabelledAmount:
+    """An amount from a custom tool, in minor units. It may be stated only as one of ``labels``."""
+
+    labels: tuple[str, ...]
+    value: int
+
+
+@dataclass(frozen=True, slots=True)
 class ProductFact:
     """One variant of a product, with its price in minor units."""
 
@@ -114,6 +122,7 @@ class TurnFacts:
     """What the customer wrote, oldest first."""
     values: tuple[Fact, ...] = ()
     """Values that belong to no subject: links, codes, ticket numbers."""
+    labelled_amounts: tuple[LabelledAmount, ...] = ()
 
     def __or__(self, newer: "TurnFacts") -> "TurnFacts":
         """Combine two sets. For the same variant or order, the newer fact replaces the older."""
@@ -127,6 +136,7 @@ class TurnFacts:
             knowledge=(*self.knowledge, *newer.knowledge),
             customer=(*self.customer, *newer.customer),
             values=(*self.values, *newer.values),
+            labelled_amounts=(*self.labelled_amounts, *newer.labelled_amounts),
         )
 
 

@@ -27,13 +27,14 @@ Answer with JSON only: {"unsupported": ["the claim, quoted from the draft"]}. Th
 there is none."""
 
 
-def check_messages(draft: str, facts: TurnFacts) -> list[BaseMessage]:
-    """Build the checking model's input."""
+def check_messages(draft: str, facts: TurnFacts, lookups: Sequence[str] = ()) -> list[BaseMessage]:
+    """Build the checking model's input. ``lookups`` are the results of custom tools."""
     data = {
         "facts": {
             "shop": [text for text in facts.shop if text],
             "knowledge": facts.knowledge,
             "products": {full_name(each): each.description for each in facts.products},
+            **({"lookups": lookups} if lookups else {}),
         },
         "customer": [text[:1000] for text in facts.customer[-_MAX_CUSTOMER_MESSAGES:]],
         "draft": draft,

@@ -4,8 +4,6 @@ The order is from stable to changing, so that providers can cache the longest pr
 prompt, the history, the new messages, the turn's data, and this turn's tool calls.
 """
 
-import re
-import unicodedata
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from types import MappingProxyType
 from typing import Final, TypeAlias
@@ -19,6 +17,7 @@ from commerce_agent.application.ports.shop_agent import (
     JournalStep,
     Turn,
 )
+from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.infrastructure.llm.journal_view import Exchange, exchanges, opening_messages
 from commerce_agent.infrastructure.llm.prompts import (
     IMAGE_NOTE,
@@ -34,10 +33,6 @@ from llm_worker.infrastructure.llm.provider_data import carrying
 
 _MAX_MESSAGE_LENGTH = 4000
 _MAX_HISTORY_LENGTH = 1500
-_TEMPLATE_TOKENS = re.compile(
-    r"\[(/?(?:INST|SYS|TOOL_CALLS|AVAILABLE_TOOLS)[^\]\n]{0,20})\]", re.IGNORECASE
-)
-_JOINER = "\u200d"
 
 ImageDataUrls: TypeAlias = Mapping[str, str]
 """Images as ``data:`` URLs, by storage path."""
@@ -77,18 +72,10 @@ def wrap_customer_text(text: str, *, longest: int = _MAX_MESSAGE_LENGTH) -> str:
     Angle brackets become look-alikes, invisible characters are removed, and the text is cut at
     ``longest`` characters.
     """
-    escaped = text
-    if not text.isprintable():
-        escaped = "".join(c for c in text if c in "\n\t" or c == _JOINER or _is_visible(c))
-    escaped = escaped.translate({ord("<"): "‹", ord(">"): "›"})
-    escaped = _TEMPLATE_TOKENS.sub(r"(\1)", escaped)
+    escaped = neutralize(text)
     if len(escaped) > longest:
         escaped = escaped[:longest] + " […]"
     return f"<customer_message>{escaped.strip()}</customer_message>"
-
-
-def _is_visible(character: str) -> bool:
-    return unicodedata.category(character) not in ("Cc", "Cf", "Cs", "Co")
 
 
 def _summary(before: Sequence[HistoryMessage]) -> Iterator[BaseMessage]:

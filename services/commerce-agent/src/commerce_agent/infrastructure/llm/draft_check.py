@@ -29,6 +29,7 @@ from commerce_agent.infrastructure.llm.claim_check import (
     read_verdict,
 )
 from commerce_agent.infrastructure.llm.model_usage import with_usage
+from commerce_agent.infrastructure.llm.tools.custom_tools import custom_results
 from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.services.llm_selector import estimated_tokens
@@ -129,7 +130,7 @@ class DraftCheck:
         return read_verdict(verdict.text) or ()
 
     async def _ask(self, name: str, text: str, deadline: timedelta) -> ModelResponseStep:
-        messages = check_messages(text, self._facts)
+        messages = check_messages(text, self._facts, custom_results(self._journal.steps))
         attempts: list[Attempt] = []
         verdict, failure = "", None
         try:

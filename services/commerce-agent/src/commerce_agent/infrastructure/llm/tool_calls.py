@@ -16,6 +16,7 @@ from commerce_agent.application.agent_tools.context import (
     ToolOutcome,
     error_result,
 )
+from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
 from commerce_agent.application.ports.shop_agent import (
@@ -29,8 +30,14 @@ from commerce_agent.application.ports.shop_agent import (
 )
 from commerce_agent.domain.value_objects.block import Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
+from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from commerce_agent.infrastructure.llm.tools.custom_tools import (
+    MAX_CUSTOM_CALLS,
+    custom_results,
+    schemas_with,
+)
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY, BasketChange
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
@@ -73,7 +80,8 @@ class ToolCalls:
     @property
     def schemas(self) -> list[dict[str, Any]]:
         """The schemas of all tools. They are the same in every call."""
-        return self._tools.all_schemas
+        custom = self._turn.shop.custom_tools
+        return schemas_with(self._tools, custom) if custom else self._tools.all_schemas
 
     async def read_overview(self) -> ToolOutcome:
         """Read the basket and the products shown earlier. Nothing is journaled."""
@@ -131,6 +139,9 @@ class ToolCalls:
         )
 
     async def _run(self, request: ToolRequest, change: "_EffectRecorder") -> ToolOutcome | None:
+        for custom in self._turn.shop.custom_tools:
+            if custom.definition.prompt_name == request.name:
+                return await self._run_custom(custom, request, change)
         # a confirmation is valid even if the state has changed since the recap
         asked = request.name == CONFIRM and self._turn.asked is not None
         state = ConversationState.CHECKOUT if asked else self.state
@@ -138,13 +149,23 @@ class ToolCalls:
         tool = self._tools.find(request.name, state, has_orders)
         if tool is None:
             raise UnknownTool(self._tools.why_not(request.name, state, has_orders))
-        if request.problem is not None:
-            raise BadArguments(f"The arguments could not be read: {request.problem}")
+        _check_readable(request)
         arguments = _parse_arguments(tool, request)
         assert isinstance(tool, StructuredTool)
         assert tool.coroutine is not None
         outcome: ToolOutcome | None = await tool.coroutine(self._context(change), **arguments)
         return outcome
+
+    async def _run_custom(
+        self, tool: CustomTool, request: ToolRequest, change: "_EffectRecorder"
+    ) -> ToolOutcome | None:
+        """Call one of the shop's own tools. They may run in every state."""
+        _check_readable(request)
+        if len(custom_results(self._journal.steps)) >= MAX_CUSTOM_CALLS:
+            message = "This reply has used up its calls to the shop's own tools."
+            return ToolOutcome(result=error_result("too_many_calls", message))
+        execute = self._tools.executors[CALL_CUSTOM_TOOL]
+        return await execute(self._context(change), tool=tool, arguments=request.args)
 
     def _context(self, change: "_EffectRecorder") -> AgentContext:
         turn = self._turn
@@ -213,6 +234,11 @@ def _data(error: DomainError) -> dict[str, object]:
     return {
         name: value for name, value in error.data.items() if isinstance(value, str | int | list)
     }
+
+
+def _check_readable(request: ToolRequest) -> None:
+    if request.problem is not None:
+        raise BadArguments(f"The arguments could not be read: {request.problem}")
 
 
 def _parse_arguments(tool: BaseTool, request: ToolRequest) -> dict[str, object]:

@@ -140,6 +140,12 @@ SETTINGS: Final = {
             Scope.WEBHOOKS_WRITE,
             N_("Send events to other programs"),
         ),
+        Link(
+            "settings/tools",
+            N_("AI tools"),
+            Scope.WEBHOOKS_WRITE,
+            N_("Let the AI ask your own programs"),
+        ),
     ),
 }
 

@@ -35,6 +35,7 @@ from gateway.interface.console.settings import (
     notifications,
     quick_replies,
     team,
+    tools,
     webhooks,
 )
 from gateway.interface.console.setup.routers import SETUP_ROUTERS
@@ -107,6 +108,7 @@ def include_routes(app: FastAPI) -> None:
         quick_replies.router,
         api_keys.router,
         webhooks.router,
+        tools.router,
         shell.router,
         console_knowledge.router,
         *SETUP_ROUTERS,

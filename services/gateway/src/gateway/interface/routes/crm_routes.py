@@ -9,6 +9,7 @@ from gateway.interface.controllers.crm import (
     broadcast_controller,
     channel_controller,
     conversation_controller,
+    custom_tool_controller,
     customer_controller,
     dead_letter_controller,
     follow_up_controller,
@@ -86,5 +87,6 @@ CRM_ROUTERS = tuple(
         dead_letter_controller,
         breaker_controller,
         webhook_endpoint_controller,
+        custom_tool_controller,
     )
 )

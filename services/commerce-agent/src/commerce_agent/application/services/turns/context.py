@@ -247,4 +247,5 @@ def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
         opening_hours=opening_hours(tenant.business_hours, profile.hours),
         checking_model=tenant.checking_model,
         payment_settings=tenant.payment_settings,
+        custom_tools=tuple(tool for tool in tenant.custom_tools if tool.definition.active),
     )

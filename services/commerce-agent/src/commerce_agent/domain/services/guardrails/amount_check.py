@@ -31,6 +31,7 @@ _SAME_FOR_ALL = words(r"sama-sama | masing-masing | masing2 | both | each")
 _BELOW = words(r"di\s?bawah | kurang\sdari | under | below | less\sthan")
 _EXCLUDES = words(r"belum | blm | sebelum | luar | tanpa | plus | before | excl\w* | without | not")
 _SELLS = words(r"harga\w* | cuma | hanya | jadi | bisa | boleh | price | costs? | only | just")
+_PRICE = words(r"\w*harga\w* | price\w* | costs?")
 _INTRODUCES = re.compile(r"\b(?:untuk|dengan|for|with|kisaran|sekitar|around)\s\Z", re.IGNORECASE)
 _FORMERLY = words(r"dari | sebelumnya | tadi\w* | semula | was | previously")
 _JUST_DENIED = re.compile(rf"{NOT.pattern}\s(?:\w+\s)?\Z", re.IGNORECASE | re.VERBOSE)
@@ -71,6 +72,7 @@ class _AmountCheck:
             self._is_customers,
             self._is_comparison,
             self._is_untyped,
+            self._is_labelled,
         )
         return any(rule(figure) for rule in rules)
 
@@ -257,6 +259,8 @@ class _AmountCheck:
             lines.setdefault(mention.products, set()).update(values)
         charges: dict[frozenset[object], set[int]] = {}
         for each in self.stated:
+            if self._is_labelled(each):  # a custom tool's amount is no part of a total
+                continue
             products = products_of(each.subjects)
             if each.roles & CHARGES and Use.LIMIT not in each.roles:
                 sign = -1 if AmountRole.DISCOUNT in each.roles else 1
@@ -360,6 +364,18 @@ class _AmountCheck:
             *self._customers_amounts,
         }
         return any(abs(one - other) == figure.value for one, other in combinations(known, 2))
+
+    def _is_labelled(self, figure: Figure) -> bool:
+        """A custom tool's amount beside its label. It is never a price, a charge or a total."""
+        if figure.is_named or figure.roles - set(Use) or _PRICE.search(figure.lead):
+            return False
+        following = self._reply.masked[figure.amount.end : figure.clause.end].split()[:1]
+        beside = " ".join((figure.lead, *following)).casefold()
+        return any(
+            each.value == figure.value and label.casefold() in beside
+            for each in self._evidence.facts.labelled_amounts
+            for label in each.labels
+        )
 
     def _is_untyped(self, figure: Figure) -> bool:
         """A value that a tool supplied without a subject. It is no known product's price."""

@@ -38,6 +38,10 @@ from commerce_agent.infrastructure.persistence.shipping.rule_rows import (
     delivery_rules_row,
     to_delivery_rules,
 )
+from commerce_agent.infrastructure.persistence.tenants.custom_tools import (
+    custom_tools_row,
+    to_custom_tools,
+)
 from commerce_agent.infrastructure.persistence.tenants.payment_settings import (
     payment_settings_row,
     to_payment_settings,
@@ -148,6 +152,7 @@ def _to_row(tenant: Tenant) -> Row:
         "delivery": delivery_rules_row(tenant.delivery),
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
+        "custom_tools": custom_tools_row(tenant.custom_tools),
         "wrapped_key": tenant.wrapped_key,
         "ai_paused_at": tenant.ai_paused_at,
         "ai_paused_by": tenant.ai_paused_by,
@@ -254,6 +259,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         service=to_service(row["service"]),
         delivery=to_delivery_rules(row["delivery"]),
         follow_ups=to_follow_up_rules(row["follow_up_rules"]),
+        custom_tools=to_custom_tools(row["custom_tools"]),
         ai_paused_at=row["ai_paused_at"],
         ai_paused_by=row["ai_paused_by"],
         agent_rights=frozenset(right for right in Right if right in row["agent_rights"]),

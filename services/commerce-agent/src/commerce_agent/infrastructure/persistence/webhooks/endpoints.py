@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass, fields
 from datetime import datetime
 from typing import Any, Final
-from urllib.parse import urlsplit
 from uuid import UUID
 
 from sqlalchemy import Row, delete, func, insert, select, text, update
@@ -30,7 +29,7 @@ from shared.messaging.port import Claim
 from shared.persistence.database import Database
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
-from shared.security.addresses import AllowedHosts
+from shared.security.addresses import AllowedHosts, is_plain_url
 from shared.security.crypto import KeyRing, TenantCipher
 from shared.security.signatures import new_standard_secret
 
@@ -41,7 +40,6 @@ _MAX_ENDPOINTS: Final = 20
 _EVENT_BATCH_SIZE: Final = 500
 """Events read per transaction."""
 _MAX_REPLAYED: Final = 1000
-_MAX_URL_LENGTH: Final = 2000
 _ENDPOINT_COLUMNS = [webhook_endpoints.c[each.name] for each in fields(EndpointRow)]
 _DELIVERY_COLUMNS = [webhook_deliveries.c[each.name] for each in fields(DeliveryRow)]
 
@@ -349,14 +347,7 @@ def _endpoint(row: Row[Any]) -> EndpointRow:
 
 def _validate_url(url: str, hosts: AllowedHosts | None) -> str:
     """Validate a webhook URL. Host names are checked on each call, because DNS can change."""
-    if len(url) > _MAX_URL_LENGTH or not url.isascii() or not url.isprintable() or " " in url:
-        raise BadWebhookUrl
-    try:
-        parts = urlsplit(url)
-        host, _ = parts.hostname, parts.port
-    except ValueError as error:
-        raise BadWebhookUrl from error
-    if parts.scheme not in ("http", "https") or not host or parts.username is not None:
+    if not is_plain_url(url):
         raise BadWebhookUrl
     if hosts and (reason := hosts.refusal(url)):
         raise BadWebhookUrl(reason)

@@ -1,0 +1,42 @@
+"""The port for calling the endpoints of a shop's custom tools."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import timedelta
+from enum import StrEnum
+from typing import Final, Protocol
+
+MAX_RESPONSE_BYTES: Final = 8192
+
+
+class ToolFailure(StrEnum):
+    """Why a call has no result."""
+
+    TIMEOUT = "timeout"
+    UNREACHABLE = "unreachable"
+    ADDRESS_REFUSED = "address_refused"
+    BAD_STATUS = "bad_status"
+    """Any status but 2xx, redirects included."""
+    TOO_LARGE = "too_large"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ToolResponse:
+    """An endpoint's response. ``body`` is empty after a failure."""
+
+    failure: ToolFailure | None = None
+    status: int | None = None
+    body: bytes = b""
+    milliseconds: int = 0
+
+
+class ToolEndpoints(Protocol):
+    def refusal(self, url: str) -> str | None:
+        """Explain why a URL will never be called, where that is clear without resolving it."""
+        ...
+
+    async def post(
+        self, url: str, headers: Mapping[str, str], body: bytes, *, timeout: timedelta
+    ) -> ToolResponse:
+        """POST once, to public addresses only. Failures are returned, never raised."""
+        ...

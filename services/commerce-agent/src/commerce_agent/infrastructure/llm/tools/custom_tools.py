@@ -1,0 +1,39 @@
+"""A shop's custom tools as the model sees them."""
+
+from collections.abc import Sequence
+from functools import lru_cache
+from typing import Any, Final
+
+import orjson
+
+from commerce_agent.application.ports.shop_agent import JournalStep, ToolResultStep
+from commerce_agent.domain.value_objects.custom_tool import PREFIX, CustomTool
+from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
+
+MAX_CUSTOM_CALLS: Final = 4
+"""Per turn, so that slow endpoints leave time for the reply and results do not fill the prompt."""
+
+
+@lru_cache(maxsize=256)
+def schemas_with(registry: ToolRegistry, tools: tuple[CustomTool, ...]) -> list[dict[str, Any]]:
+    """Return the built-in schemas followed by the shop's.
+
+    The list is cached because the model's binding to its tools is cached by the list's identity.
+    """
+    return [*registry.all_schemas, *map(_schema, tools)]
+
+
+def custom_results(steps: Sequence[JournalStep]) -> list[str]:
+    """Return the results of a turn's calls to custom tools."""
+    results = (step for step in steps if isinstance(step, ToolResultStep))
+    return [step.result for step in results if step.request.name.startswith(PREFIX)]
+
+
+def _schema(tool: CustomTool) -> dict[str, Any]:
+    definition = tool.definition
+    function = {
+        "name": definition.prompt_name,
+        "description": definition.description,
+        "parameters": orjson.loads(definition.parameters),
+    }
+    return {"type": "function", "function": function}

@@ -1,0 +1,117 @@
+"""Request and response bodies for a shop's custom tools."""
+
+from dataclasses import asdict
+from typing import Annotated, Any, Self
+from uuid import UUID
+
+import orjson
+from pydantic import BaseModel, Field
+
+from commerce_agent.application.ports.tool_endpoints import ToolFailure, ToolResponse
+from commerce_agent.domain.services.custom_tools.results import read_result
+from commerce_agent.domain.services.custom_tools.schema import parse_schema
+from commerce_agent.domain.value_objects.custom_tool import (
+    DEFAULT_TIMEOUT_SECONDS,
+    MAX_TIMEOUT_SECONDS,
+    CustomTool,
+    ToolDefinition,
+)
+from commerce_agent.domain.value_objects.text import line, lines
+from gateway.interface.schemas.common import RequestBody
+
+TimeoutSeconds = Annotated[int, Field(ge=1, le=MAX_TIMEOUT_SECONDS)]
+
+
+class CustomToolBody(RequestBody):
+    """A tool that the shop's agent may call."""
+
+    name: str = Field(max_length=100, description="Lower-case letters, digits and underscores.")
+    description: str = Field(max_length=1000, description="Tells the model when to use the tool.")
+    url: str = Field(max_length=2000, description="The HTTPS endpoint that receives each call.")
+    parameters: dict[str, Any] = Field(
+        default={"type": "object"}, description="The JSON schema of the arguments."
+    )
+    timeout_seconds: TimeoutSeconds = DEFAULT_TIMEOUT_SECONDS
+    active: bool = True
+    auth_header: str | None = Field(default=None, max_length=100, examples=["Authorization"])
+    auth_value: str | None = Field(
+        default=None,
+        max_length=2000,
+        repr=False,
+        description="Stored encrypted and never returned. Omit it to keep the saved value.",
+    )
+    amount_words: list[str] = Field(
+        default=[],
+        max_length=10,
+        description="A reply may state an amount from a result only beside one of these words.",
+    )
+    link_hosts: list[str] = Field(
+        default=[],
+        max_length=10,
+        description="A reply may pass on a link from a result only if it leads to one of these.",
+    )
+
+    def definition(self) -> ToolDefinition:
+        return ToolDefinition(
+            name=self.name,
+            description=line(" ".join(self.description.split()), field="description", longest=1000),
+            url=self.url,
+            parameters=parse_schema(self.parameters),
+            timeout_seconds=self.timeout_seconds,
+            active=self.active,
+            auth_header=self.auth_header or None,
+            amount_words=lines(self.amount_words, field="amount_words", most=10, longest=40),
+            link_hosts=lines(
+                map(str.lower, self.link_hosts), field="link_hosts", most=10, longest=253
+            ),
+        )
+
+
+class CustomToolResponse(BaseModel):
+    """A tool, without its secrets."""
+
+    id: UUID
+    name: str
+    description: str
+    url: str
+    parameters: dict[str, Any]
+    timeout_seconds: int
+    active: bool
+    auth_header: str | None
+    amount_words: list[str]
+    link_hosts: list[str]
+
+    @classmethod
+    def of(cls, tool: CustomTool, **more: str) -> Self:
+        parameters = {"parameters": orjson.loads(tool.definition.parameters)}
+        return cls(id=tool.id, **(asdict(tool.definition) | parameters | more))
+
+
+class NewCustomToolResponse(CustomToolResponse):
+    """A tool with its new signing secret."""
+
+    secret: str = Field(description="Shown only in this response.")
+
+
+class ToolTrialBody(RequestBody):
+    """The arguments of a test call."""
+
+    arguments: dict[str, Any] = {}
+
+
+class ToolTrialResponse(BaseModel):
+    """The outcome of a test call."""
+
+    failure: ToolFailure | None
+    status: int | None = Field(description="The endpoint's HTTP status, if it responded.")
+    milliseconds: int
+    data: Any = Field(description="The result as the model would get it. Null after a failure.")
+
+    @classmethod
+    def of(cls, response: ToolResponse) -> Self:
+        return cls(
+            failure=response.failure,
+            status=response.status,
+            milliseconds=response.milliseconds,
+            data=None if response.failure else read_result(response.body),
+        )

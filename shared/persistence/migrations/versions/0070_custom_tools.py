@@ -1,0 +1,14 @@
+"""Add the tools that a shop gives its agent."""
+
+from alembic import op
+
+revision = "0070"
+down_revision = "0069"
+
+
+def upgrade() -> None:
+    op.execute("ALTER TABLE tenants ADD COLUMN custom_tools jsonb NOT NULL DEFAULT '[]'")
+
+
+def downgrade() -> None:
+    op.execute("ALTER TABLE tenants DROP COLUMN custom_tools")
