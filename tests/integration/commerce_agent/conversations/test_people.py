@@ -176,7 +176,7 @@ async def test_a_notice_leaves_owner_and_waiting_messages_as_they_are(desk: Desk
 
 
 async def test_who_wants_no_messages_gets_no_notice_but_is_answered(desk: Desk) -> None:
-    await desk.hears("stop promo")
+    await desk.hears("jangan kirim apa-apa")
     await desk.db.execute("UPDATE customers SET opted_out = true")
     conversation_id = await desk.conversation_id()
     with pytest.raises(RecipientOptedOut):
@@ -186,7 +186,7 @@ async def test_who_wants_no_messages_gets_no_notice_but_is_answered(desk: Desk) 
     assert await desk.bubbles() == []
 
     await desk.drain()
-    assert await desk.bubbles() == ["Jawaban untuk: stop promo"]
+    assert await desk.bubbles() == ["Jawaban untuk: jangan kirim apa-apa"]
 
 
 async def test_opening_by_phone_finds_the_conversation_or_makes_it(desk: Desk) -> None:
