@@ -39,7 +39,7 @@ STATEMENTS = (
     "ALTER TABLE payment_proofs FORCE ROW LEVEL SECURITY",
     "CREATE POLICY owner_all ON payment_proofs TO CURRENT_USER USING (true) WITH CHECK (true)",
     "CREATE POLICY tenant ON payment_proofs TO platform_app"
-    f" USING (tenant_id = (SELECT {TENANT})) WITH CHECK (tenant_id = {TENANT})",
+    f" USING (tenant_id = {TENANT}) WITH CHECK (tenant_id = {TENANT})",
 )
 
 

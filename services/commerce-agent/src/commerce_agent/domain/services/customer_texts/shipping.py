@@ -25,7 +25,7 @@ _TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "area": "Pengiriman hanya ke: {places}.",
         "couriers": "Kurir yang tersedia: {names}.",
         "times": "Pelanggan bisa memilih jam ambil atau antar.",
-        "lead_time": "Pesan paling lambat {lead} sebelumnya.",
+        "lead_time": "Pesan setidaknya {lead} sebelumnya.",
     },
     "en": {
         "flat": "Shipping costs {fee} per order",
