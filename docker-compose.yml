@@ -96,6 +96,7 @@ services:
       DATABASE_URL: *database-url
       DATABASE_MIGRATION_URL: *owner-url
       MASTER_KEY: ${MASTER_KEY:?run make .env first}
+      MASTER_KEY_PREVIOUS: ${MASTER_KEY_PREVIOUS:-}
       API_KEY_PEPPER: ${API_KEY_PEPPER:?run make .env first}
       MEDIA_DIR: /media
       MEDIA_S3_BUCKET: ${MEDIA_S3_BUCKET:-}

@@ -82,6 +82,7 @@ CommaSeparated = Annotated[tuple[str, ...], NoDecode, BeforeValidator(_comma_sep
 
 Secret = Annotated[SecretStr | None, BeforeValidator(_blank_is_unset)]
 Text = Annotated[str | None, BeforeValidator(_blank_is_unset)]
+Days = Annotated[Annotated[int, Field(ge=1, le=36500)] | None, BeforeValidator(_blank_is_unset)]
 ServerAddress = Annotated[
     str | None, BeforeValidator(_blank_is_unset), AfterValidator(_server_address)
 ]
@@ -195,6 +196,10 @@ class CourierSettings(Group):
 class SecuritySettings(Group):
     master_key: Secret = None
     """32 random bytes in base64; wraps every tenant's own key."""
+    master_key_previous: Secret = None
+    """Also accepted for unwrapping, while the master key is rotated."""
+    master_key_file: Annotated[Path | None, BeforeValidator(_blank_is_unset)] = None
+    """A ``credentials.json`` whose rotated keys are picked up without a restart. Set by ``up``."""
     api_key_pepper: Secret = None
     """32 random bytes in base64; API keys are stored as HMAC under it."""
     outbound_allow_hosts: CommaSeparated = ()
@@ -284,6 +289,18 @@ class ConversationSettings(Group):
     """Time that a send with an unknown outcome waits for its echo or a history check."""
 
 
+class RetentionSettings(Group):
+    """How long each kind of data is kept. Unset means forever."""
+
+    retention_raw_events_days: Days = None
+    retention_journals_days: Days = None
+    retention_jobs_days: Days = None
+    retention_deliveries_days: Days = None
+    retention_chat_files_days: Days = None
+    retention_logs_days: Days = None
+    """Applies to the log files of ``ai-platform up``."""
+
+
 class ObservabilitySettings(Group):
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = "INFO"
     log_format: Literal["json", "console"] = "json"
@@ -353,6 +370,7 @@ class PlatformSettings(Group):
     embeddings: EmbeddingSettings = Field(default_factory=EmbeddingSettings)
     transcription: TranscriptionSettings = Field(default_factory=TranscriptionSettings)
     bucket: BucketSettings = Field(default_factory=BucketSettings)
+    retention: RetentionSettings = Field(default_factory=RetentionSettings)
 
     @property
     def outbound_hosts(self) -> tuple[str, ...]:

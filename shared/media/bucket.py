@@ -77,10 +77,10 @@ class MediaBucket:
         with _bucket_errors():
             await self._store.delete_async(path)
 
-    async def list_sizes(self) -> dict[str, int]:
-        sizes = await self._previous.list_sizes() if self._previous else {}
+    async def list_sizes(self, under: str = "") -> dict[str, int]:
+        sizes = await self._previous.list_sizes(under) if self._previous else {}
         with _bucket_errors():
-            async for batch in self._store.list():
+            async for batch in self._store.list(under or None):
                 sizes.update({each["path"]: each["size"] for each in batch})
         return sizes
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import os
+import posixpath
 from contextlib import suppress
 from pathlib import Path
 from tempfile import NamedTemporaryFile
@@ -43,8 +44,8 @@ class MediaStore(Protocol):
 class ListedMediaStore(MediaStore, Protocol):
     """A `MediaStore` that can be copied as a whole."""
 
-    async def list_sizes(self) -> dict[str, int]:
-        """Return the path and size of every file."""
+    async def list_sizes(self, under: str = "") -> dict[str, int]:
+        """Return the path and size of every file, or of those ``under`` one folder."""
         ...
 
 
@@ -83,8 +84,10 @@ class MediaFolder:
         except OSError as error:
             raise MediaNotWritten from error
 
-    async def list_sizes(self) -> dict[str, int]:
-        return await asyncio.to_thread(file_sizes, self._folder) if self._folder else {}
+    async def list_sizes(self, under: str = "") -> dict[str, int]:
+        folder = self._file(under)
+        sizes = await asyncio.to_thread(file_sizes, folder) if folder else {}
+        return {posixpath.join(under, path): size for path, size in sizes.items()}
 
     def _file(self, path: str) -> Path | None:
         if self._folder is None or "\0" in path:

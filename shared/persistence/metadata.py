@@ -49,3 +49,8 @@ def lookup_index(name: str, column: str) -> Index:
     planner would pick any index that starts with it and scan all of that tenant's rows.
     """
     return Index(name, column, postgresql_where=text(f"{column} is not null"))
+
+
+def retention_index(table: str, column: str, where: str) -> Index:
+    """Build the partial index of the rows that retention has yet to handle, oldest first."""
+    return Index(f"ix_{table}_retention", "tenant_id", column, postgresql_where=text(where))

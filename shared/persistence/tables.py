@@ -29,6 +29,7 @@ from shared.persistence.metadata import (
     full_text_index,
     lookup_index,
     metadata,
+    retention_index,
     tenant_id,
     timestamp_column,
 )
@@ -69,6 +70,8 @@ tenants = Table(
     Column("checking_model", Text),
     Column("delivery", JSONB, nullable=False, server_default=text("'{}'")),
     Column("custom_tools", JSONB, nullable=False, server_default=text("'[]'")),
+    timestamp_column("deleting_since"),
+    CheckConstraint("deleting_since is null or status = 'suspended'", name="deleting_is_suspended"),
     CheckConstraint("status in ('active', 'suspended')", name="status"),
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),
 )
@@ -136,6 +139,9 @@ inbox_events = Table(
     Index("ix_inbox_events_waiting", "received_at", postgresql_where=text("state = 'received'")),
     CheckConstraint("source ~ '^[a-z][a-z0-9_]*$' and length(source) <= 63", name="source"),
     CheckConstraint("state in ('received', 'stored', 'ignored', 'parked')", name="state"),
+    retention_index(
+        "inbox_events", "processed_at", "state in ('stored', 'ignored') and body <> ''"
+    ),
 )
 """Incoming webhooks, stored byte for byte before parsing.
 
@@ -296,6 +302,7 @@ sends = Table(
     CheckConstraint(
         "state in ('pending', 'sending', 'unknown', 'sent', 'failed', 'cancelled')", name="state"
     ),
+    retention_index("sends", "ended_at", "media ->> 'path' like '%/chats/%'"),
 )
 """Outbound messages.
 

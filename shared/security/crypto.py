@@ -6,13 +6,18 @@ copied elsewhere does not decrypt. Nonces are 96 random bits (NIST SP 800-38D).
 
 import base64
 import binascii
+import json
 import os
+from contextlib import suppress
+from pathlib import Path
+from typing import Self
 from uuid import UUID
 
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from pydantic import SecretStr
 
+from shared.config.settings import SecuritySettings
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 
@@ -53,14 +58,31 @@ def read_secret_key(value: SecretStr, name: str) -> bytes:
 
 
 class KeyRing:
-    """Holds the master key, which wraps and unwraps the tenants' keys."""
+    """Holds the master key, which wraps and unwraps the tenants' keys.
 
-    def __init__(self, master_key: SecretStr) -> None:
-        self._master = AESGCM(read_secret_key(master_key, "MASTER_KEY"))
+    During a rotation the ``previous`` key unwraps too. With a ``file`` (a data directory's
+    ``credentials.json``), the ring follows a rotation that happens while the process runs.
+    """
+
+    def __init__(
+        self, master_key: SecretStr, previous: SecretStr | None = None, file: Path | None = None
+    ) -> None:
+        self._keys = [read_secret_key(master_key, "MASTER_KEY")]
+        if previous is not None:
+            self._keys.append(read_secret_key(previous, "MASTER_KEY_PREVIOUS"))
+        self._file = file
+
+    @classmethod
+    def from_settings(cls, settings: SecuritySettings) -> Self:
+        """Raises `WeakKey` if MASTER_KEY is missing or a key is malformed."""
+        if settings.master_key is None:
+            raise WeakKey("MASTER_KEY is not set")
+        return cls(settings.master_key, settings.master_key_previous, settings.master_key_file)
 
     def new_wrapped_key(self, tenant_id: TenantId) -> bytes:
         """Generate a tenant key and return it encrypted with the master key."""
-        return _encrypt(self._master, os.urandom(_KEY_BYTES), _key_associated_data(tenant_id))
+        self._reload()
+        return self._wrap(tenant_id, os.urandom(_KEY_BYTES))
 
     def tenant(self, tenant_id: TenantId, wrapped_key: bytes) -> "TenantCipher":
         """Unwrap a tenant's key and return its cipher.
@@ -68,9 +90,35 @@ class KeyRing:
         Raises:
             DecryptionFailed: it was wrapped by another master key, or for another tenant.
         """
-        return TenantCipher(
-            tenant_id, _decrypt(self._master, wrapped_key, _key_associated_data(tenant_id))
-        )
+        try:
+            key = _unwrap(self._keys, tenant_id, wrapped_key)
+        except DecryptionFailed:
+            self._reload()
+            key = _unwrap(self._keys, tenant_id, wrapped_key)
+        return TenantCipher(tenant_id, key)
+
+    def rewrap(self, tenant_id: TenantId, wrapped_key: bytes) -> bytes | None:
+        """Return the tenant's key under the current master key, or ``None`` if it already is.
+
+        Raises:
+            DecryptionFailed: no key of this ring wrapped it.
+        """
+        with suppress(DecryptionFailed):
+            _unwrap(self._keys[:1], tenant_id, wrapped_key)
+            return None
+        return self._wrap(tenant_id, _unwrap(self._keys, tenant_id, wrapped_key))
+
+    def _wrap(self, tenant_id: TenantId, key: bytes) -> bytes:
+        return _encrypt(AESGCM(self._keys[0]), key, _key_associated_data(tenant_id))
+
+    def _reload(self) -> None:
+        """Put the file's keys first. Older ones stay, for wrapped keys that were read earlier."""
+        if self._file is None:
+            return
+        stored = json.loads(self._file.read_bytes())
+        names = (name for name in ("master_key", "previous_master_key") if stored.get(name))
+        keys = [read_secret_key(SecretStr(stored[name]), name) for name in names]
+        self._keys = list(dict.fromkeys([*keys, *self._keys]))
 
 
 class TenantCipher:
@@ -96,6 +144,13 @@ class TenantCipher:
 
     def _associated_data(self, table: str, column: str, row: UUID) -> bytes:
         return f"{self._tenant_id}|{table}|{column}|{row}".encode()
+
+
+def _unwrap(master_keys: list[bytes], tenant_id: TenantId, wrapped_key: bytes) -> bytes:
+    for master_key in master_keys:
+        with suppress(DecryptionFailed):
+            return _decrypt(AESGCM(master_key), wrapped_key, _key_associated_data(tenant_id))
+    raise DecryptionFailed
 
 
 def _key_associated_data(tenant_id: TenantId) -> bytes:

@@ -10,6 +10,7 @@ from tests.mutants.mutant import Mutant
 from tests.mutants.payment_mutants import MONEY
 from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
+from tests.mutants.retention_mutants import RETENTION
 from tests.mutants.sending_mutants import SENDING
 from tests.mutants.shipping_mutants import SHIPPING
 from tests.mutants.tool_mutants import CUSTOM_TOOLS
@@ -26,6 +27,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Vouchers", DISCOUNTS),
     ("Shipping", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
+    ("Retention", RETENTION),
     ("Between tenants", TENANCY),
     ("Webhooks and other input", DOORS),
 )

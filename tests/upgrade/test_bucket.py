@@ -38,6 +38,8 @@ async def test_a_folder_and_a_bucket_behave_alike(in_bucket, bucket, tmp_path):
         await store.put("shop/chats/a.jpg", b"photo")
     assert await store.find("shop/chats/a.jpg") == b"photo"
     assert await store.list_sizes() == {"shop/chats/a.jpg": 5}
+    assert await store.list_sizes("shop") == {"shop/chats/a.jpg": 5}
+    assert await store.list_sizes("sho") == {}
     for other in ("shop/b.jpg", "shop", "", "../x", "/etc/passwd", "a\0", "shop/%63hats/a.jpg"):
         assert await store.find(other) is None
     for _ in range(2):

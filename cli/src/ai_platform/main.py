@@ -20,9 +20,11 @@ from ai_platform.commands import (
     doctor,
     jobs,
     keys,
+    master_key,
     media,
     migrate,
     queues,
+    retention,
     scenarios,
     services,
     setup_link,
@@ -45,6 +47,7 @@ cli = typer.Typer(
 for command in (
     *(up, services, database, migrate, backup, shops, keys, users, demo, catalog, chat),
     *(jobs, queues, dead_letters, audit, doctor, scenarios, setup_link, media),
+    *(retention, master_key),
 ):
     command.register(cli)
 

@@ -1,4 +1,4 @@
-"""Create a shop together with its owner and first API key, and list shops."""
+"""Create a shop together with its owner and first API key; list and suspend shops."""
 
 from dataclasses import dataclass, field
 from functools import partial
@@ -95,6 +95,16 @@ async def list_shops(target: Target) -> list[TenantRow]:
             page = await queries.list(cursor=page.next_cursor)
             shops += page.data
     return shops
+
+
+async def set_suspended(target: Target, slug_or_id: str, *, suspended: bool) -> str:
+    """Suspend or resume a shop, and return its slug."""
+    async with target.open() as database:
+        shop = await SqlTenantQueries(database).named(slug_or_id)
+        uow = partial(SqlUnitOfWork, database)
+        tenants = TenantService(uow, SqlTenantRegistry(database), target.key_ring(), utc_now)
+        await (tenants.suspend if suspended else tenants.resume)(shop.id)
+    return shop.slug
 
 
 async def _check_model(database: Database, name: str) -> None:

@@ -30,10 +30,11 @@ class Target:
     pepper: str | None
     demo_login: bool
     """True if the demo shop may have an API key."""
+    previous_master_key: str | None = None
 
     def key_ring(self) -> KeyRing:
         """Raises `CommandFailed` when MASTER_KEY is not known."""
-        return KeyRing(_required(self.master_key, "MASTER_KEY"))
+        return key_ring(self.master_key, self.previous_master_key)
 
     def api_key_pepper(self) -> SecretStr:
         """Raises `CommandFailed` when API_KEY_PEPPER is not known."""
@@ -47,6 +48,11 @@ class Target:
         settings = DatabaseSettings(database_url=SecretStr(self.database_url))
         async with open_database(settings) as database:
             yield database
+
+
+def key_ring(master_key: str | None, previous: str | None) -> KeyRing:
+    """Raises `CommandFailed` without a master key, and `WeakKey` for a malformed key."""
+    return KeyRing(_required(master_key, "MASTER_KEY"), SecretStr(previous) if previous else None)
 
 
 def data_dir_at(path: Path | None) -> DataDir:
@@ -108,6 +114,7 @@ def find_target(path: Path | None) -> Target:
         master_key=os.environ.get("MASTER_KEY") or (known.master_key if known else None),
         pepper=os.environ.get("API_KEY_PEPPER") or (known.api_key_pepper if known else None),
         demo_login=demo_login,
+        previous_master_key=stored.previous_master_key(known),
     )
 
 

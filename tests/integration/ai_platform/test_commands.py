@@ -130,7 +130,7 @@ async def test_the_doctor_warns_of_retired_models_and_unknown_prices(
         " (gen_random_uuid(), $1, 'new', 'openai', 'unheard-of', 'x')",
         shop,
     )
-    env = _environment(test_database)
+    env = _environment(test_database, MASTER_KEY=rows.MASTER_KEY.get_secret_value())
     code, out, _ = await _run("doctor", "--port", "0", "--data-dir", str(tmp_path), env=env)
     assert code == 0, out
     assert "note    Models: default-fast of the platform uses o1, which was retired on" in out

@@ -139,6 +139,7 @@ RULES = (
             LEFT JOIN queue_messages q ON q.tenant_id = p.tenant_id AND q.queue = 'crm_tasks'
                  AND q.kind = 'webhook.news' AND q.key = p.id::text
             WHERE p.tenant_id = ANY(:tenants) AND p.active AND d.id IS NULL
+              AND (p.removed_event_id IS NULL OR e.id > p.removed_event_id)
               -- an event past the cursor is found once no older transaction runs
               AND ((e.tx, e.id) <= (p.seen_tx, p.seen_id)
                    OR q.id IS NULL AND e.tx < pg_snapshot_xmin(pg_current_snapshot())

@@ -114,6 +114,9 @@ RULES = (
                 SELECT tenant_id, tokens_in + tokens_out AS tokens, cost_nanos AS cost
                 FROM job_attempts WHERE tenant_id = ANY(:tenants)
                 UNION ALL
+                SELECT tenant_id, tokens, cost_nanos
+                FROM removed_job_usage WHERE tenant_id = ANY(:tenants)
+                UNION ALL
                 SELECT tenant_id, coalesce((body->>'tokens_in')::bigint, 0)
                                   + coalesce((body->>'tokens_out')::bigint, 0),
                        coalesce((body->>'cost_nanos')::bigint, 0)

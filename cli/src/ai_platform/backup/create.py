@@ -81,4 +81,5 @@ def _stored_keys(data_dir: DataDir | None, manifest: Manifest) -> Keys | None:
     if data_dir is None or not data_dir.credentials.exists():
         return None
     keys = Keys.read(data_dir.credentials)
-    return keys if keys.master_key and decrypts(keys.master_key, manifest) else None
+    fits = keys.master_key and decrypts(keys.master_key, manifest, keys.previous_master_key)
+    return keys if fits else None

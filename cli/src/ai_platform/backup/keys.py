@@ -12,9 +12,10 @@ from pydantic import SecretStr
 
 from ai_platform.backup.archive import DATA_DIR, Manifest
 from ai_platform.errors import CommandFailed
+from ai_platform.targets import key_ring
 from shared.config.env_file import load_env_file
 from shared.kernel.ids import TenantId
-from shared.security.crypto import DecryptionFailed, KeyRing, read_secret_key
+from shared.security.crypto import DecryptionFailed, read_secret_key
 
 KEYS_MEMBER: Final = f"{DATA_DIR}credentials.json"
 
@@ -26,6 +27,7 @@ class Keys:
     source: str
     master_key: str | None = None
     pepper: str | None = None
+    previous_master_key: str | None = None
 
     @classmethod
     def parse(cls, content: bytes, *, source: str) -> Self:
@@ -33,7 +35,10 @@ class Keys:
         try:
             stored = json.loads(content)
             return cls(
-                source=source, master_key=stored["master_key"], pepper=stored["api_key_pepper"]
+                source=source,
+                master_key=stored["master_key"],
+                pepper=stored["api_key_pepper"],
+                previous_master_key=stored.get("previous_master_key"),
             )
         except (ValueError, KeyError, TypeError) as error:
             raise CommandFailed(f"{source} is not a credentials.json of AI Platform") from error
@@ -52,9 +57,9 @@ def environment_keys() -> tuple[Keys, Keys]:
     return _keys_in(variables, "the environment"), _keys_in(from_file, ".env")
 
 
-def decrypts(master_key: str, manifest: Manifest) -> bool:
-    """Check whether the key decrypts the backup's secrets. Raises `WeakKey`."""
-    ring, check = KeyRing(SecretStr(master_key)), manifest.key_check
+def decrypts(master_key: str, manifest: Manifest, previous: str | None = None) -> bool:
+    """Check whether one of the keys decrypts the backup's secrets. Raises `WeakKey`."""
+    ring, check = key_ring(master_key, previous), manifest.key_check
     try:
         if check is not None:
             ring.tenant(TenantId(check.tenant_id), bytes.fromhex(check.wrapped_key_hex))
@@ -74,4 +79,5 @@ def _keys_in(variables: Mapping[str, str], source: str) -> Keys:
         source=source,
         master_key=variables.get("MASTER_KEY") or None,
         pepper=variables.get("API_KEY_PEPPER") or None,
+        previous_master_key=variables.get("MASTER_KEY_PREVIOUS") or None,
     )

@@ -3,7 +3,7 @@
 import shutil
 from collections.abc import Iterator, Sequence
 from contextlib import AsyncExitStack, contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from ai_platform.backup.archive import DATA_DIR, ArchiveReader
@@ -71,6 +71,7 @@ async def restore_embedded(
         credentials = stored.Credentials(
             master_key=chosen.master_key or generated.master_key,
             api_key_pepper=chosen.pepper or generated.api_key_pepper,
+            previous_master_key=chosen.previous_master_key,
         )
         stored.save(data_dir, credentials)
     return restored
@@ -121,10 +122,12 @@ def _choose_keys(archive: ArchiveReader, sources: Sequence[Keys]) -> Keys:
     keys = next((each for each in sources if each.master_key), Keys(source="nowhere"))
     if keys.master_key is None and archive.manifest.key_check is not None:
         problem = "MASTER_KEY is not set, and the backup's secrets are encrypted with it"
-    elif keys.master_key is not None and not decrypts(keys.master_key, archive.manifest):
+    elif keys.master_key is not None and not decrypts(
+        keys.master_key, archive.manifest, keys.previous_master_key
+    ):
         problem = f"The master key from {keys.source} is wrong: it does not decrypt this backup"
     else:
-        return Keys(source=keys.source, master_key=keys.master_key, pepper=pepper)
+        return replace(keys, pepper=pepper)
     hint = (
         f"The backup includes them: unzip -p FILE {KEYS_MEMBER}"
         if included_keys(archive).master_key

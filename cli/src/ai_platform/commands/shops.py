@@ -1,15 +1,28 @@
-"""``ai-platform shops``: create and list shops."""
+"""``ai-platform shops``: create, list, suspend, export and delete shops."""
 
 import json
 import secrets
 import sys
-from typing import Annotated
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager, nullcontext
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from ai_platform.commands.arguments import DataDirOption, run
+from ai_platform.errors import CommandFailed
 
-_shops = typer.Typer(no_args_is_help=True, help="Create and list shops.")
+if TYPE_CHECKING:
+    import asyncpg
+
+    from ai_platform.shop_data.schema import Shop
+    from shared.media.folder import ListedMediaStore
+
+ShopArgument = Annotated[str, typer.Argument(help="The shop's slug or id.")]
+_STDOUT = Path("-")
+
+_shops = typer.Typer(no_args_is_help=True, help="Create, list, suspend, export and delete shops.")
 
 
 def register(cli: typer.Typer) -> None:
@@ -81,6 +94,112 @@ def show(data_dir: DataDirOption = None) -> None:
 
     for shop in run(list_shops(find_target(data_dir))):
         typer.echo(f"{shop.slug:24} {shop.status:10} {shop.llm_config_name:16} {shop.name}")
+
+
+@_shops.command("suspend")
+def suspend(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
+    """Stop a shop's sign-ins, API keys and outgoing messages. Nothing is deleted."""
+    from ai_platform.shops import set_suspended
+    from ai_platform.targets import find_target
+
+    slug = run(set_suspended(find_target(data_dir), shop, suspended=True))
+    typer.echo(f"{slug} is suspended. Undo it with: ai-platform shops resume {slug}")
+
+
+@_shops.command("resume")
+def resume(shop: ShopArgument, data_dir: DataDirOption = None) -> None:
+    """Resume a suspended shop. The AI then answers the messages that arrived meanwhile."""
+    from ai_platform.shops import set_suspended
+    from ai_platform.targets import find_target
+
+    typer.echo(f"{run(set_suspended(find_target(data_dir), shop, suspended=False))} is active.")
+
+
+@_shops.command("export")
+def export(
+    shop: ShopArgument,
+    out: Annotated[
+        Path, typer.Option("--out", "-o", metavar="FILE", help="The ZIP file; - for stdout.")
+    ],
+    data_dir: DataDirOption = None,
+) -> None:
+    """Save a shop's rows as JSON Lines, with its media and without its secrets."""
+    if out == _STDOUT and sys.stdout.isatty():
+        raise CommandFailed("An export is not text: redirect the output to a file")
+    if out.exists() and not out.is_file():
+        raise CommandFailed(f"{out} is a folder or a device: give --out the name of a file")
+    if not out.parent.is_dir():
+        raise CommandFailed(f"The folder {out.parent} does not exist")
+    typer.echo(run(_export(shop, out, data_dir)), err=out == _STDOUT)
+
+
+@_shops.command("delete")
+def delete(
+    shop: ShopArgument,
+    confirm: Annotated[
+        str | None, typer.Option(metavar="SLUG", help="The shop's slug, instead of typing it.")
+    ] = None,
+    data_dir: DataDirOption = None,
+) -> None:
+    """Delete a suspended shop with all its data. If this is interrupted, run it again."""
+    found = run(_get_suspended(shop, data_dir))
+    if confirm is None:
+        typer.echo(
+            f"This deletes {found.name} with its orders, payments, customers, chats and files. "
+            "It cannot be undone."
+        )
+        confirm = typer.prompt(f"Type {found.slug} to confirm")
+    if confirm != found.slug:
+        raise CommandFailed(f"The confirmation is not {found.slug}, so nothing was deleted")
+    typer.echo(f"Deleting {found.slug}")
+    run(_delete(found, data_dir))
+    typer.echo(f"Deleted {found.slug}. Earlier backups still contain it.")
+
+
+async def _export(name: str, out: Path, data_dir: Path | None) -> str:
+    from ai_platform.backup.create import private_file
+    from ai_platform.shop_data.export import export_shop
+    from ai_platform.shop_data.schema import get_shop
+
+    async with _open_as_owner(data_dir) as (connection, media):
+        shop = await get_shop(connection, name)
+        with nullcontext(sys.stdout.buffer) if out == _STDOUT else private_file(out) as output:
+            exported = await export_shop(connection, shop, media, output)
+    return (
+        f"Exported {shop.slug}: {exported.rows:,} rows and {exported.files:,} files. "
+        "The archive holds customers' data, unencrypted."
+    )
+
+
+async def _get_suspended(name: str, data_dir: Path | None) -> "Shop":
+    from ai_platform.shop_data.deletion import require_suspended
+    from ai_platform.shop_data.schema import get_shop
+
+    async with _open_as_owner(data_dir) as (connection, media):
+        shop = await get_shop(connection, name)
+    require_suspended(shop)
+    if media is None:
+        typer.echo("Neither MEDIA_DIR nor MEDIA_S3_BUCKET is set: no files will be deleted.")
+    return shop
+
+
+async def _delete(shop: "Shop", data_dir: Path | None) -> None:
+    from ai_platform.shop_data.deletion import delete_shop
+
+    async with _open_as_owner(data_dir) as (connection, media):
+        await delete_shop(connection, shop, media)
+
+
+@asynccontextmanager
+async def _open_as_owner(
+    data_dir: Path | None,
+) -> "AsyncIterator[tuple[asyncpg.Connection, ListedMediaStore | None]]":
+    from ai_platform.backup.installation import open_source
+    from ai_platform.backup.media import media_store
+    from ai_platform.shop_data.schema import owner_connection
+
+    async with open_source(data_dir) as source, owner_connection(source.owner_url) as connection:
+        yield connection, media_store(source.media)
 
 
 def _read_password() -> str:

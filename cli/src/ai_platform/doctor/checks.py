@@ -7,6 +7,7 @@ from pydantic import ValidationError
 
 from ai_platform.commands.arguments import settings_problem
 from ai_platform.doctor import machine, models, services
+from ai_platform.doctor.master_key import check_master_key
 from ai_platform.doctor.media import check_media
 from ai_platform.doctor.queues import check_queues
 from ai_platform.doctor.report import Finding, State, failed, note, ok
@@ -63,6 +64,9 @@ async def _distributed(settings: PlatformSettings) -> AsyncIterator[Finding]:
     yield schema
     if State.FAILED not in (connection.state, schema.state):
         yield await check_queues(url.get_secret_value())
+        if security.master_key is not None:
+            key, previous = security.master_key.get_secret_value(), stored.previous_master_key(None)
+            yield await check_master_key(url.get_secret_value(), key, previous)
     async for finding in models.check_models(url.get_secret_value()):
         yield finding
     yield await check_search(url.get_secret_value(), settings.embeddings)
@@ -77,13 +81,17 @@ async def _embedded(data_dir: DataDir, settings: PlatformSettings) -> AsyncItera
         yield note("Server", "is not running; start it with: ai-platform up")
         return
     known = stored.load(data_dir)
+    master_key = os.environ.get("MASTER_KEY") or (known.master_key if known else None)
     yield services.check_keys(
-        os.environ.get("MASTER_KEY") or (known.master_key if known else None),
+        master_key,
         os.environ.get("API_KEY_PEPPER") or (known.api_key_pepper if known else None),
     )
     if server.database_url is not None:
         yield await services.check_database(server.database_url)
         yield await services.check_schema(server.database_migration_url)
+        if master_key is not None:
+            previous = stored.previous_master_key(known)
+            yield await check_master_key(server.database_url, master_key, previous)
         async for finding in models.check_models(server.database_url):
             yield finding
         yield await check_search(server.database_url, settings.embeddings)

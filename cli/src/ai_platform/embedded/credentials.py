@@ -23,6 +23,8 @@ class Credentials:
 
     master_key: str
     api_key_pepper: str
+    previous_master_key: str | None = None
+    """The master key before the last rotation."""
 
     @classmethod
     def generate(cls) -> Self:
@@ -83,7 +85,7 @@ def load_or_generate(data_dir: DataDir) -> Credentials:
 
 
 def save(data_dir: DataDir, credentials: Credentials) -> None:
-    """Store the keys of a restored installation."""
+    """Store restored or rotated keys."""
     _write(data_dir.credentials, credentials)
 
 
@@ -105,6 +107,18 @@ def ignore_env_file_keys(data_dir: DataDir, known: Credentials) -> None:
         f"ai-platform: warning: ignoring {' and '.join(differing)} in {env_file.path}: "
         f"the data in {data_dir.path} has different keys, stored in {data_dir.credentials.name}\n"
     )
+
+
+def uses_stored_master_key() -> bool:
+    """Return false if a real environment variable replaces the data directory's master key."""
+    return not os.environ.get("MASTER_KEY") or "MASTER_KEY" in _env_file_keys()
+
+
+def previous_master_key(known: Credentials | None) -> str | None:
+    """Return the key that is accepted beside the master key in use."""
+    is_stored = known is not None and os.environ.get("MASTER_KEY") in (None, "", known.master_key)
+    stored = known.previous_master_key if known and is_stored else None
+    return stored or os.environ.get("MASTER_KEY_PREVIOUS") or None
 
 
 def _env_file_keys() -> dict[str, str]:
@@ -139,4 +153,6 @@ def _read(path: Path, kind: type[T]) -> T | None:
 
 
 def _write(path: Path, credentials: Credentials | DemoCredentials) -> None:
-    write_private(path, json.dumps(asdict(credentials), indent=2) + "\n")
+    # unset fields are left out, because an earlier release rejects unknown ones
+    fields = {name: value for name, value in asdict(credentials).items() if value is not None}
+    write_private(path, json.dumps(fields, indent=2) + "\n")

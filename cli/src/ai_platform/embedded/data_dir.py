@@ -44,6 +44,8 @@ class RunningServer:
     redis_url: str | None
     demo_login: bool
     """True if the demo shop may have an API key, which requires a local-only server."""
+    follows_stored_key: bool = False
+    """True if its services pick up a new master key from ``credentials.json``."""
 
     def to_json(self) -> str:
         return json.dumps(asdict(self), indent=2) + "\n"

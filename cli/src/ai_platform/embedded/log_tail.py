@@ -1,6 +1,7 @@
 """Following the log files of child processes."""
 
 import json
+import os
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -29,6 +30,8 @@ class LogTail:
         """Return the complete lines added since the last call."""
         try:
             with self.path.open("rb") as file:
+                if file.seek(0, os.SEEK_END) < self._offset:  # emptied by the daily rotation
+                    self._offset, self._rest = 0, b""
                 file.seek(self._offset)
                 added = file.read()
         except FileNotFoundError:

@@ -26,6 +26,7 @@ from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
 from ai_platform.embedded.environment import Addresses, has_simulator, service_environment
+from ai_platform.embedded.log_retention import expire_logs
 from ai_platform.embedded.log_tail import LogTail, readable
 from ai_platform.embedded.options import UpOptions
 from ai_platform.embedded.postgres import EmbeddedPostgres
@@ -34,10 +35,10 @@ from ai_platform.embedded.processes import PostgresProcess, ServiceProcess, Valk
 from ai_platform.embedded.restarts import SupervisedProcess, keep_running
 from ai_platform.embedded.screen import Screen
 from ai_platform.embedded.valkey import EmbeddedValkey
-from shared.config.settings import DatabaseSettings
+from ai_platform.targets import key_ring
+from shared.config.settings import DatabaseSettings, RetentionSettings
 from shared.persistence.database import open_database
 from shared.persistence.migrate import migrate
-from shared.security.crypto import KeyRing
 
 _SLOW_START_SECONDS = 30.0
 
@@ -97,6 +98,8 @@ class Supervisor:
             self._announce(addresses, demo, setup_link)
             if self._backups is not None:
                 self._spawn(self._backups.run_daily())
+            if days := RetentionSettings().retention_logs_days:
+                self._spawn(expire_logs(self._options.data_dir.logs, days, say=self._screen.note))
             await asyncio.gather(*self._tasks)
         finally:
             await self._stop()
@@ -137,7 +140,14 @@ class Supervisor:
         # heartbeats of a run that was killed must not make this one look ready
         shutil.rmtree(run_dir, ignore_errors=True)
         run_dir.mkdir(mode=0o700)
-        return service_environment(os.environ, self._options, addresses, credentials, run_dir)
+        environment = service_environment(
+            os.environ, self._options, addresses, credentials, run_dir
+        )
+        if previous := stored.previous_master_key(credentials):
+            environment["MASTER_KEY_PREVIOUS"] = previous
+        if stored.uses_stored_master_key():
+            environment["MASTER_KEY_FILE"] = str(self._options.data_dir.credentials)
+        return environment
 
     async def _start_services(self, environment: dict[str, str]) -> None:
         for name in ("worker", "web"):  # the worker has more to load
@@ -168,7 +178,7 @@ class Supervisor:
             return await ensure_demo_shop(
                 self._options.data_dir,
                 database,
-                KeyRing(SecretStr(environment["MASTER_KEY"])),
+                key_ring(environment["MASTER_KEY"], environment.get("MASTER_KEY_PREVIOUS")),
                 SecretStr(environment["API_KEY_PEPPER"]),
                 login=self._options.is_private,
                 history=self._options.demo_history,
@@ -219,6 +229,7 @@ class Supervisor:
                 database_migration_url=addresses.migration if self._postgres else None,
                 redis_url=addresses.redis if self._valkey else None,
                 demo_login=self._options.is_private,
+                follows_stored_key=stored.uses_stored_master_key(),
             )
         )
         took = timedelta(seconds=time.monotonic() - self._began)

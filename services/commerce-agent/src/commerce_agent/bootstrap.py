@@ -113,7 +113,7 @@ from shared.media.open import open_media
 from shared.messaging.platform import QueueRuntime
 from shared.messaging.port import Route
 from shared.persistence.database import Database
-from shared.security.crypto import KeyRing, WeakKey
+from shared.security.crypto import KeyRing
 
 if TYPE_CHECKING:
     from llm_worker.infrastructure.llm.guards import ResilienceState
@@ -151,9 +151,7 @@ async def build(
     Raises:
         WeakKey: MASTER_KEY is missing or not a key.
     """
-    if settings.security.master_key is None:
-        raise WeakKey("MASTER_KEY is not set")
-    keys = KeyRing(settings.security.master_key)
+    keys = KeyRing.from_settings(settings.security)
     async with (
         open_cache(settings.cache) as cache,
         aclosing(HttpCallbackSender(settings.security.outbound_allow_hosts)) as sender,

@@ -13,6 +13,7 @@ import structlog
 from sqlalchemy.exc import DBAPIError
 
 from commerce_agent.bootstrap import Container, build
+from commerce_agent.infrastructure.persistence.retention.sweeper import SqlRetention, retention_days
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.consume import consume
@@ -32,6 +33,7 @@ CHANNEL_SWEEP_INTERVAL: Final = timedelta(minutes=4)
 EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
 """Webhook endpoints and alerts receive new events within a few seconds."""
 IMPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
+RETENTION_SWEEP_INTERVAL: Final = timedelta(hours=1)
 REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
 RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 TEMPLATE_SWEEP_INTERVAL: Final = timedelta(minutes=15)
@@ -77,6 +79,12 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
             _repeat(sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, stop, routine=True)
         )
         group.create_task(_repeat(sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, stop))
+        retention = SqlRetention(container.work.database, retention_days(settings.retention))
+
+        async def remove_expired() -> int:
+            return await retention.remove_expired(is_stopping=stop.is_set)
+
+        group.create_task(_repeat(remove_expired, RETENTION_SWEEP_INTERVAL, stop))
         group.create_task(
             _repeat(sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, stop, routine=True)
         )

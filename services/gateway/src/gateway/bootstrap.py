@@ -63,7 +63,8 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
         SettingMissing: MASTER_KEY or API_KEY_PEPPER is not set.
         DatabaseUnavailable: the database does not answer.
     """
-    keys = KeyRing(_required(settings.security.master_key, "MASTER_KEY"))
+    _required(settings.security.master_key, "MASTER_KEY")
+    keys = KeyRing.from_settings(settings.security)
     pepper = _required(settings.security.api_key_pepper, "API_KEY_PEPPER")
     async with (
         open_waker(settings.database) as waker,

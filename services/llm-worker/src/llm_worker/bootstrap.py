@@ -33,7 +33,7 @@ from shared.cache.open import open_cache
 from shared.config.settings import LlmSettings, PlatformSettings
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Route
-from shared.security.crypto import KeyRing, WeakKey
+from shared.security.crypto import KeyRing
 from shared.security.outbound import safe_transport
 from shared.security.transport import CheckedTransport
 
@@ -106,9 +106,7 @@ async def build(
         WeakKey: MASTER_KEY is missing or invalid.
         DatabaseUnavailable: the database cannot be reached.
     """
-    if settings.security.master_key is None:
-        raise WeakKey("MASTER_KEY is not set")
-    keys = KeyRing(settings.security.master_key)
+    keys = KeyRing.from_settings(settings.security)
     async with (
         open_queue_runtime(settings) as work,
         open_cache(settings.cache) as cache,

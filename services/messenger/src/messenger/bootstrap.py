@@ -77,7 +77,7 @@ def make_routes(
     directory = ChannelDirectory(
         database=database,
         cache=cache,
-        keys=KeyRing(settings.security.master_key),
+        keys=KeyRing.from_settings(settings.security),
         transport=transport,
         call_timeout=timeouts.call,
         media_from=settings.http.base_url,

@@ -486,3 +486,19 @@ class TenantOrOperator:
 
 
 OwnTenant = Annotated[TenantId, Depends(TenantOrOperator())]
+
+
+class TenantForOperator:
+    """Dependency for the tenant in the path, open to operators only."""
+
+    opens = (Scope.PLATFORM,)
+
+    async def __call__(self, tenant_id: str, request: Request, tenants: TenantList) -> TenantId:
+        caller = await current_caller(request)
+        if not caller.is_operator and not caller.belongs_to(tenant_id):
+            raise TenantHidden
+        caller.require(Scope.PLATFORM)
+        return (await tenants.named(tenant_id)).id
+
+
+OperatedTenant = Annotated[TenantId, Depends(TenantForOperator())]

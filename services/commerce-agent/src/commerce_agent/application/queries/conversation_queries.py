@@ -199,6 +199,8 @@ class TurnRow:
     started_at: datetime
     ended_at: datetime | None
     steps: tuple[StepRow, ...]
+    journal_removed_at: datetime | None = None
+    """When retention removed the steps."""
 
     @property
     def sources(self) -> list[SourceRow]:

@@ -53,6 +53,11 @@ class SlugTaken(Conflict):
     message = "Another tenant has this slug."
 
 
+class TenantBeingDeleted(Conflict):
+    code = "tenant_being_deleted"
+    message = "This shop is being deleted and cannot be resumed."
+
+
 class BadSlug(Invalid):
     code = "bad_slug"
     message = (
@@ -158,6 +163,7 @@ class Tenant(Aggregate):
     follow_ups: FollowUpRules = field(default_factory=lambda: DEFAULT_RULES)
     payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
     custom_tools: tuple[CustomTool, ...] = ()
+    is_being_deleted: bool = False
 
     @classmethod
     def create(
@@ -353,7 +359,9 @@ class Tenant(Aggregate):
             self._record(TenantSuspended(tenant_id=self.id, occurred_at=at))
 
     def resume(self, *, at: datetime) -> None:
-        """Reactivate a suspended shop. Idempotent."""
+        """Reactivate a suspended shop. Idempotent. Raises `TenantBeingDeleted`."""
+        if self.is_being_deleted:
+            raise TenantBeingDeleted
         if not self.is_active:
             self.status = TenantStatus.ACTIVE
             self._record(TenantResumed(tenant_id=self.id, occurred_at=at))

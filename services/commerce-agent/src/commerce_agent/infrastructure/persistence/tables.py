@@ -25,6 +25,7 @@ from shared.persistence.metadata import (
     full_text_index,
     lookup_index,
     metadata,
+    retention_index,
     tenant_id,
     timestamp_column,
 )
@@ -205,6 +206,11 @@ messages = Table(
         "'nothing_to_answer')",
         name="answered_how",
     ),
+    retention_index(
+        "messages",
+        "received_at",
+        "content #>> '{file,path}' is not null and content #> '{file,payment_proof}' is null",
+    ),
 )
 """Customer messages, and staff messages typed on the phone. Pending if ``answered_how`` is null."""
 
@@ -271,6 +277,8 @@ turns = Table(
     Index("ix_turns_conversation", "conversation_id", "started_at"),
     lookup_index("ix_turns_reply", "reply_id"),
     CheckConstraint("state in ('open', 'ended')", name="state"),
+    timestamp_column("journal_removed_at"),
+    retention_index("turns", "ended_at", "ended_at is not null and journal_removed_at is null"),
 )
 
 turn_steps = Table(
@@ -407,6 +415,7 @@ webhook_endpoints = Table(
     timestamp_column("previous_valid_until"),
     Column("seen_tx", Xid8, nullable=False),
     Column("seen_id", UUID, nullable=False),
+    Column("removed_event_id", UUID),  # the newest event whose delivery retention has removed
     Column("asked_tx", Xid8, nullable=False),
     Column("asked_id", UUID, nullable=False),
     Column("failures", Integer, nullable=False, server_default="0"),
@@ -469,6 +478,9 @@ webhook_deliveries = Table(
         name="pending_is_planned",
     ),
     CheckConstraint("round >= 1 and attempts >= 0 and failures >= 0", name="counts"),
+    retention_index(
+        "webhook_deliveries", "finished_at", "finished_at is not null and job_id is null"
+    ),
 )
 """Outgoing webhooks, to a job's ``callback_url`` or to an endpoint.
 

@@ -128,7 +128,7 @@ def attachment_details(message: MessageRow) -> Mapping[str, Any] | None:
         if "media" not in message.content:
             return None
         return {"type": message.content_type, **message.content.get("file", {})}
-    return message.content if "path" in message.content else None
+    return message.content if {"path", "problem"} & message.content.keys() else None
 
 
 @pass_context

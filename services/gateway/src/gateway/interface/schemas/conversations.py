@@ -208,3 +208,4 @@ class ReplyTraceResponse(ResponseBody):
     ended_at: datetime | None
     steps: list[TraceStepResponse]
     sources: list[SourceResponse] = []
+    journal_removed_at: datetime | None = None

@@ -166,3 +166,12 @@ llm_usage = Table(
     CheckConstraint("tokens >= 0 and cost_nanos >= 0 and calls >= 0", name="counts"),
 )
 """Each tenant's usage per day in its time zone."""
+
+removed_job_usage = Table(
+    "removed_job_usage",
+    metadata,
+    tenant_id(primary_key=True),
+    Column("tokens", BigInteger, nullable=False),
+    Column("cost_nanos", BigInteger, nullable=False),
+)
+"""The usage of the jobs that retention has removed, so that the audit can still check the total."""

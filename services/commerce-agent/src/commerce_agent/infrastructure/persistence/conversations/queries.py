@@ -431,5 +431,6 @@ def _turn(row: Mapping[Any, Any], steps: tuple[StepRow, ...]) -> TurnRow:
         tokens_out=row["tokens_out"],
         started_at=row["started_at"],
         ended_at=row["ended_at"],
-        steps=steps,
+        steps=() if row["journal_removed_at"] else steps,  # only figures for reports are left
+        journal_removed_at=row["journal_removed_at"],
     )

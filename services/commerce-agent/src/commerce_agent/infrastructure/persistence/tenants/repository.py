@@ -247,6 +247,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         name=row["name"],
         wrapped_key=bytes(row["wrapped_key"]),
         status=TenantStatus(row["status"]),
+        is_being_deleted=row.get("deleting_since") is not None,
         currency=row["currency"],
         timezone=row["timezone"],
         language=Language(row["language"]),

@@ -76,6 +76,7 @@ _MISSED = text(
     SELECT e.id, e.name FROM webhook_endpoints p JOIN domain_events e
         ON e.tenant_id = p.tenant_id AND (e.tx, e.id) <= (p.seen_tx, p.seen_id)
     WHERE p.tenant_id = :tenant AND p.id = :id AND e.id >= :first
+      AND (p.removed_event_id IS NULL OR e.id > p.removed_event_id)
       AND ARRAY['*', e.name, split_part(e.name, '.', 1) || '.*'] && p.events
       AND NOT EXISTS (SELECT FROM webhook_deliveries d WHERE d.tenant_id = p.tenant_id
                       AND d.endpoint_id = p.id AND d.event_id = e.id)

@@ -22,6 +22,11 @@ class NoSuchFile(NotFound):
     message = "This message has no file, or the file has not been downloaded yet."
 
 
+class FileRemoved(NoSuchFile):
+    code = "file_removed"
+    message = "This file was removed after the retention period."
+
+
 @dataclass(frozen=True, slots=True)
 class ChatFile:
     data: bytes
@@ -87,9 +92,9 @@ class ChatFiles:
         """Resend an undelivered message, with its file if it had one.
 
         Raises:
-            ConversationNotFound, NothingToSend, ReplyIncomplete: nothing was sent.
+            ConversationNotFound, FileRemoved, NothingToSend, ReplyIncomplete: nothing was sent.
         """
-        file = await self.messages.find(tenant_id, conversation_id, message)
+        file = await self._find(tenant_id, conversation_id, message)
         return await self.speaking.send_as_staff(
             tenant_id, conversation_id, text, actor=actor, file=file
         )
@@ -99,10 +104,18 @@ class ChatFiles:
     ) -> ChatFile:
         """Load a message's file. Raises `ConversationNotFound`, `NoSuchFile`."""
         await self.conversations.get(tenant_id, conversation_id)
-        metadata = await self.messages.find(tenant_id, conversation_id, message)
+        metadata = await self._find(tenant_id, conversation_id, message)
         path = metadata.get("path") if metadata else None
         data = await self.store.find(path) if path else None
         mimetype = file_type(data) if data else None
         if metadata is None or data is None or mimetype is None:
             raise NoSuchFile
         return ChatFile(data, mimetype, metadata.get("filename"))
+
+    async def _find(
+        self, tenant_id: TenantId, conversation_id: ConversationId, message: UUID
+    ) -> Mapping[str, Any] | None:
+        metadata = await self.messages.find(tenant_id, conversation_id, message)
+        if metadata and metadata.get("problem") == "removed":
+            raise FileRemoved
+        return metadata

@@ -1,11 +1,19 @@
-"""Routes for tenants (shops). Operators create and list them; each shop updates itself."""
+"""Routes for tenants (shops). Operators create, list and suspend them; each shop updates itself."""
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Response
+from fastapi import APIRouter, Depends, Request, Response
 
 from commerce_agent.domain.entities.tenant import Tenant
-from gateway.crm.dependencies import Operator, OwnTenant, PathTenant, TenantList, Tenants
+from gateway.crm.dependencies import (
+    OperatedTenant,
+    Operator,
+    OwnTenant,
+    PathTenant,
+    TenantList,
+    Tenants,
+    get_container,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -79,6 +87,29 @@ async def update_tenant(
     updated = await tenants.update(tenant, **changes, expected_version=expected)
     set_etag(response, updated.version)
     return updated
+
+
+@router.post("/{tenant_id}/suspend", response_model=TenantResponse, responses=errors(409))
+async def suspend_tenant(tenant: OperatedTenant, tenants: Tenants, request: Request) -> Tenant:
+    """Suspend a shop. Operators only.
+
+    Within ten seconds its keys and sessions stop working, and it sends no more messages. Incoming
+    messages and payments are still recorded. Nothing is deleted.
+    """
+    shop = await tenants.suspend(tenant)
+    get_container(request).authentication.clear_cache()
+    return shop
+
+
+@router.post("/{tenant_id}/resume", response_model=TenantResponse, responses=errors(409))
+async def resume_tenant(tenant: OperatedTenant, tenants: Tenants, request: Request) -> Tenant:
+    """Resume a suspended shop. Operators only.
+
+    Returns 409 `tenant_being_deleted` once its deletion has begun.
+    """
+    shop = await tenants.resume(tenant)
+    get_container(request).authentication.clear_cache()
+    return shop
 
 
 @router.get("/{tenant_id}/selling", response_model=SellingBody)

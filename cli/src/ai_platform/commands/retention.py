@@ -1,0 +1,53 @@
+"""``ai-platform retention``."""
+
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from ai_platform.commands.arguments import DataDirOption, run
+
+DaysOption = Annotated[
+    int | None,
+    typer.Option(min=1, max=36500, help="Count as if every kind were kept for this many days."),
+]
+
+
+def register(cli: typer.Typer) -> None:
+    cli.command("retention")(retention)
+
+
+def retention(days: DaysOption = None, data_dir: DataDirOption = None) -> None:
+    """Show each retention period and what is older than it. Nothing is removed.
+
+    The platform removes expired data by itself, every hour, once a RETENTION_*_DAYS variable is
+    set. This command reads the variables of its own environment and of .env.
+    """
+    rows = run(_count(days, data_dir))
+    typer.echo(f"{'SETTING':27} {'PERIOD':11} WOULD BE REMOVED")
+    for kind, period, count in rows:
+        kept = "forever" if period is None else f"{period} day{'' if period == 1 else 's'}"
+        typer.echo(f"{f'RETENTION_{kind.upper()}_DAYS':27} {kept:11} {count:,}")
+
+
+async def _count(days: int | None, data_dir: Path | None) -> list[tuple[str, int | None, int]]:
+    from ai_platform.embedded.log_retention import expired_logs
+    from ai_platform.targets import find_target
+    from commerce_agent.infrastructure.persistence.retention.kinds import KINDS
+    from commerce_agent.infrastructure.persistence.retention.sweeper import (
+        SqlRetention,
+        retention_days,
+    )
+    from shared.config.settings import RetentionSettings
+
+    settings, target = RetentionSettings(), find_target(data_dir)
+    periods = dict.fromkeys(KINDS, days) if days else retention_days(settings)
+    async with target.open() as database:
+        counts = await SqlRetention(database, periods).count_expired()
+    log_days = days or settings.retention_logs_days
+    logs = expired_logs(target.data_dir.logs, log_days, now=datetime.now(UTC)) if log_days else []
+    return [
+        *((kind, periods.get(kind), counts.get(kind, 0)) for kind in KINDS),
+        ("logs", log_days, len(logs)),
+    ]
