@@ -89,7 +89,9 @@ class ChatbotOrchestrator:
         customer_orders = CustomerOrders(order_queries)
         self._payments = PaymentTools(payments, customer_orders)
         questions = knowledge.questions if knowledge else None
-        self._shipping = shipping and ShippingTools(shipping, customer_orders, products, questions)
+        self._shipping = (
+            ShippingTools(shipping, customer_orders, products, questions) if shipping else None
+        )
         self._orders = OrderTools(
             orders=orders,
             customer_orders=customer_orders,

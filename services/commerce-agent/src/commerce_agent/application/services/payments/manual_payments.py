@@ -109,7 +109,7 @@ class ManualPaymentService:
     async def book_total(self, uow: UnitOfWork, order: Order, *, actor: str) -> Payment:
         """Record the total by the order's own method. The caller commits. Raises as `record`."""
         _require_payable(order)
-        method = order.payment_method and order.payment_method.manual_method
+        method = order.payment_method.manual_method if order.payment_method else None
         assert method is not None
         return await self._book(uow, order, method, order.total, actor=actor)
 

@@ -132,7 +132,8 @@ def place_question(choices: Sequence[str], language: str, *, is_estimate: bool) 
 def outside_text(area: Sequence[str], language: str, *, has_pick_up: bool) -> str:
     words = _words(language)
     served = words["area"].format(area="; ".join(area)) if area else ""
-    return " ".join(filter(None, (words["outside"], served, has_pick_up and words["pick_up"])))
+    pick_up = words["pick_up"] if has_pick_up else ""
+    return " ".join(filter(None, (words["outside"], served, pick_up)))
 
 
 def staff_asked_text(language: str) -> str:

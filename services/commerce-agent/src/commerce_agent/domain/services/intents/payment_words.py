@@ -10,9 +10,9 @@ from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 _VA: Final = r"(?:va|virtual[ _]?(?:account|akun)|rekening virtual)"
 _ANY_VA: Final = "virtual_account"
 """Stands for a virtual account whose bank is not named."""
-_WORDS: Final = {
+_WORDS: Final[dict[str, str]] = {
     **{
-        method: rf"(?:transfer )?(?:{_VA}[ _](?:bank )?{bank}|{bank}[ _]{_VA})"
+        method.value: rf"(?:transfer )?(?:{_VA}[ _](?:bank )?{bank}|{bank}[ _]{_VA})"
         for method, bank in VIRTUAL_ACCOUNTS.items()
     },
     _ANY_VA: rf"(?:transfer )?{_VA}",
