@@ -323,6 +323,7 @@ async def test_a_canary_in_another_tenants_row_is_found(run: Run, table: str, ch
     mine = "id" if table == "tenants" else "tenant_id"
     row = await run.story.db.fetchval(f"SELECT id FROM {table} WHERE {mine} = $1", run.story.tenant)
     await run.story.db.execute(f"UPDATE {table} SET {change} WHERE id = $1", row)
+    await run.story.db.execute("DELETE FROM audit_log")  # it has a copy of a changed profile
     (violation,) = await run.auditor.violations()
     assert (violation.rule, violation.tenant_id) == ("canary-in-row", run.story.tenant)
     assert violation.ids == (f"{table}:{row}",)
