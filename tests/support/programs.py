@@ -1,4 +1,4 @@
-"""Programs that a few tests need. `.ci/run` installs those that Debian lacks into .tools/programs."""
+"""Programs that a few tests need. `.ci/run` installs them, some into .tools/programs."""
 
 import os
 import shutil
