@@ -98,7 +98,7 @@ class Model(_Http):
 
 
 class Waha(_Http):
-    """What the messenger asks of WAHA, and of the Cloud API."""
+    """The WAHA and Cloud API routes that the messenger calls."""
 
     sent: list[tuple[str, str, float]] = []
     numbers = itertools.count(1)

@@ -1,4 +1,4 @@
-"""Audit rules for broadcasts: only with consent, once per recipient, and nobody left over."""
+"""Audit rules for broadcasts: consent, one message per recipient, and none left unsettled."""
 
 from ai_platform.audit.rules import Rule
 

@@ -166,7 +166,7 @@ class DemoLoader:
             return created.id
 
     async def _payment_methods(self, tenant_id: TenantId) -> None:
-        """Switch on every method, unless somebody has already chosen."""
+        """Switch on every method, unless the shop has already chosen its own."""
         await MediaFolder(self.media).put(QRIS_IMAGE, draw_code("QRIS (demo)"))
         service = PaymentSettingsService(self.tenants.uow)
         if (await service.get(tenant_id)).is_link_only:

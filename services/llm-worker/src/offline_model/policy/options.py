@@ -31,7 +31,7 @@ _LEVELS: Final = frozenset({"less", "no", "normal", "extra"})
 
 
 @dataclass(frozen=True, slots=True)
-class _Wish:
+class _OptionRequest:
     """An option named in a message, at a word position."""
 
     option: str
@@ -54,16 +54,16 @@ class Options:
         return [changed for call in calls for changed in self._with_options(call, codes)]
 
     def for_existing_lines(self) -> list[Call]:
-        """Return the calls for a wish about what is in the basket: "kopinya less sugar ya"."""
+        """Return the calls for a request about what is in the basket: "kopinya less sugar ya"."""
         lines = self._before.lines if self._has_notes else ()
         codes = [each.code for each in lines]
         calls = []
         for line in {each.code: each for each in lines}.values():
-            wishes = self._wishes(line.code, codes)
-            options = _merged(line.options, wishes)
+            requests = self._requests(line.code, codes)
+            options = _merged(line.options, requests)
             if set(options) == set(line.options):
                 continue
-            count = self._count(wishes, line.quantity)
+            count = self._count(requests, line.quantity)
             if count == line.quantity:
                 calls.append(_update(line, quantity=count, options=options))
             else:
@@ -75,9 +75,9 @@ class Options:
         code = str(call.args["product"])
         lines = [each for each in self._before.lines if each.code == code]
         held, wanted = self._before.quantity(code), int(call.args.get("quantity", 0))
-        wishes = self._wishes(code, codes) if wanted > held else []
-        if wishes:
-            count, options = self._count(wishes, wanted - held), _merged((), wishes)
+        requests = self._requests(code, codes) if wanted > held else []
+        if requests:
+            count, options = self._count(requests, wanted - held), _merged((), requests)
             if plain := wanted - held - count:
                 yield Call(ADD, {"product": code, "quantity": plain})
             yield Call(ADD, {"product": code, "quantity": count, "options": options})
@@ -86,26 +86,28 @@ class Options:
         else:
             yield call
 
-    def _wishes(self, code: str, codes: Sequence[str]) -> list[_Wish]:
+    def _requests(self, code: str, codes: Sequence[str]) -> list[_OptionRequest]:
         """Return the product's options that follow its name, or that follow no product's name."""
         product = self._product(code)
         if product is None or not product.get("options"):
             return []
         others = [each for other in codes if (each := self._product(other)) is not None]
-        wishes = _find(product, self._words)
-        return [each for each in wishes if self._subject(each, others) in (None, name_of(product))]
+        requests = _find(product, self._words)
+        return [
+            each for each in requests if self._subject(each, others) in (None, name_of(product))
+        ]
 
-    def _subject(self, wish: _Wish, products: Sequence[Product]) -> str | None:
-        """Return the name of the product mentioned last before a wish."""
+    def _subject(self, request: _OptionRequest, products: Sequence[Product]) -> str | None:
+        """Return the name of the product mentioned last before a request."""
         names = {name_of(each): set(_words(name_of(each))) - {"ice"} for each in products}
-        for word in reversed(self._words[: wish.at]):
+        for word in reversed(self._words[: request.at]):
             if len(named := [name for name, words in names.items() if word in words]) == 1:
                 return named[0]
         return None
 
-    def _count(self, wishes: Sequence[_Wish], most: int) -> int:
-        """Return how many units the wishes are for: "yang satu less sugar"."""
-        match self._words[max(wishes[0].at - 2, 0) : wishes[0].at]:
+    def _count(self, requests: Sequence[_OptionRequest], most: int) -> int:
+        """Return how many units the requests are for: "yang satu less sugar"."""
+        match self._words[max(requests[0].at - 2, 0) : requests[0].at]:
             case ["yang" | "yg" | "," | "but", number] if number.isdecimal() and int(number):
                 return min(int(number), most)
         return most
@@ -126,17 +128,17 @@ def without_options(notes: Iterable[str], options: Iterable[str]) -> list[str]:
     return [each for each in notes if not any(set(_words(each)) - counted <= n for n in named)]
 
 
-def _find(product: Product, words: Sequence[str]) -> list[_Wish]:
+def _find(product: Product, words: Sequence[str]) -> list[_OptionRequest]:
     """Read from left to right, so that "less sugar, ice normal" has no "sugar ice" in it."""
     phrases = list(_phrases(product))
-    wishes, at = [], 0
+    requests, at = [], 0
     while at < len(words):
         found = (each for each in phrases if set(words[at : at + len(each[0])]) == each[0])
         phrase, option, several = next(found, (frozenset(), "", False))
         if option and (at == 0 or words[at - 1] != "no"):
-            wishes.append(_Wish(option, at, several))
+            requests.append(_OptionRequest(option, at, several))
         at += len(phrase) or 1
-    return wishes
+    return requests
 
 
 def _phrases(product: Product) -> Iterator[tuple[frozenset[str], str, bool]]:
@@ -150,13 +152,13 @@ def _phrases(product: Product) -> Iterator[tuple[frozenset[str], str, bool]]:
                 yield words, f"{group['group']}: {choice}", bool(group.get("several"))
 
 
-def _merged(options: Sequence[str], wishes: Sequence[_Wish]) -> list[str]:
+def _merged(options: Sequence[str], requests: Sequence[_OptionRequest]) -> list[str]:
     merged = list(options)
-    for wish in wishes:
-        group = wish.option.partition(": ")[0]
-        if not wish.is_one_of_several:
+    for request in requests:
+        group = request.option.partition(": ")[0]
+        if not request.is_one_of_several:
             merged = [each for each in merged if each.partition(": ")[0] != group]
-        merged.append(wish.option)
+        merged.append(request.option)
     return list(dict.fromkeys(merged))
 
 

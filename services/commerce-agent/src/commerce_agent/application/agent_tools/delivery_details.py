@@ -67,8 +67,10 @@ def with_time(
         return DeliveryDetails(replace(delivery, scheduled_for=moment), note)
     if context.delivery.takes_times:
         return DeliveryDetails(delivery, note, is_time_unclear=True)
-    rest, wish = saved if note is None else note, validate_free_text(context, time)
-    return DeliveryDetails(delivery, rest if wish in rest else f"{rest}; {wish}".removeprefix("; "))
+    rest, time_text = saved if note is None else note, validate_free_text(context, time)
+    return DeliveryDetails(
+        delivery, rest if time_text in rest else f"{rest}; {time_text}".removeprefix("; ")
+    )
 
 
 def time_in(context: AgentContext, order: Order, remarks: str) -> datetime | None:

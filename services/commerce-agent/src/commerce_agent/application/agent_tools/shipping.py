@@ -37,7 +37,7 @@ _PROBLEMS: Final = (
     NoShippingRate,
     CouriersUnavailable,
 )
-"""What the customer is told in words that code writes."""
+"""Errors that code explains to the customer itself."""
 _STAFF_QUESTION: Final = {
     "id": "Bisa kirim ke {address}, dan berapa ongkirnya?",
     "en": "Can you ship to {address}, and for what fee?",
@@ -104,7 +104,7 @@ class ShippingTools:
         return shipping_results.tracked(context, outcome, tracking) if tracking else outcome
 
     async def _choose_service(
-        self, context: AgentContext, order_id: OrderId, wish: str | None
+        self, context: AgentContext, order_id: OrderId, requested: str | None
     ) -> ToolOutcome | None:
         """Save a quote for the wished or the earlier service. Without one, return the question."""
         order = await self.customer_orders.orders.get(context.tenant_id, order_id)
@@ -116,7 +116,7 @@ class ShippingTools:
         earlier = delivery.quote.code if delivery.quote else ""
         try:
             await self.shipping.choose(
-                context.tenant_id, order.id, offer, wish or earlier, fence=context.effect()
+                context.tenant_id, order.id, offer, requested or earlier, fence=context.effect()
             )
         except ServiceUnclear as error:
             return shipping_results.service_question(context, error, order, offer)

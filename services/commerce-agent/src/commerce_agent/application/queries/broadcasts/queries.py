@@ -49,7 +49,7 @@ class BroadcastProgress:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BroadcastReport:
-    """What a broadcast achieved. ``delivered`` includes ``read``."""
+    """A broadcast's results. ``delivered`` includes ``read``."""
 
     progress: BroadcastProgress
     delivered: int

@@ -113,7 +113,7 @@ class ShippingService:
         tenant_id: TenantId,
         order_id: OrderId,
         offer: ShippingOffer,
-        wish: str,
+        requested: str,
         *,
         fence: EffectKey | None = None,
     ) -> Order:
@@ -122,7 +122,7 @@ class ShippingService:
         Raises:
             ServiceUnclear, OrderNotFound, OrderNotOpen: nothing is changed.
         """
-        quote = offer.choose(wish)
+        quote = offer.choose(requested)
         async with self.uow(tenant_id, fence) as uow:
             order = await uow.orders.get(order_id)
             if order.delivery is not None:

@@ -100,9 +100,9 @@ class Tracking:
     """The newest first."""
 
 
-def matching_rates(wish: str, rates: Sequence[Rate]) -> list[Rate]:
+def matching_rates(requested: str, rates: Sequence[Rate]) -> list[Rate]:
     """Return the rates that a code, a position or words such as "JNE reg" or "termurah" mean."""
-    text = wish.strip().lower()
+    text = requested.strip().lower()
     numbered = enumerate(rates, start=1)
     if exact := [r for n, r in numbered if text and text in (r.code, r.name.lower(), str(n))]:
         return exact

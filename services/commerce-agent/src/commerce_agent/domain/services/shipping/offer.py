@@ -42,12 +42,12 @@ class ShippingOffer:
         """Return what the customer pays for a rate."""
         return Money(0 if self.is_free else rate.fee, self.currency)
 
-    def choose(self, wish: str) -> ShippingQuote:
+    def choose(self, requested: str) -> ShippingQuote:
         """Take the rate that a code or the customer's words mean. Raises `ServiceUnclear`.
 
         A single rate is taken whatever the words say; the recap names it.
         """
-        rates = self.rates if len(self.rates) == 1 else matching_rates(wish, self.rates)
+        rates = self.rates if len(self.rates) == 1 else matching_rates(requested, self.rates)
         if len(rates) != 1:
             raise ServiceUnclear(choices=[each.name for each in self.rates])
         [rate] = rates
