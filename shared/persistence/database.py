@@ -3,13 +3,14 @@
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
+from datetime import timedelta
 from enum import StrEnum
 from typing import Any, Final
 from uuid import UUID
 
 import asyncpg
 import orjson
-from sqlalchemy import text
+from sqlalchemy import event, text
 from sqlalchemy.dialects.postgresql.asyncpg import AsyncAdapt_asyncpg_dbapi
 from sqlalchemy.engine import make_url
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
@@ -26,7 +27,12 @@ from shared.persistence.connect import (
     is_behind_pooler,
     require_session_pooling,
 )
-from shared.persistence.driver.connection import DRIVER_ERRORS, AutoBeginConnection, driver_of
+from shared.persistence.driver.connection import (
+    DRIVER_ERRORS,
+    AutoBeginConnection,
+    driver_of,
+    send_deferred_first,
+)
 from shared.persistence.driver.pool import FairPool, check_in, check_out
 
 _CLOSE_TIMEOUT_SECONDS = 2.0
@@ -92,12 +98,21 @@ class Database:
         self.engine = engine
         self.waker: Waker = waker or NullWaker()
         self._close_callbacks: list[Callable[[], Awaitable[None]]] = []
+        self._wake_up_times: dict[Queue, float] = {}
 
     @property
     def dsn(self) -> str:
         """The URL, for the few connections that `connect` opens outside the pool."""
         url = self.engine.url.set(drivername="postgresql")
         return url.render_as_string(hide_password=False)
+
+    def wake_within(self, queue: Queue, delay: timedelta) -> None:
+        """Wake a queue's workers after ``delay``, unless an earlier wake-up is scheduled."""
+        loop = asyncio.get_running_loop()
+        at = loop.time() + delay.total_seconds()
+        if not loop.time() < self._wake_up_times.get(queue, 0) <= at:
+            self._wake_up_times[queue] = at
+            loop.call_at(at, self.waker.wake, queue)
 
     def on_close(self, close: Callable[[], Awaitable[None]]) -> None:
         """Register a callback that closes a non-pooled connection when the pool closes."""
@@ -151,7 +166,7 @@ async def open_database(
 
 def make_engine(url: str, **pool: Any) -> AsyncEngine:
     """Create an engine for use with `connection`. It connects lazily."""
-    return create_engine(
+    engine = create_engine(
         url,
         connect_args={
             "connection_class": AutoBeginConnection,
@@ -165,6 +180,8 @@ def make_engine(url: str, **pool: Any) -> AsyncEngine:
         pool_use_lifo=True,  # the most recently used server process has warm caches
         **pool,
     )
+    event.listen(engine.sync_engine, "before_cursor_execute", send_deferred_first)
+    return engine
 
 
 def to_json(value: Any) -> str:
@@ -302,6 +319,7 @@ async def _release(opened: AsyncConnection) -> None:
 async def _reset(opened: AsyncConnection) -> None:
     """Roll back a transaction that SQLAlchemy does not know about; drop a broken connection."""
     driver = driver_of(opened)
+    driver.deferred = ()
     try:
         if driver.owns_transaction and not driver.is_spoiled:
             await driver.end("ROLLBACK")
@@ -332,6 +350,7 @@ async def commit(opened: AsyncConnection) -> None:
     """
     if opened.invalidated or (driver := driver_of(opened)).is_spoiled:
         raise DatabaseUnavailable
+    await driver.send_deferred()
     try:
         await (driver.end("COMMIT") if driver.owns_transaction else opened.commit())
     except (OSError, DBAPIError) as error:

@@ -9,12 +9,12 @@ from shared.kernel.tasks import Task
 from shared.observability.tracing import TRACEPARENT
 
 
-def insert_events_sql(only_if: str = "true") -> str:
-    """Return a CTE that inserts ``:events``, the JSON from `event_rows`."""
+def insert_events_sql(only_if: str = "true", *, at: str = "e.occurred_at") -> str:
+    """Return a CTE that inserts ``:events``, the JSON from `event_rows`, dated ``at``."""
     return f"""
     told AS (
         INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
-        SELECT e.id, e.tenant_id, e.name, e.version, e.body, e.occurred_at
+        SELECT e.id, e.tenant_id, e.name, e.version, e.body, {at}
         FROM jsonb_to_recordset(:events) AS e (
             id uuid, tenant_id uuid, name text, version smallint, body jsonb,
             occurred_at timestamptz)

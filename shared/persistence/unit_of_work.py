@@ -1,6 +1,7 @@
 """The tenant-scoped transaction on which every service's unit of work is built."""
 
 import asyncio
+from datetime import timedelta
 from functools import partial
 from types import TracebackType
 from typing import Any, Self
@@ -16,6 +17,7 @@ from shared.kernel.ids import TenantId
 from shared.kernel.tasks import Claim, ClaimLost, Finish, Queue, Task
 from shared.observability.tracing import current_traceparent
 from shared.persistence.database import Database, commit, connection
+from shared.persistence.driver.connection import driver_of
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.outbox import enqueue_tasks_sql, event_rows, insert_events_sql, task_rows
 
@@ -49,6 +51,7 @@ class Transaction:
         self.tenant_id = tenant_id
         self._database = database
         self._queues: set[Queue] = set()
+        self._later_wake_ups: list[tuple[Queue, timedelta]] = []
         self._events: list[DomainEvent] = []
         self._tasks: list[Task] = []
         self._claim: Claim | None = None
@@ -67,10 +70,16 @@ class Transaction:
     ) -> None:
         await self._scope.__aexit__(kind, error, trace)
 
-    async def enqueue(self, task: Task) -> None:
-        """Add a task that is enqueued on commit."""
+    async def enqueue(self, task: Task, *, wake_within: timedelta = timedelta(0)) -> None:
+        """Add a task that is enqueued on commit.
+
+        With ``wake_within``, a task that is due later shares its wake-up with others.
+        """
         self._tasks.append(task)
-        self.will_wake(task.queue)
+        if wake_within > timedelta(0):
+            self._later_wake_ups.append((task.queue, wake_within))
+        else:
+            self.will_wake(task.queue)
 
     def will_wake(self, queue: Queue) -> None:
         """Wake the queue's workers after the commit. For statements that enqueue tasks directly."""
@@ -109,6 +118,8 @@ class Transaction:
         if self._events or self._tasks or self._claim is not None:
             await self._close()
         await commit(self.connection)
+        while self._later_wake_ups:
+            self._database.wake_within(*self._later_wake_ups.pop())
         if self._queues:
             for queue in self._queues:
                 self._database.waker.wake(queue)
@@ -123,7 +134,8 @@ class Transaction:
             "tenant": self.tenant_id,
         }
         statement = _CLOSE if self._events else _CLOSE_WITHOUT_EVENTS
-        [closed] = await statement.fetch(self.connection, values | _claim_values(claim))
+        arguments = statement.arguments(values | _claim_values(claim))
+        [closed] = await driver_of(self.connection).run_with_deferred(statement.sql, arguments)
         self._events.clear()
         self._tasks.clear()
         if claim is not None:

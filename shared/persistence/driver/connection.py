@@ -10,8 +10,12 @@ from collections.abc import Awaitable, Sequence
 from typing import Any, Final, Literal, TypeVar
 
 import asyncpg
+from sqlalchemy import Connection
 from sqlalchemy.exc import DBAPIError, IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
+from sqlalchemy.util import await_only
+
+from shared.persistence.driver.deferred import DeferredWrite, combine
 
 T = TypeVar("T")
 
@@ -50,6 +54,8 @@ class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
     """True while a transaction is open that SQLAlchemy does not know about."""
     is_spoiled = False
     """True after a command was cancelled or cut off, which leaves its outcome unknown."""
+    deferred: tuple[DeferredWrite, ...] = ()
+    """The open transaction's writes that are not sent yet."""
     _responded_at = float("-inf")
 
     async def check_alive(self) -> None:
@@ -68,8 +74,28 @@ class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
         await self.execute(f"BEGIN; {settings}")
         self.owns_transaction = self.was_used = True
 
+    async def defer(self, write: DeferredWrite) -> None:
+        """Hold a write back until the transaction's next statement or its commit."""
+        # the parts of one statement cannot see each other's rows
+        if any(each.table == write.table for each in self.deferred):
+            await self.send_deferred()
+        self.deferred += (write,)
+
+    async def send_deferred(self) -> None:
+        """Send the deferred writes, if any. Raises the same errors as `run`."""
+        if self.deferred:
+            await self.run_with_deferred("SELECT", ())
+
+    async def run_with_deferred(
+        self, sql: str, arguments: Sequence[Any]
+    ) -> Sequence[asyncpg.Record]:
+        """Run the deferred writes and a statement that does not read their tables, as one."""
+        writes, self.deferred = self.deferred, ()
+        return await self.run(*combine(writes, sql, arguments))
+
     async def run(self, sql: str, arguments: Sequence[Any]) -> Sequence[asyncpg.Record]:
         """Run a statement and return its rows. Raises `DBAPIError`, as SQLAlchemy would."""
+        await self.send_deferred()
         rows: Sequence[asyncpg.Record] = await self._await_command(sql, self.fetch(sql, *arguments))
         return rows
 
@@ -104,6 +130,13 @@ def driver_of(opened: AsyncConnection) -> AutoBeginConnection:
     driver = opened.sync_connection.connection.driver_connection
     assert isinstance(driver, AutoBeginConnection)
     return driver
+
+
+def send_deferred_first(connection: Connection, *_: Any) -> None:
+    """Send the deferred writes before a statement of SQLAlchemy. An event listener."""
+    driver = connection.connection.driver_connection
+    if isinstance(driver, AutoBeginConnection) and driver.deferred:
+        await_only(driver.send_deferred())
 
 
 class _OpenTransaction:

@@ -4,6 +4,7 @@ This avoids SQLAlchemy's execution overhead in every turn and job. Other code us
 ``connection.execute``. Both kinds can share a transaction.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any, TypeAlias
 
@@ -14,10 +15,12 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from shared.persistence.database import to_json
 from shared.persistence.driver.connection import driver_of
+from shared.persistence.driver.deferred import DeferredWrite
 
 Record: TypeAlias = asyncpg.Record
 """A row: ``row["name"]``, or unpacked in the order of its columns."""
 
+_WRITTEN_TABLE = re.compile(r"\s*(?:INSERT INTO|UPDATE) (\w+)")
 _DIALECT = dialect(json_serializer=to_json)  # type: ignore[no-untyped-call]  # it has no types
 
 
@@ -55,3 +58,13 @@ class Prepared:
             DBAPIError: the statement or the connection failed; `IntegrityError` for a constraint.
         """
         return await driver_of(opened).run(self.sql, self.arguments(values))
+
+    async def defer(self, opened: AsyncConnection, values: Mapping[str, Any]) -> None:
+        """Run the statement later in the transaction, together with other writes.
+
+        For a plain ``INSERT`` or ``UPDATE`` that reads no other table, waits for no lock and is not
+        expected to fail: its error is raised by the next statement or the commit.
+        """
+        target = _WRITTEN_TABLE.match(self.sql)
+        assert target is not None, "only a plain INSERT or UPDATE can be deferred"
+        await driver_of(opened).defer(DeferredWrite(target[1], self.sql, self.arguments(values)))

@@ -19,19 +19,22 @@ PostgreSQL evaluates a condition without columns once, before reading the first 
 when it is read or at the very end. If that order ever changed, row-level security would hide all
 rows and reject all writes.
 """
+_ASYNCHRONOUS_COMMIT = "(SELECT set_config('synchronous_commit', 'off', true)) IS NOT NULL"
 
 
 class SingleStatement:
     """A tenant-scoped statement that commits by itself.
 
     ``parts`` are the CTEs of a ``WITH`` clause and may use ``:tenant``. ``answer`` is the query
-    over them. Values and ``types`` work as in `Prepared`.
+    over them. Values and ``types`` work as in `Prepared`. Unless it is ``durable``, the commit does
+    not wait for the disk: a server crash can undo it until a later commit is durable.
     """
 
-    def __init__(self, parts: str, answer: str, /, **types: Any) -> None:
+    def __init__(self, parts: str, answer: str, /, *, durable: bool = True, **types: Any) -> None:
+        ctes = ", ".join(filter(None, [parts, f"answer AS MATERIALIZED ({answer})"]))
+        settings = _SET_TENANT if durable else f"{_SET_TENANT} AND {_ASYNCHRONOUS_COMMIT}"
         self.prepared = Prepared(
-            f"WITH {parts}, answer AS MATERIALIZED ({answer})"  # noqa: S608 - our own constants
-            f" SELECT * FROM answer WHERE {_SET_TENANT}",
+            f"WITH {ctes} SELECT * FROM answer WHERE {settings}",  # noqa: S608 - our own constants
             tenant=PG_UUID,
             **types,
         )

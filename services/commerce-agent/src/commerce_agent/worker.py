@@ -34,7 +34,8 @@ EVENT_SWEEP_INTERVAL: Final = timedelta(seconds=2)
 """Webhook endpoints and alerts receive new events within a few seconds."""
 IMPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
 RETENTION_SWEEP_INTERVAL: Final = timedelta(hours=1)
-REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
+BUSY_REPORT_SWEEP_INTERVAL: Final = timedelta(seconds=15)
+REPORT_SWEEP_INTERVAL: Final = timedelta(hours=1)
 RECONCILIATION_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 TEMPLATE_SWEEP_INTERVAL: Final = timedelta(minutes=15)
 
@@ -77,6 +78,9 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
         group.create_task(_repeat(sweeper.tell_of_news, EVENT_SWEEP_INTERVAL, stop, routine=True))
         group.create_task(
             _repeat(sweeper.refresh_reports, REPORT_SWEEP_INTERVAL, stop, routine=True)
+        )
+        group.create_task(
+            _repeat(sweeper.refresh_busy_reports, BUSY_REPORT_SWEEP_INTERVAL, stop, routine=True)
         )
         group.create_task(_repeat(sweeper.delete_old_imports, IMPORT_SWEEP_INTERVAL, stop))
         retention = SqlRetention(container.work.database, retention_days(settings.retention))

@@ -16,6 +16,7 @@ from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
+from commerce_agent.application.ports.intake import Intake
 from commerce_agent.application.ports.message_store import MessageStore
 from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
 from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
@@ -101,6 +102,7 @@ class UnitOfWork(Protocol):
     turns: TurnStore
     scenes: TurnSnapshotReader
     inbox: Inbox
+    intake: Intake
     history: ChannelHistory
     alert_phones: AlertPhones
     tx: Transaction

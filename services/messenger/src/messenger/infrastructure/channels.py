@@ -6,7 +6,6 @@ from datetime import timedelta
 from typing import Any
 
 import httpx2
-from sqlalchemy import select
 
 from messenger.application.ports import Channel
 from messenger.infrastructure.cloud_channel import CloudChannel
@@ -18,8 +17,7 @@ from shared.channels.errors import NotSent
 from shared.kernel.ids import ChannelId, TenantId
 from shared.media.folder import MediaStore
 from shared.persistence.database import Database
-from shared.persistence.tables import channels, tenants
-from shared.persistence.unit_of_work import Transaction
+from shared.persistence.driver.single_statement import SingleStatement
 from shared.security.crypto import KeyRing
 from shared.whatsapp_cloud.graph import CloudAccount, GraphClient
 from shared.whatsapp_cloud.send import CloudSender
@@ -27,8 +25,13 @@ from shared.whatsapp_cloud.send import CloudSender
 _CACHE_TTL_SECONDS = 10.0
 _MAX_CACHED = 1_000
 
-_ROW = select(channels, tenants.c.wrapped_key, tenants.c.status.label("tenant_status")).join(
-    tenants, tenants.c.id == channels.c.tenant_id
+_LOAD = SingleStatement(
+    "",
+    """
+    SELECT c.*, t.wrapped_key, t.status AS tenant_status
+    FROM channels c JOIN tenants t ON t.id = c.tenant_id
+    WHERE c.tenant_id = :tenant AND c.id = :channel
+    """,
 )
 
 
@@ -65,9 +68,8 @@ class ChannelDirectory:
         self._cached.pop(channel_id, None)
 
     async def _read(self, tenant_id: TenantId, channel_id: ChannelId) -> Channel:
-        query = _ROW.where(channels.c.tenant_id == tenant_id, channels.c.id == channel_id)
-        async with Transaction(self.database, tenant_id) as tx:
-            row = (await tx.connection.execute(query)).mappings().one_or_none()
+        found = await _LOAD.commit(self.database, tenant_id, {"channel": channel_id})
+        row = found[0] if found else None
         if row is None or not row["active"] or row["tenant_status"] != "active":
             raise ChannelClosed
         match ChannelKind(row["kind"]):

@@ -33,9 +33,8 @@ LOAD = text(
     """
 )
 
-TAKE_SLOT = text(
-    """
-    WITH wanting AS (
+SLOT_CTES = """
+    wanting AS (
         SELECT FROM sends WHERE tenant_id = :tenant AND id = :send AND state = 'pending'
         AND coalesce(slot_at < platform_now() - interval '30 seconds', true)
     ), place AS (
@@ -47,11 +46,13 @@ TAKE_SLOT = text(
         WHERE tenant_id = :tenant AND id = :send
         RETURNING slot_at
     )
+"""
+SLOT_WAIT = """
     SELECT coalesce((SELECT slot_at FROM taken),
                     (SELECT slot_at FROM sends WHERE tenant_id = :tenant AND id = :send))
            - platform_now() AS wait
-    """
-).bindparams(bindparam("gap", type_=INTERVAL))
+"""
+TAKE_SLOT = text(f"WITH {SLOT_CTES} {SLOT_WAIT}").bindparams(bindparam("gap", type_=INTERVAL))
 """A slot unused for 30 seconds is replaced, so that a backlog is not sent in one burst."""
 
 BUSY_FOR = text(

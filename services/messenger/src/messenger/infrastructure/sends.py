@@ -6,6 +6,8 @@ from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
+from sqlalchemy.dialects.postgresql import INTERVAL, JSONB
+
 from messenger.domain import (
     EVENTS,
     ChannelStateChanged,
@@ -18,10 +20,15 @@ from messenger.infrastructure import send_sql as sql
 from messenger.infrastructure.service_window import enforce_window
 from shared.channels.choices import Choices
 from shared.channels.errors import SendUnknown
+from shared.kernel.clock import utc_now
+from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 from shared.messaging.port import ATTEMPTS_SPENT, Claim, Postpone, Queue, Task
 from shared.persistence.contention import retry_on_contention
 from shared.persistence.database import Database, database_now
+from shared.persistence.driver.prepared import Prepared
+from shared.persistence.driver.single_statement import SingleStatement
+from shared.persistence.outbox import event_rows, insert_events_sql
 from shared.persistence.unit_of_work import Transaction
 
 _STATES = frozenset(
@@ -37,6 +44,21 @@ _STATES = frozenset(
 )
 """The session states that the commerce agent knows. Any other is stored as ``failed``."""
 
+_LOAD = SingleStatement("", sql.LOAD.text)
+_BUSY_FOR = SingleStatement("", sql.BUSY_FOR.text)
+# Nothing is sent before the claim, whose commit makes these two durable.
+_TAKE_SLOT = SingleStatement(sql.SLOT_CTES, sql.SLOT_WAIT, durable=False, gap=INTERVAL)
+_SAVE_NATIVE_ID = SingleStatement(
+    f"saved AS ({sql.SAVE_NATIVE_ID.text})", "TABLE saved", durable=False
+)
+_CLAIM = Prepared(sql.CLAIM)
+_END = SingleStatement(
+    f"ended AS ({sql.END.text}), " + insert_events_sql("EXISTS (TABLE ended)", at="(TABLE ended)"),
+    "SELECT finish_task(:task, :generation, :lease) FROM ended",
+    events=JSONB,
+)
+"""Commits even if the task's lease was lost: the message is finished either way."""
+
 
 @dataclass(frozen=True, slots=True)
 class SqlSendRepository:
@@ -49,34 +71,24 @@ class SqlSendRepository:
     database: Database
 
     async def load(self, tenant_id: TenantId, send_id: SendId) -> OutgoingMessage | None:
-        async with Transaction(self.database, tenant_id) as tx:
-            result = await tx.connection.execute(sql.LOAD, {"tenant": tenant_id, "send": send_id})
-            row = result.mappings().one_or_none()
-        return _outgoing(row) if row else None
+        found = await _LOAD.commit(self.database, tenant_id, {"send": send_id})
+        return _outgoing(found[0]) if found else None
 
     async def take_slot(self, send: OutgoingMessage, gap: timedelta) -> timedelta:
-        async with Transaction(self.database, send.tenant_id) as tx:
-            result = await tx.connection.execute(
-                sql.BUSY_FOR if send.yields_to_replies else sql.TAKE_SLOT,
-                _key(send) | {"channel": send.channel_id, "gap": gap},
-            )
-            wait: timedelta | None = result.scalar_one()
-            await tx.commit()
+        statement = _BUSY_FOR if send.yields_to_replies else _TAKE_SLOT
+        values = {"send": send.id, "channel": send.channel_id, "gap": gap}
+        [(wait,)] = await statement.commit(self.database, send.tenant_id, values)
         return max(wait or timedelta(0), timedelta(0))
 
     async def keep_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
-        async with Transaction(self.database, send.tenant_id) as tx:
-            result = await tx.connection.execute(
-                sql.SAVE_NATIVE_ID, _key(send) | {"native_id": native_id}
-            )
-            stored_id: str = result.scalar_one()
-            await tx.commit()
-        return stored_id
+        values = {"send": send.id, "native_id": native_id}
+        [(stored_id,)] = await _SAVE_NATIVE_ID.commit(self.database, send.tenant_id, values)
+        return str(stored_id)
 
     async def claim(self, claim: Claim, send: OutgoingMessage) -> ClaimResult:
         async with Transaction(self.database, send.tenant_id) as tx:
-            row = (await tx.connection.execute(sql.CLAIM, {"send": send.id})).one()
-            result = ClaimResult(row.outcome, row.claim)
+            [(outcome, number)] = await _CLAIM.fetch(tx.connection, {"send": send.id})
+            result = ClaimResult(outcome, number)
             if result.outcome == ClaimOutcome.CLAIMED:
                 result = await enforce_window(tx.connection, send, result)
             if result.outcome in (SendState.CANCELLED, SendState.FAILED) and result.number is None:
@@ -84,7 +96,7 @@ class SqlSendRepository:
                 # covered
                 tx.will_wake(Queue.CRM_TASKS)
                 now = await database_now(tx.connection)
-                _record(tx, send, SendState(result.outcome), now, result.error_code)
+                tx.record(_event(send, SendState(result.outcome), now, result.error_code))
             if result.outcome in _ENDED:
                 await tx.finish(claim)
             await tx.commit()
@@ -114,26 +126,23 @@ class SqlSendRepository:
         error_detail: str | None = None,
     ) -> bool:
         values = {
+            "send": send.id,
             "number": number,
             "state": state.value,
             "native_id": native_id,
             "error_code": error_code,
             "error_detail": error_detail,
+            "events": event_rows([_event(send, state, utc_now(), error_code)]),
+            "task": claim.id,
+            "generation": claim.generation,
+            "lease": claim.lease_id,
         }
-
-        async def unit() -> bool:
-            async with Transaction(self.database, send.tenant_id) as tx:
-                result = await tx.connection.execute(sql.END, _key(send) | values)
-                at = result.scalar_one_or_none()
-                if at is None:
-                    return False
-                _record(tx, send, state, at, error_code)
-                # commit even if the lease was lost: the message is finished either way
-                await tx.finish(claim)
-                await tx.commit()
-            return True
-
-        return await retry_on_contention(unit)
+        ended = await retry_on_contention(
+            lambda: _END.commit(self.database, send.tenant_id, values)
+        )
+        if ended:
+            self.database.waker.wake(claim.queue)  # the conversation's next message can be claimed
+        return bool(ended)
 
     async def mark_unknown(self, send: OutgoingMessage, number: int, error_detail: str) -> bool:
         values = {"number": number, "detail": error_detail}
@@ -144,7 +153,7 @@ class SqlSendRepository:
                 at = result.scalar_one_or_none()
                 if at is None:
                     return False
-                _record(tx, send, SendState.UNKNOWN, at)
+                tx.record(_event(send, SendState.UNKNOWN, at))
                 await tx.commit()
             return True
 
@@ -240,23 +249,17 @@ def _key(send: OutgoingMessage) -> dict[str, Any]:
     return {"tenant": send.tenant_id, "send": send.id}
 
 
-def _record(
-    tx: Transaction,
-    send: OutgoingMessage,
-    state: SendState,
-    at: datetime,
-    error_code: str | None = None,
-) -> None:
-    tx.record(
-        EVENTS[state](
-            tenant_id=send.tenant_id,
-            occurred_at=at,
-            send_id=send.id,
-            conversation_id=send.conversation_id,
-            channel_id=send.channel_id,
-            kind=send.kind,
-            error_code=error_code or (SendUnknown.code if state is SendState.UNKNOWN else None),
-        )
+def _event(
+    send: OutgoingMessage, state: SendState, at: datetime, error_code: str | None = None
+) -> DomainEvent:
+    return EVENTS[state](
+        tenant_id=send.tenant_id,
+        occurred_at=at,
+        send_id=send.id,
+        conversation_id=send.conversation_id,
+        channel_id=send.channel_id,
+        kind=send.kind,
+        error_code=error_code or (SendUnknown.code if state is SendState.UNKNOWN else None),
     )
 
 

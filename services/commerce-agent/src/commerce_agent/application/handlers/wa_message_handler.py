@@ -5,6 +5,7 @@ earlier events are applied again, which changes nothing.
 """
 
 from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Final
@@ -74,36 +75,40 @@ class StoreConflict(Unavailable):
     message = "The customer or channel kept changing concurrently. The event will be retried."
 
 
-@dataclass(frozen=True, slots=True)
-class _EventOrigin:
-    """The tenant and channel that an event belongs to."""
+@dataclass(slots=True)
+class _Lookup:
+    """A request to the channel's server for the phone number behind a new hidden address."""
 
     tenant: Tenant
     channel: Channel
-    sender_is_new: bool
-    """True if no customer has this address yet."""
+    chat: str
+    found: str | None = None
+    failed: bool = False
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)
 class _Batch:
     """The progress through the events of one inbox row."""
 
     claim: Claim
-    arrival: ReceivedEvent
-    size: int
+    events: Sequence[ChannelEvent] | None = None
+    """``None`` until the body is parsed."""
     results: list[IngestResult] = field(default_factory=list)
+    lookup: _Lookup | None = None
+    """The lookup that was made for the current event."""
+    is_done: bool = False
 
-    @property
-    def is_at_last_event(self) -> bool:
-        return len(self.results) == self.size - 1
-
-    async def commit(self, uow: UnitOfWork, result: IngestResult) -> None:
+    async def commit(self, uow: UnitOfWork, result: IngestResult) -> IngestResult:
         """Commit the current event, and with the last one the inbox row and its task."""
-        if self.is_at_last_event:
+        is_last = len(self.results) + 1 >= len(self.events or ())
+        if is_last:
             overall = overall_result([*self.results, result])
-            await uow.inbox.settle(self.arrival.id, overall.state, overall.reason)
+            await uow.inbox.settle_with_commit(_inbox_id(self.claim), overall.state, overall.reason)
             uow.tx.finish_with_commit(self.claim)
         await uow.commit()
+        self.results.append(result)
+        self.lookup, self.is_done = None, is_last
+        return result
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,13 +130,16 @@ class WAMessageHandler:
             ClaimLost: another worker took over the task.
             StoreConflict: every attempt met a concurrent change; the task is retried.
         """
-        async with self.uow(claim.tenant_id) as uow:
-            arrival = await uow.inbox.find(_inbox_id(claim))
-            if arrival is None or arrival.is_settled:
-                uow.tx.finish_with_commit(claim)
-                await uow.commit()
-                return
-        result = await self._process(claim, arrival)
+        batch = _Batch(claim)
+        while not batch.is_done:
+            outcome = await self._apply_next_with_retries(batch)
+            if isinstance(outcome, _Lookup):
+                batch.lookup = await self._look_up(outcome)
+            elif outcome.conversation_id is not None:
+                await self.announcements.conversation_changed(
+                    claim.tenant_id, outcome.conversation_id
+                )
+        result = overall_result(batch.results)
         log_event = log.warning if result.state is InboxState.PARKED else log.debug
         log_event(
             "event_settled",
@@ -145,66 +153,59 @@ class WAMessageHandler:
         """Park an event that could not be stored, for later review. The caller commits."""
         await uow.inbox.settle(_inbox_id(claim), InboxState.PARKED, code)
 
-    async def _process(self, claim: Claim, arrival: ReceivedEvent) -> IngestResult:
-        try:
-            events = parse_webhook(arrival.source, arrival.body)
-        except Unreadable as error:
-            return await self._without_effect(_Batch(claim, arrival, 1), parked(error.code))
-        batch = _Batch(claim, arrival, len(events))
-        for event in events:
-            result = await self._process_event(batch, event)
-            batch.results.append(result)
-            if result.conversation_id is not None:
-                await self.announcements.conversation_changed(
-                    claim.tenant_id, result.conversation_id
-                )
-        return overall_result(batch.results)
-
-    async def _process_event(self, batch: _Batch, event: ChannelEvent) -> IngestResult:
-        if isinstance(event, IgnoredEvent):
-            return await self._without_effect(batch, ignored(event.reason))
-        origin = await self._find_origin(batch.claim, batch.arrival, event)
-        if origin is None:
-            return await self._without_effect(batch, parked("no_channel"))
-        addresses, look_up_failed = await self._addresses(origin, event)
+    async def _apply_next_with_retries(self, batch: _Batch) -> IngestResult | _Lookup:
         for _ in range(_MAX_ATTEMPTS):
-            try:
-                return await self._store(batch, event, origin.channel, addresses, look_up_failed)
-            except Conflict:  # a row changed concurrently: retry
-                continue
+            with suppress(Conflict):  # a row changed concurrently: retry
+                async with self.uow(batch.claim.tenant_id) as uow:
+                    outcome = await self._apply_next(uow, batch)
+                    if isinstance(outcome, _Lookup):
+                        return outcome
+                    return await batch.commit(uow, outcome)
         raise StoreConflict
 
-    async def _without_effect(self, batch: _Batch, result: IngestResult) -> IngestResult:
-        if batch.is_at_last_event:
-            async with self.uow(batch.claim.tenant_id) as uow:
-                await batch.commit(uow, result)
-        return result
+    async def _apply_next(self, uow: UnitOfWork, batch: _Batch) -> IngestResult | _Lookup:
+        """Apply the next event, or return the lookup that it needs first."""
+        arrival = await uow.intake.find_event(_inbox_id(batch.claim))
+        if arrival is None or arrival.is_settled:
+            batch.events = ()  # nothing is left to apply
+            return ignored("settled_before")
+        if batch.events is None:
+            try:
+                batch.events = parse_webhook(arrival.source, arrival.body)
+            except Unreadable as error:
+                return parked(error.code)
+        event = batch.events[len(batch.results)]
+        if isinstance(event, IgnoredEvent):
+            return ignored(event.reason)
+        channel = await self._find_channel(uow, arrival, event)
+        if channel is None:
+            return parked("no_channel")
+        addresses: tuple[str, ...] = ()
+        if chat_addresses := _chat_addresses(event):
+            chat, alternate = chat_addresses
+            if batch.lookup is not None:
+                alternate = batch.lookup.found or alternate
+                if batch.lookup.failed:
+                    await uow.tx.enqueue(repair_task(channel.id, delay=_LOOKUP_RETRY_DELAY))
+            elif needs_look_up(chat, alternate) and not await uow.customers.has_address(chat):
+                return _Lookup(await uow.tenants.get(channel.tenant_id), channel, chat)
+            addresses = addresses_of(chat, alternate)
+        return await self._apply(uow, channel, arrival, event, addresses)
 
-    async def _find_origin(
-        self, claim: Claim, arrival: ReceivedEvent, event: ChannelEvent
-    ) -> _EventOrigin | None:
+    async def _find_channel(
+        self, uow: UnitOfWork, arrival: ReceivedEvent, event: ChannelEvent
+    ) -> Channel | None:
         """Find the channel of the event's session.
 
         It is the endpoint's own or, because channels may share a webhook secret, another one with
         the same secret.
         """
-        async with self.uow(claim.tenant_id) as uow:
-            tenant = await uow.tenants.get(claim.tenant_id)
-            endpoint = await uow.channels.find(arrival.endpoint_id)
-            if endpoint is None:
-                return None
-            channel: Channel | None = endpoint
-            if not endpoint.is_named(event.session):
-                channel = self._channel_sharing_secret(
-                    tenant, endpoint, await uow.channels.all(), event.session
-                )
-            if channel is None:
-                return None
-            chat_addresses = _chat_addresses(event)
-            is_new = chat_addresses is not None and not await uow.customers.find_by_addresses(
-                (chat_addresses[0],)
-            )
-        return _EventOrigin(tenant, channel, is_new)
+        endpoint = await uow.channels.find(arrival.endpoint_id)
+        if endpoint is None or endpoint.is_named(event.session):
+            return endpoint
+        tenant = await uow.tenants.get(endpoint.tenant_id)
+        channels = await uow.channels.all()
+        return self._channel_sharing_secret(tenant, endpoint, channels, event.session)
 
     def _channel_sharing_secret(
         self, tenant: Tenant, endpoint: Channel, channels: Sequence[Channel], session: str
@@ -216,42 +217,15 @@ class WAMessageHandler:
                 return channel
         return None
 
-    async def _addresses(
-        self, origin: _EventOrigin, event: ChannelEvent
-    ) -> tuple[tuple[str, ...], bool]:
-        """Return the addresses of the chat's customer, and whether a lookup failed.
-
-        The server is asked only about a new hidden address. If it is unavailable, the message is
-        still stored, under the hidden address.
-        """
-        chat_addresses = _chat_addresses(event)
-        if chat_addresses is None:
-            return (), False
-        chat, alternate = chat_addresses
-        failed = False
-        if origin.sender_is_new and needs_look_up(chat, alternate):
-            try:
-                async with self.servers.open(origin.tenant, origin.channel) as server:
-                    alternate = await server.address_of_lid(chat) if server else None
-            except DomainError as error:
-                failed = True
-                log.warning("lid_not_resolved", code=error.code, channel_id=str(origin.channel.id))
-        return addresses_of(chat, alternate), failed
-
-    async def _store(
-        self,
-        batch: _Batch,
-        event: ChannelEvent,
-        channel: Channel,
-        addresses: tuple[str, ...],
-        look_up_failed: bool,
-    ) -> IngestResult:
-        async with self.uow(channel.tenant_id) as uow:
-            result = await self._apply(uow, channel, batch.arrival, event, addresses)
-            if look_up_failed:
-                await uow.tx.enqueue(repair_task(channel.id, delay=_LOOKUP_RETRY_DELAY))
-            await batch.commit(uow, result)
-        return result
+    async def _look_up(self, lookup: _Lookup) -> _Lookup:
+        """Ask the server. If it is unavailable, the message is stored under the hidden address."""
+        try:
+            async with self.servers.open(lookup.tenant, lookup.channel) as server:
+                lookup.found = await server.address_of_lid(lookup.chat) if server else None
+        except DomainError as error:
+            lookup.failed = True
+            log.warning("lid_not_resolved", code=error.code, channel_id=str(lookup.channel.id))
+        return lookup
 
     async def _apply(
         self,
@@ -261,15 +235,15 @@ class WAMessageHandler:
         event: ChannelEvent,
         addresses: tuple[str, ...],
     ) -> IngestResult:
+        if isinstance(event, MessageEvent) and not event.from_me:  # it has the next check built in
+            return await self.intake.take(uow, channel, arrival, event, addresses)
         # Otherwise an alert would open a chat, and the AI's reply to its answer could alert again.
         is_real_chat = addresses and not channel.capabilities.simulated
         if is_real_chat and await uow.alert_phones.includes(addresses):
             return ignored("alert_phone")
         match event:
-            case MessageEvent(from_me=True):
-                return await self.own.take(uow, channel, arrival, event, addresses)
             case MessageEvent():
-                return await self.intake.take(uow, channel, arrival, event, addresses)
+                return await self.own.take(uow, channel, arrival, event, addresses)
             case EditedEvent():
                 return await self.changes.edit(uow, channel, event, addresses)
             case RevokedEvent():

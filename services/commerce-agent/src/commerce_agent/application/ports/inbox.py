@@ -51,6 +51,12 @@ class Inbox(Protocol):
         """Set an event's final state. Returns ``False`` if it was already settled."""
         ...
 
+    async def settle_with_commit(
+        self, inbox_id: InboxId, state: InboxState, reason: str | None
+    ) -> None:
+        """Set an event's final state when the unit of work commits, unless it has one."""
+        ...
+
     async def unsettled_of(self, customer_id: CustomerId) -> Sequence[tuple[str, bytes]]:
         """List source and body of the unsettled channel events that mention this customer."""
         ...

@@ -132,6 +132,10 @@ class MessageStore(Protocol):
         """Insert a message. Returns ``False``, and stores nothing, if it is a duplicate."""
         ...
 
+    async def add_new(self, message: NewMessage) -> None:
+        """Insert a message that `Intake.lock_chat` found to be new."""
+        ...
+
     async def replace(self, message: NewMessage) -> None:
         """Overwrite the stored message that has this ``id``."""
         ...

@@ -53,6 +53,12 @@ class ConversationRepository(Protocol):
         """Lock and load, or return ``None``."""
         ...
 
+    async def create(
+        self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
+    ) -> Conversation | None:
+        """Create and lock the customer's conversation, or return ``None`` if there is one."""
+        ...
+
     async def find_by_order(self, order_id: OrderId) -> Conversation | None:
         """Lock and return the conversation in which the order's customer last wrote."""
         ...

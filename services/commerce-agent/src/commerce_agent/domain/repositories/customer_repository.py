@@ -25,6 +25,10 @@ class CustomerRepository(Protocol):
         """
         ...
 
+    async def has_address(self, address: str) -> bool:
+        """Check whether a customer has this WhatsApp address. Nothing is locked."""
+        ...
+
     async def find_by_phone(self, phone: Phone) -> Customer | None:
         """Return the oldest customer with this phone number."""
         ...

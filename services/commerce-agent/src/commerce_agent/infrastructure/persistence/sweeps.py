@@ -23,7 +23,10 @@ from commerce_agent.application.tasks.whatsapp_templates import template_sync_ta
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
 from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
-from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
+from commerce_agent.infrastructure.persistence.reports.totals import (
+    CHANGES_PER_BATCH,
+    SqlReportTotals,
+)
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
 from llm_worker.infrastructure.persistence.overdue_jobs import recover_overdue_job
 from shared.channels.capabilities import kinds_with
@@ -193,7 +196,9 @@ _JOBS = text(
     ORDER BY j.deadline_at LIMIT :most
     """
 )
-_SHOPS_WITH_REPORT_CHANGES = text("SELECT DISTINCT tenant_id FROM report_changes")
+_SHOPS_WITH_REPORT_CHANGES = text(
+    "SELECT tenant_id FROM report_changes GROUP BY tenant_id HAVING count(*) >= :min_changes"
+)
 _SHOPS_WITH_OLD_IMPORTS = text(
     "SELECT DISTINCT tenant_id FROM import_runs"
     " WHERE updated_at < platform_now() - CAST(:lifetime AS interval)"
@@ -298,9 +303,16 @@ class SqlSweeper:
         await self._enqueue_all(found)
         return len(found)
 
-    async def refresh_reports(self) -> int:
+    async def refresh_busy_reports(self) -> int:
+        """Update the report totals of shops with a full batch of changes.
+
+        A refresh costs nearly as much for one change as for a batch, and readers refresh first.
+        """
+        return await self.refresh_reports(min_changes=CHANGES_PER_BATCH)
+
+    async def refresh_reports(self, *, min_changes: int = 1) -> int:
         """Update the report totals of every shop with changes, so readers find little to do."""
-        found = await self._find(_SHOPS_WITH_REPORT_CHANGES)
+        found = await self._find(_SHOPS_WITH_REPORT_CHANGES.bindparams(min_changes=min_changes))
         for row in found:
             await SqlReportTotals(self._database).refresh(row.tenant_id, seconds=5)
         return len(found)

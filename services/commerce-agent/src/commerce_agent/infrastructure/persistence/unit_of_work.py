@@ -10,6 +10,7 @@ from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
 from commerce_agent.application.ports.channel_history import ChannelHistory
 from commerce_agent.application.ports.inbox import Inbox
+from commerce_agent.application.ports.intake import Intake
 from commerce_agent.application.ports.message_store import MessageStore
 from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
 from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
@@ -110,6 +111,7 @@ from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository i
     SqlQuickReplyRepository,
 )
 from commerce_agent.infrastructure.persistence.inbound.events import SqlInbox
+from commerce_agent.infrastructure.persistence.inbound.intake import SqlIntake
 from commerce_agent.infrastructure.persistence.inbound.out_of_order_events import (
     SqlOutOfOrderEventStore,
 )
@@ -159,6 +161,16 @@ _ORDER_STATUS_EVENTS = (
     OrderReopened,
 )  # fmt: skip
 """Events after which the state of the customer's conversations may be out of date."""
+
+
+def _intake(unit: Any) -> SqlIntake:
+    return SqlIntake(
+        unit.tx.connection,
+        unit.tx.tenant_id,
+        channels=unit.channels,
+        customers=unit.customers,
+        conversations=unit.conversations,
+    )
 
 
 class SqlUnitOfWork:
@@ -212,6 +224,7 @@ class SqlUnitOfWork:
     turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
     scenes: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
+    intake: LazyStore[Intake] = LazyStore(_intake)
     history: LazyStore[ChannelHistory] = tenant_store(SqlChannelHistory)
     alert_phones: LazyStore[AlertPhones] = tenant_store(SqlAlertPhones)
 

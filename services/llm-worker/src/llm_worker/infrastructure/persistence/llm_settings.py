@@ -4,6 +4,7 @@ import time
 from collections import OrderedDict
 from collections.abc import Callable, Sequence
 from datetime import timedelta
+from typing import NamedTuple
 
 from sqlalchemy import text
 
@@ -17,6 +18,7 @@ from llm_worker.infrastructure.price_list import prices_of
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
+from shared.persistence.driver.single_statement import SingleStatement
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 
@@ -29,11 +31,33 @@ _NAMES = text(
     """
 )
 
+_STAMP = SingleStatement(
+    "",
+    """
+    SELECT md5(string_agg(id || ' ' || xmin, ' ' ORDER BY id)) FROM (
+        SELECT id, xmin FROM llm_configs WHERE tenant_id = :tenant OR tenant_id IS NULL
+        UNION ALL
+        SELECT id, xmin FROM prompt_templates WHERE tenant_id = :tenant OR tenant_id IS NULL
+        UNION ALL
+        SELECT id, xmin FROM agent_configs WHERE tenant_id = :tenant OR tenant_id IS NULL
+        UNION ALL
+        SELECT id, xmin FROM tenants WHERE id = :tenant
+    ) AS versions
+    """,
+)
+"""Changes with every write to a row that the settings are read from, which sets its ``xmin``."""
+
 CACHE_TTL = timedelta(seconds=3)
 """Changes must take effect within 5 s, including the time to reload."""
 _STALE_WHILE_RELOADING = timedelta(seconds=1)
 """Extra time that stale settings are served during a reload, so that jobs do not all block."""
 _MAX_TENANTS = 1024
+
+
+class _Cached(NamedTuple):
+    until: float
+    stamp: str
+    settings: TenantLLMSettings
 
 
 class SqlLLMSettingsSource:
@@ -45,7 +69,7 @@ class SqlLLMSettingsSource:
         self._database = database
         self._keys = keys
         self._monotonic = monotonic
-        self._cache: OrderedDict[TenantId, tuple[float, TenantLLMSettings]] = OrderedDict()
+        self._cache: OrderedDict[TenantId, _Cached] = OrderedDict()
         self._reads: Batcher[TenantId, None, TenantLLMSettings] = Batcher(
             self._read_once, small=MAX_BATCH_SIZE
         )
@@ -53,7 +77,7 @@ class SqlLLMSettingsSource:
     async def of(self, tenant_id: TenantId, *, fresh: bool = False) -> TenantLLMSettings:
         cached = None if fresh else self._cache.get(tenant_id)
         if cached is not None:
-            until, settings = cached
+            until, _, settings = cached
             if self._reads.is_busy(tenant_id):
                 until += _STALE_WHILE_RELOADING.total_seconds()
             if self._monotonic() < until:
@@ -64,8 +88,10 @@ class SqlLLMSettingsSource:
         self, tenant_id: TenantId, requests: Sequence[None]
     ) -> Sequence[TenantLLMSettings]:
         began = self._monotonic()
-        settings = await self._read(tenant_id)
-        self._cache[tenant_id] = (began + CACHE_TTL.total_seconds(), settings)
+        [(stamp,)] = await _STAMP.commit(self._database, tenant_id, {})
+        old = self._cache.get(tenant_id)
+        settings = old.settings if old and old.stamp == stamp else await self._read(tenant_id)
+        self._cache[tenant_id] = _Cached(began + CACHE_TTL.total_seconds(), stamp, settings)
         self._cache.move_to_end(tenant_id)
         if len(self._cache) > _MAX_TENANTS:
             self._cache.popitem(last=False)

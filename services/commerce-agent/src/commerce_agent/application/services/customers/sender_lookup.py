@@ -1,5 +1,6 @@
 """Resolves WhatsApp addresses to a customer."""
 
+from commerce_agent.application.ports.intake import IncomingChat
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.alias_rules import PHONE_SUFFIX
@@ -13,15 +14,16 @@ async def find_or_create_customer(
     addresses: tuple[str, ...],
     *,
     push_name: str | None = None,
+    chat: IncomingChat | None = None,
 ) -> Customer:
     """Find or create the customer with these WhatsApp addresses, which belong to one person.
 
     Unknown addresses are added to the customer. If the addresses match several customers, these are
     merged into the oldest. ``push_name`` names a customer who has no name yet. Changes are flushed,
-    so that other rows can reference the customer.
+    so that other rows can reference the customer. ``chat`` saves reading what it already has.
     """
     phone = _phone(addresses)
-    known = await uow.customers.find_by_addresses(addresses)
+    known = chat.customers if chat else await uow.customers.find_by_addresses(addresses)
     if not known and phone is not None:
         # Staff may have added the customer by phone number only.
         by_number = await uow.customers.find_by_phone(phone)
@@ -32,7 +34,7 @@ async def find_or_create_customer(
             addresses=addresses,
             phone=phone,
             push_name=push_name,
-            at=await uow.now(),
+            at=chat.now if chat else await uow.now(),
         )
         uow.customers.add(customer)
     else:

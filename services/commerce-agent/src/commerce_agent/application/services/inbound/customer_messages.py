@@ -1,7 +1,9 @@
 """Ingestion of customer messages: stores each one once and schedules the AI's turn."""
 
-from dataclasses import dataclass, replace
+from collections.abc import Mapping
+from dataclasses import dataclass
 from datetime import datetime
+from typing import Any, NamedTuple
 
 from commerce_agent.application.ports.inbox import ReceivedEvent
 from commerce_agent.application.ports.message_store import (
@@ -13,12 +15,14 @@ from commerce_agent.application.services.conversations.out_of_hours import send_
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
-from commerce_agent.application.services.inbound.marketing_consent import apply_marketing_keyword
-from commerce_agent.application.services.inbound.opt_out import apply_opt_out_keyword
+from commerce_agent.application.services.inbound.keywords import (
+    Keywords,
+    apply_keywords,
+    read_keywords,
+)
 from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
-from commerce_agent.application.services.inbound.ratings import find_rating_answer, record_rating
 from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.tasks.attachments import schedule_download
@@ -30,14 +34,27 @@ from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived
 from commerce_agent.domain.services.alias_rules import reply_address
 from commerce_agent.domain.services.auto_replies import ChatLine
-from commerce_agent.domain.services.intents.marketing_consent import parse_marketing_keyword
-from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.events import ContentType, MessageEvent
 from shared.kernel.ids import new_id
+
+
+class _Incoming(NamedTuple):
+    """A message to store, with its sender and locked conversation."""
+
+    channel: Channel
+    arrival: ReceivedEvent
+    event: MessageEvent
+    conversation: Conversation
+    customer: Customer
+    now: datetime
+
+    @property
+    def sent_at(self) -> datetime:
+        return effective_sent_at(self.event, self.arrival)
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,17 +72,23 @@ class CustomerMessageIngestor:
         addresses: tuple[str, ...],
     ) -> IngestResult:
         """Store a message unless it is stored already. ``addresses`` are the sender's."""
-        known = await uow.messages.find(channel.id, event.native_id, direction="in")
-        if known is None:
-            customer = await find_or_create_customer(
-                uow, channel.tenant_id, addresses, push_name=event.push_name
-            )
-            conversation = await open_conversation(uow, channel, customer, addresses)
-            if await self._store(uow, channel, arrival, event, conversation, customer):
-                return stored_result(conversation.id)
-            known = await uow.messages.find(channel.id, event.native_id, direction="in")
-            assert known is not None, "insert-first met a row that is not there"
-        return await self._handle_known_id(uow, channel, arrival, event, addresses, known)
+        chat = await uow.intake.lock_chat(channel.id, addresses, event.native_id)
+        if chat.is_alert_phone and not channel.capabilities.simulated:
+            return ignored("alert_phone")
+        if chat.is_known_id:
+            return await self._handle_known_id(uow, channel, arrival, event, addresses)
+        customer = await find_or_create_customer(
+            uow, channel.tenant_id, addresses, push_name=event.push_name, chat=chat
+        )
+        locked = chat.conversation or await uow.conversations.create(
+            channel.id, customer.id, address=addresses[0]
+        )
+        conversation = await open_conversation(uow, channel, customer, addresses, locked=locked)
+        # if the lock was taken only now, the time was read too early
+        now = chat.now if locked else await uow.now()
+        incoming = _Incoming(channel, arrival, event, conversation, customer, now)
+        await self._store(uow, incoming, has_early_events=chat.has_early_events)
+        return stored_result(conversation.id)
 
     async def _handle_known_id(
         self,
@@ -74,13 +97,14 @@ class CustomerMessageIngestor:
         arrival: ReceivedEvent,
         event: MessageEvent,
         addresses: tuple[str, ...],
-        known: StoredMessage,
     ) -> IngestResult:
         """Handle a known message id: a duplicate, a message decrypted late, or a forged id."""
         if len(addresses) > 1:  # this delivery may reveal that two addresses are one person's
             await find_or_create_customer(uow, channel.tenant_id, addresses)
         senders = await uow.customers.find_by_addresses(addresses)
-        known = await uow.messages.find(channel.id, event.native_id, direction="in") or known
+        known = await uow.messages.find(channel.id, event.native_id, direction="in")
+        if known is None:  # erased with its customer just now
+            return ignored("duplicate")
         sender = next((each for each in senders if each.id == known.customer_id), None)
         if sender is None:
             reason = "other_sender"
@@ -112,102 +136,33 @@ class CustomerMessageIngestor:
         if stub is None or not _is_stub(stub):  # replaced while we waited for the lock
             return ignored("duplicate")
         conversation.unread = max(conversation.unread - 1, 0)  # it is counted again below
-        await self._store(uow, channel, arrival, event, conversation, customer, replaces=stub.id)
+        incoming = _Incoming(channel, arrival, event, conversation, customer, await uow.now())
+        await self._store(uow, incoming, replaces=stub.id)
         return stored_result(conversation.id)
 
     async def _store(
         self,
         uow: UnitOfWork,
-        channel: Channel,
-        arrival: ReceivedEvent,
-        event: MessageEvent,
-        conversation: Conversation,
-        customer: Customer,
+        incoming: _Incoming,
         *,
+        has_early_events: bool = True,
         replaces: MessageId | None = None,
-    ) -> bool:
-        now = await uow.now()
+    ) -> None:
+        channel, arrival, event, conversation, customer, now = incoming
         message_id = replaces or MessageId(new_id())
         await correct_early_auto_replies(
             uow, conversation, chat_line(message_id, event, arrival), now=now
         )
-        event = replace(event, content=await resolve_references(uow, channel, conversation, event))
-        sent_at = effective_sent_at(event, arrival)
-        wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
-        wants_marketing = False if wanted is False else parse_marketing_keyword(event.text)
-        rated = await find_rating_answer(uow, conversation, event, sent_at=sent_at)
-        is_bare_rating = rated is not None and not rated.rating.comment
-        is_keyword = wanted is not None or wants_marketing is not None or is_bare_rating
-        resolution = _initial_resolution(
-            event, sent_at, now, conversation, customer, is_opt_keyword=is_keyword
-        )
-        if channel.restored_at is not None and sent_at < channel.restored_at:
-            resolution = (
-                MessageResolution.RECOVERED
-            )  # it may have been answered after the restored backup
-        staff_message_id = (
-            await uow.messages.typed_since(conversation.id, sent_at) if resolution is None else None
-        )
-        if staff_message_id is not None:
-            resolution = MessageResolution.PERSON
-        message = NewMessage(
-            id=message_id,
-            channel_id=channel.id,
-            conversation_id=conversation.id,
-            direction="in",
-            native_id=event.native_id,
-            sender=event.sender,
-            seq=conversation.inbound_seq + 1 if resolution is None else None,
-            content_type=event.content_type.value,
-            body=event.text,
-            content={**event.content, **rated.content} if rated else event.content,
-            reply_to=event.reply_to,
-            inbox_id=arrival.id,
-            inbox_sequence=arrival.sequence,
-            recovered=resolution is MessageResolution.RECOVERED or arrival.from_gap_repair,
-            answered_how=resolution,
-            answered_by=None if staff_message_id is None else ReplyId(staff_message_id),
-            sent_at=sent_at,
-            received_at=arrival.received_at,
-        )
-        if replaces is not None:
-            await uow.messages.replace(message)
-        elif not await uow.messages.add(message):
-            return False
-        await schedule_download(uow, message_id, event.content)
-        answered = resolution is MessageResolution.NOTHING_TO_ANSWER
-        if wants_marketing is not None:
-            await apply_marketing_keyword(
-                uow,
-                conversation,
-                customer,
-                message_id,
-                wanted=wants_marketing,
-                sent_at=sent_at,
-                answered=answered and wanted is None,
-            )
-        if wanted is not None:
-            await apply_opt_out_keyword(
-                uow, conversation, customer, message_id, wanted=wanted, answered=answered
-            )
-        if rated is not None:
-            await record_rating(uow, conversation, customer, rated, with_reply=answered, now=now)
-        is_revoked = await apply_out_of_order_events(
+        content = await resolve_references(uow, channel, conversation, event)
+        keywords = await read_keywords(uow, conversation, customer, event, sent_at=incoming.sent_at)
+        message = await _new_message(uow, incoming, message_id, content, keywords)
+        await (uow.messages.replace(message) if replaces else uow.messages.add_new(message))
+        await schedule_download(uow, message_id, content)
+        await apply_keywords(uow, conversation, customer, message, keywords, now=now)
+        is_revoked = has_early_events and await apply_out_of_order_events(
             uow, channel, conversation, message_id, event.native_id
         )
-        if resolution is None and not is_revoked:
-            conversation.record_inbound(sent_at=sent_at, now=now)
-            await reopen_resolved_tickets(uow, conversation, event.text, at=now)
-            await schedule_turn(uow, conversation, self.buffer, now=now)
-            if not is_courtesy(event.text):
-                await send_out_of_hours_reply(uow, conversation, customer, at=now)
-        else:
-            conversation.see(sent_at)
-            if resolution is None:
-                # it still counts in the customer's message sequence
-                conversation.invalidate_drafts()
-            elif not is_revoked and await _needs_staff(uow, conversation, customer, event, message):
-                conversation.mark_unread(now=now)
+        await self._update_conversation(uow, incoming, message, is_revoked=is_revoked)
         uow.tx.record(
             MessageReceived(
                 tenant_id=conversation.tenant_id,
@@ -215,17 +170,81 @@ class CustomerMessageIngestor:
                 occurred_at=now,
                 message_id=message_id,
                 direction="in",
-                recovered=resolution is MessageResolution.RECOVERED,
+                recovered=message.answered_how is MessageResolution.RECOVERED,
             )
         )
-        return True
+
+    async def _update_conversation(
+        self, uow: UnitOfWork, incoming: _Incoming, message: NewMessage, *, is_revoked: bool
+    ) -> None:
+        _, _, event, conversation, customer, now = incoming
+        needs_reply = message.answered_how is None
+        if needs_reply and not is_revoked:
+            conversation.record_inbound(sent_at=message.sent_at, now=now)
+            await reopen_resolved_tickets(uow, conversation, event.text, at=now)
+            await schedule_turn(uow, conversation, self.buffer, now=now)
+            if not is_courtesy(event.text):
+                await send_out_of_hours_reply(uow, conversation, customer, at=now)
+            return
+        conversation.see(message.sent_at)
+        if needs_reply:  # it still counts in the customer's message sequence
+            conversation.invalidate_drafts()
+        elif not is_revoked and await _needs_staff(uow, conversation, customer, event, message):
+            conversation.mark_unread(now=now)
+
+
+async def _new_message(
+    uow: UnitOfWork,
+    incoming: _Incoming,
+    message_id: MessageId,
+    content: Mapping[str, Any],
+    keywords: Keywords,
+) -> NewMessage:
+    channel, arrival, event, conversation, _, _ = incoming
+    resolution = _initial_resolution(incoming, is_keyword=keywords.need_no_reply)
+    staff_message_id = None
+    # every stored message raises ``last_message_at``, so it usually shows that none is newer
+    if resolution is None and (conversation.last_message_at or incoming.sent_at) > incoming.sent_at:
+        staff_message_id = await uow.messages.typed_since(conversation.id, incoming.sent_at)
+    if staff_message_id is not None:
+        resolution = MessageResolution.PERSON
+    return NewMessage(
+        id=message_id,
+        channel_id=channel.id,
+        conversation_id=conversation.id,
+        direction="in",
+        native_id=event.native_id,
+        sender=event.sender,
+        seq=conversation.inbound_seq + 1 if resolution is None else None,
+        content_type=event.content_type.value,
+        body=event.text,
+        content={**content, **keywords.rating.content} if keywords.rating else content,
+        reply_to=event.reply_to,
+        inbox_id=arrival.id,
+        inbox_sequence=arrival.sequence,
+        recovered=resolution is MessageResolution.RECOVERED or arrival.from_gap_repair,
+        answered_how=resolution,
+        answered_by=None if staff_message_id is None else ReplyId(staff_message_id),
+        sent_at=incoming.sent_at,
+        received_at=arrival.received_at,
+    )
 
 
 async def open_conversation(
-    uow: UnitOfWork, channel: Channel, customer: Customer, addresses: tuple[str, ...]
+    uow: UnitOfWork,
+    channel: Channel,
+    customer: Customer,
+    addresses: tuple[str, ...],
+    *,
+    locked: Conversation | None = None,
 ) -> Conversation:
-    """Get or create the customer's conversation, lock it and update its reply address."""
-    conversation = await uow.conversations.open(channel.id, customer.id, address=addresses[0])
+    """Get or create the customer's conversation, lock it and update its reply address.
+
+    ``locked`` is the conversation, if the caller has it already.
+    """
+    conversation = locked or await uow.conversations.open(
+        channel.id, customer.id, address=addresses[0]
+    )
     conversation.address = reply_address(
         addresses[0], customer.addresses, present=conversation.address
     )
@@ -239,7 +258,8 @@ async def schedule_turn(
     since = conversation.first_unanswered_at
     if conversation.owner is Owner.AI and since is not None:
         due = buffer.due(now=now, first_unanswered_at=since)
-        await uow.tx.enqueue(turn_task(conversation.id, available_at=due))
+        task = turn_task(conversation.id, available_at=due)
+        await uow.tx.enqueue(task, wake_within=(due - now) / 2)
 
 
 def effective_sent_at(event: MessageEvent, arrival: ReceivedEvent) -> datetime:
@@ -281,23 +301,18 @@ async def _needs_staff(
     return await uow.messages.typed_since(conversation.id, message.sent_at) is None
 
 
-def _initial_resolution(
-    event: MessageEvent,
-    sent_at: datetime,
-    now: datetime,
-    conversation: Conversation,
-    customer: Customer,
-    *,
-    is_opt_keyword: bool,
-) -> MessageResolution | None:
+def _initial_resolution(incoming: _Incoming, *, is_keyword: bool) -> MessageResolution | None:
     """Return why the message needs no AI reply, or ``None`` if it needs one.
 
     A bare thank-you ("makasih") does not reopen a resolved conversation.
     """
-    if is_recovered(sent_at=sent_at, now=now, from_history=event.recovered_hint):
+    channel, _, event, conversation, customer, now = incoming
+    if channel.restored_at is not None and incoming.sent_at < channel.restored_at:
+        return MessageResolution.RECOVERED  # it may have been answered after the restored backup
+    if is_recovered(sent_at=incoming.sent_at, now=now, from_history=event.recovered_hint):
         return MessageResolution.RECOVERED
     if customer.blocked:
         return MessageResolution.REFUSED
     is_over = conversation.status is ConversationStatus.RESOLVED and is_courtesy(event.text)
-    needs_none = is_over or is_opt_keyword or not event.answerable
+    needs_none = is_over or is_keyword or not event.answerable
     return MessageResolution.NOTHING_TO_ANSWER if needs_none else None

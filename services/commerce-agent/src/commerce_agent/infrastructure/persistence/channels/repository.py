@@ -48,14 +48,18 @@ class SqlChannelRepository:
             channels.c.tenant_id == self._tenant_id, channels.c.id == channel_id
         )
         row = (await self._connection.execute(query)).mappings().one_or_none()
-        return None if row is None else self._identity_map.load(_to_channel(row))
+        return None if row is None else self.track(row)
+
+    def track(self, row: Mapping[Any, Any]) -> Channel:
+        """Return the channel of a loaded row. Its changes are saved by `flush`."""
+        return self._identity_map.load(_to_channel(row))
 
     async def all(self) -> Sequence[Channel]:
         query = (
             select(channels).where(channels.c.tenant_id == self._tenant_id).order_by(channels.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()
-        return [self._identity_map.load(_to_channel(row)) for row in rows]
+        return [self.track(row) for row in rows]
 
     def add(self, channel: Channel) -> None:
         self._identity_map.add(channel)

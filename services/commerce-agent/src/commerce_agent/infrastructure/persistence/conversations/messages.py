@@ -68,6 +68,22 @@ _UNCLAIMED = and_(
     ),
 )
 """Messages answered by an AI reply of which no part has been claimed for sending."""
+_INSERT = """
+    INSERT INTO messages (tenant_id, id, channel_id, conversation_id, direction, kind, native_id,
+                          sender, seq, content_type, body, content, reply_to, inbox_id,
+                          inbox_sequence, recovered, answered_how, answered_by, sent_at,
+                          received_at)
+    VALUES (:tenant, :id, :channel_id, :conversation_id, :direction, :kind, :native_id,
+            :sender, :seq, :content_type, :body, :content, :reply_to, :inbox_id,
+            :inbox_sequence, :recovered, :answered_how, :answered_by, :sent_at,
+            coalesce(:received_at, platform_now()))
+"""
+_ADD = Prepared(_INSERT, content=JSONB)
+_ADD_ONCE = Prepared(
+    f"{_INSERT} ON CONFLICT (tenant_id, channel_id, direction, kind, native_id) DO NOTHING"
+    " RETURNING id",
+    content=JSONB,
+)
 _MARK_ANSWERED = Prepared(
     """
     WITH waiting AS MATERIALIZED (
@@ -121,14 +137,14 @@ class SqlMessageStore:
         return None if row is None else _stored(row)
 
     async def add(self, message: NewMessage) -> bool:
-        result = await self._connection.execute(
-            insert(messages)
-            .values(tenant_id=self._tenant_id, id=message.id, **_columns(message))
-            .on_conflict_do_nothing(
-                index_elements=["tenant_id", "channel_id", "direction", "kind", "native_id"]
-            )
-        )
-        return result.rowcount == 1
+        return bool(await _ADD_ONCE.fetch(self._connection, self._insert_values(message)))
+
+    async def add_new(self, message: NewMessage) -> None:
+        await _ADD.defer(self._connection, self._insert_values(message))
+
+    def _insert_values(self, message: NewMessage) -> dict[str, Any]:
+        key = {"tenant": self._tenant_id, "id": message.id}
+        return key | _columns(message) | {"received_at": message.received_at}
 
     async def replace(self, message: NewMessage) -> None:
         await self._update(message.id, **_columns(message))

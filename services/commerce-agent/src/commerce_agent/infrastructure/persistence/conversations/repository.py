@@ -18,7 +18,7 @@ from sqlalchemy import (
     text,
     update,
 )
-from sqlalchemy.dialects.postgresql import INTERVAL, insert
+from sqlalchemy.dialects.postgresql import INTERVAL
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.conversation import (
@@ -69,6 +69,13 @@ _LOCK_BY_CUSTOMER = (
         conversations.c.customer_id == bindparam("customer"),
     )
     .with_for_update(key_share=True)
+)
+_CREATE = Prepared(
+    """
+    INSERT INTO conversations (tenant_id, id, channel_id, customer_id, address, assignee)
+    VALUES (:tenant, :id, :channel, :customer, :address, :assignee)
+    ON CONFLICT (tenant_id, channel_id, customer_id) DO NOTHING RETURNING *
+    """
 )
 _LEASE_DURATION = bindparam("lease", type_=INTERVAL)
 _TAKE_LEASE = Prepared(
@@ -190,19 +197,23 @@ class SqlConversationRepository:
             found = await self._first(self._visible(_LOCK_BY_CUSTOMER), params)
             if found is not None:
                 return found
-            await self._connection.execute(
-                insert(conversations)
-                .values(
-                    tenant_id=self._tenant_id,
-                    id=new_id(),
-                    channel_id=channel_id,
-                    customer_id=customer_id,
-                    address=address,
-                    assignee=self._visibility.values.get("viewer"),
-                )
-                .on_conflict_do_nothing(index_elements=["tenant_id", "channel_id", "customer_id"])
-            )
+            if created := await self.create(channel_id, customer_id, address=address):
+                return created
         raise ConversationNotFound(channel=str(channel_id))
+
+    async def create(
+        self, channel_id: ChannelId, customer_id: CustomerId, *, address: str
+    ) -> Conversation | None:
+        values = {
+            "tenant": self._tenant_id,
+            "id": new_id(),
+            "channel": channel_id,
+            "customer": customer_id,
+            "address": address,
+            "assignee": self._visibility.values.get("viewer"),
+        }
+        created = await _CREATE.fetch(self._connection, values)
+        return self.track(created[0]) if created else None
 
     async def find_by_order(self, order_id: OrderId) -> Conversation | None:
         buyer = select(orders.c.customer_id).where(
@@ -279,7 +290,7 @@ class SqlConversationRepository:
             visible = (await self._connection.execute(self._visible(query))).all()
             if len(visible) < len(rows):
                 raise ConversationNotFound
-        return [self._get_or_track(row) for row in rows]
+        return [self.track(row) for row in rows]
 
     async def take_lease(
         self, conversation_id: ConversationId, *, worker: UUID, for_: timedelta
@@ -287,7 +298,7 @@ class SqlConversationRepository:
         values = {"worker": worker, "lease": for_, **self._key(conversation_id)}
         if leased := await _TAKE_LEASE.fetch(self._connection, values):
             [row] = leased
-            self._get_or_track(row)
+            self.track(row)
             return Lease(conversation_id=conversation_id, worker=worker, epoch=row["lease_epoch"])
         taken = (
             await self._connection.execute(
@@ -334,7 +345,7 @@ class SqlConversationRepository:
             changed = {name: value for name, value in after.items() if value != before[name]}
             if changed:
                 values = {f"new_{name}": value for name, value in changed.items()}
-                await _change(tuple(changed)).fetch(
+                await _change(tuple(changed)).defer(
                     self._connection, values | self._key(conversation.id)
                 )
                 before.update(changed)
@@ -353,9 +364,9 @@ class SqlConversationRepository:
 
     async def _first(self, statement: Any, values: dict[str, Any]) -> Conversation | None:
         row = (await self._connection.execute(statement, values)).mappings().one_or_none()
-        return None if row is None else self._get_or_track(row)
+        return None if row is None else self.track(row)
 
-    def _get_or_track(self, row: Mapping[Any, Any]) -> Conversation:
+    def track(self, row: Mapping[Any, Any]) -> Conversation:
         """Return the tracked conversation for a row, so that one row is always one object."""
         known = self._loaded.get(row["id"])
         return known[0] if known else self._track(row)

@@ -3,11 +3,9 @@
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-from sqlalchemy import bindparam, func, insert, select, text, update
-from sqlalchemy.dialects.postgresql import ARRAY, aggregate_order_by
-from sqlalchemy.dialects.postgresql import insert as upsert
+from sqlalchemy import bindparam, func, select, text, update
+from sqlalchemy.dialects.postgresql import aggregate_order_by
 from sqlalchemy.ext.asyncio import AsyncConnection
-from sqlalchemy.types import Text
 
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -22,6 +20,8 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
 from commerce_agent.infrastructure.persistence.tables import customer_aliases, customers
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
+from shared.persistence.driver.prepared import Prepared
+from shared.persistence.locks import lock_names
 
 _ADDRESSES = (
     select(
@@ -46,12 +46,31 @@ _ADDRESSES = (
 CUSTOMER_COLUMNS = (customers, _ADDRESSES)
 """A customer's columns and WhatsApp addresses, oldest address first."""
 
-# Locks are taken in sorted order to prevent deadlocks.
-_LOCK_ADDRESSES = text(
-    "SELECT pg_advisory_xact_lock(hashtextextended(:tenant || ' ' || address, 0))"
-    " FROM (SELECT unnest(:addresses) AS address ORDER BY 1) AS wanted"
-).bindparams(bindparam("addresses", type_=ARRAY(Text)), bindparam("tenant", type_=Text))
-
+_BY_PHONE = Prepared(
+    select(*CUSTOMER_COLUMNS)
+    .where(customers.c.tenant_id == bindparam("tenant"), customers.c.phone == bindparam("phone"))
+    .order_by(customers.c.id)
+)
+_HAS_ADDRESS = Prepared(
+    "SELECT 1 FROM customer_aliases WHERE tenant_id = :tenant AND address = :address"
+)
+_INSERT = Prepared(
+    """
+    INSERT INTO customers (tenant_id, id, version, name, phone, address, language, note, opted_out,
+                           blocked, marketing_consent_source, marketing_consent_at,
+                           marketing_withdrawn_at)
+    VALUES (:tenant, :id, :version, :name, :phone, :address, :language, :note, :opted_out, :blocked,
+            :marketing_consent_source, :marketing_consent_at, :marketing_withdrawn_at)
+    """
+)
+_CLAIM_ADDRESS = Prepared(
+    """
+    INSERT INTO customer_aliases AS a (tenant_id, address, customer_id)
+    VALUES (:tenant, :address, :customer)
+    ON CONFLICT ON CONSTRAINT pk_customer_aliases DO UPDATE SET customer_id = excluded.customer_id
+    WHERE a.customer_id = excluded.customer_id RETURNING address
+    """
+)
 _LOCK_CUSTOMER = text(
     "SELECT FROM customers WHERE tenant_id = :tenant AND id = :customer FOR NO KEY UPDATE"
 )
@@ -92,18 +111,24 @@ class SqlCustomerRepository:
 
     async def find_by_addresses(self, addresses: Iterable[str]) -> tuple[Customer, ...]:
         wanted = sorted(set(addresses))
-        await self._connection.execute(
-            _LOCK_ADDRESSES, {"tenant": str(self._tenant_id), "addresses": wanted}
-        )
+        await lock_names(self._connection, *address_lock_names(self._tenant_id, wanted))
         owners = select(customer_aliases.c.customer_id).where(
             customer_aliases.c.tenant_id == self._tenant_id,
             customer_aliases.c.address.in_(wanted),
         )
         return tuple(await self._select(customers.c.id.in_(owners)))
 
+    async def has_address(self, address: str) -> bool:
+        values = {"tenant": self._tenant_id, "address": address}
+        return bool(await _HAS_ADDRESS.fetch(self._connection, values))
+
     async def find_by_phone(self, phone: Phone) -> Customer | None:
-        found = await self._select(customers.c.phone == phone)
-        return found[0] if found else None
+        found = await _BY_PHONE.fetch(self._connection, {"tenant": self._tenant_id, "phone": phone})
+        return self.track(found[0]) if found else None
+
+    def track(self, row: Mapping[Any, Any]) -> Customer:
+        """Return the customer of a row of `CUSTOMER_COLUMNS`. Its changes are saved by `flush`."""
+        return self._identity_map.load(_to_customer(row))
 
     async def move_addresses(self, *, source: Customer, target: Customer) -> None:
         await self._connection.execute(
@@ -129,14 +154,8 @@ class SqlCustomerRepository:
 
     async def flush(self) -> list[DomainEvent]:
         for customer in self._identity_map.new():
-            await self._connection.execute(
-                insert(customers).values(
-                    tenant_id=self._tenant_id,
-                    id=customer.id,
-                    version=customer.version,
-                    **_columns(_to_row(customer)),
-                )
-            )
+            key = {"tenant": self._tenant_id, "id": customer.id, "version": customer.version}
+            await _INSERT.fetch(self._connection, key | _to_row(customer))
             await self._insert_addresses(customer, known=())
         for customer, changes, before in self._identity_map.changed():
             await write_changes(
@@ -157,22 +176,20 @@ class SqlCustomerRepository:
             .order_by(customers.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()
-        return [self._identity_map.load(_to_customer(row)) for row in rows]
+        return [self.track(row) for row in rows]
 
     async def _insert_addresses(self, customer: Customer, *, known: Sequence[str]) -> None:
         for address in customer.addresses:
             if address in known:
                 continue
-            claim = upsert(customer_aliases).values(
-                tenant_id=self._tenant_id, address=address, customer_id=customer.id
-            )
-            statement = claim.on_conflict_do_update(
-                constraint="pk_customer_aliases",
-                set_={"customer_id": claim.excluded.customer_id},
-                where=customer_aliases.c.customer_id == claim.excluded.customer_id,
-            )
-            if (await self._connection.execute(statement)).rowcount != 1:
+            values = {"tenant": self._tenant_id, "address": address, "customer": customer.id}
+            if not await _CLAIM_ADDRESS.fetch(self._connection, values):
                 raise AddressTaken
+
+
+def address_lock_names(tenant_id: TenantId, addresses: Iterable[str]) -> list[str]:
+    """Return the names of the locks on WhatsApp addresses, sorted to prevent deadlocks."""
+    return [f"{tenant_id} {address}" for address in sorted(set(addresses))]
 
 
 def _columns(row: Row) -> Row:

@@ -1,9 +1,10 @@
 """SQL access to the webhook inbox, for the workers that process it."""
 
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from typing import Any
 
-from sqlalchemy import func, select, update
+from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.application.ports.inbox import (
@@ -43,6 +44,12 @@ _UNSETTLED = Prepared(
     """
 )
 """Bodies are not parsed before they are stored, so they are searched for the address's digits."""
+_SETTLE = Prepared(
+    """
+    UPDATE inbox_events SET state = :state, reason = :reason, processed_at = platform_now()
+    WHERE tenant_id = :tenant AND id = :event AND state = 'received' RETURNING id
+    """
+)
 
 
 class SqlInbox:
@@ -59,30 +66,24 @@ class SqlInbox:
                 )
             )
         ).one_or_none()
-        if row is None:
-            return None
-        return ReceivedEvent(
-            id=row.id,
-            sequence=row.sequence,
-            endpoint_id=row.endpoint_id,
-            body=row.body,
-            headers=row.headers,
-            received_at=row.received_at,
-            is_settled=row.state != "received",
-            source=row.source,
-        )
+        return None if row is None else to_received_event(row._asdict())
 
     async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
-        result = await self._tx.connection.execute(
-            update(inbox_events)
-            .where(
-                inbox_events.c.tenant_id == self._tx.tenant_id,
-                inbox_events.c.id == inbox_id,
-                inbox_events.c.state == "received",
-            )
-            .values(state=state.value, reason=reason, processed_at=func.platform_now())
-        )
-        return result.rowcount == 1
+        values = self._outcome(inbox_id, state, reason)
+        return bool(await _SETTLE.fetch(self._tx.connection, values))
+
+    async def settle_with_commit(
+        self, inbox_id: InboxId, state: InboxState, reason: str | None
+    ) -> None:
+        await _SETTLE.defer(self._tx.connection, self._outcome(inbox_id, state, reason))
+
+    def _outcome(self, inbox_id: InboxId, state: InboxState, reason: str | None) -> dict[str, Any]:
+        return {
+            "tenant": self._tx.tenant_id,
+            "event": inbox_id,
+            "state": state.value,
+            "reason": reason,
+        }
 
     async def unsettled_of(self, customer_id: CustomerId) -> Sequence[tuple[str, bytes]]:
         values = {"tenant": self._tx.tenant_id, "customer": customer_id, "sources": SOURCES}
@@ -110,6 +111,20 @@ class SqlInbox:
             return False
         await self._tx.enqueue(inbox_task(inbox_id, _WAHA))
         return True
+
+
+def to_received_event(row: Mapping[str, Any]) -> ReceivedEvent:
+    """Read a row of ``inbox_events``."""
+    return ReceivedEvent(
+        id=row["id"],
+        sequence=row["sequence"],
+        endpoint_id=row["endpoint_id"],
+        body=row["body"],
+        headers=row["headers"],
+        received_at=row["received_at"],
+        is_settled=row["state"] != "received",
+        source=row["source"],
+    )
 
 
 def inbox_task(inbox_id: InboxId, source: str) -> Task:

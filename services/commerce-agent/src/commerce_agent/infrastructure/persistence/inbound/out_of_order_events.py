@@ -2,15 +2,19 @@
 
 from datetime import timedelta
 
-from sqlalchemy import and_, func, text
+from sqlalchemy import and_, func
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.out_of_order_events import OutOfOrderEvent
 from commerce_agent.infrastructure.persistence.tables import early_events
 from shared.kernel.ids import ChannelId, TenantId
+from shared.persistence.locks import lock_names
 
-_LOCK = text("SELECT pg_advisory_xact_lock(hashtextextended(:name, 0))")
+
+def message_lock_name(channel_id: ChannelId, native_id: str) -> str:
+    """Return the name of the lock on a message id."""
+    return f"early {channel_id} {native_id}"
 
 
 class SqlOutOfOrderEventStore:
@@ -21,8 +25,7 @@ class SqlOutOfOrderEventStore:
         self._tenant_id = tenant_id
 
     async def alone(self, channel_id: ChannelId, native_id: str) -> None:
-        name = f"early {channel_id} {native_id}"
-        await self._connection.execute(_LOCK, {"name": name})
+        await lock_names(self._connection, message_lock_name(channel_id, native_id))
 
     async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
         statement = insert(early_events).values(

@@ -17,7 +17,7 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
-_CHANGES_PER_BATCH: Final = 250
+CHANGES_PER_BATCH: Final = 250
 """Small, because a batch is slow after a bulk load, until PostgreSQL has analysed the tables."""
 _LOCK_RETRY_SECONDS: Final = 0.05
 
@@ -103,7 +103,7 @@ class SqlReportTotals:
             async with Transaction(self._database, tenant_id) as tx:
                 taken = await _refresh_batch(tx.connection, tenant_id)
                 await tx.commit()
-            if taken is not None and taken < _CHANGES_PER_BATCH:
+            if taken is not None and taken < CHANGES_PER_BATCH:
                 return True
             if time.monotonic() >= deadline:
                 return False
@@ -158,7 +158,7 @@ async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> in
         return 0
     if not await connection.scalar(_BEGIN, tenant):
         return None
-    batch = (await connection.execute(_TAKE_CHANGES, tenant | {"limit": _CHANGES_PER_BATCH})).one()
+    batch = (await connection.execute(_TAKE_CHANGES, tenant | {"limit": CHANGES_PER_BATCH})).one()
     if batch.ids:
         values = tenant | batch._asdict()
         await connection.execute(_SUBTRACT_OLD_FACTS, values)

@@ -203,13 +203,14 @@ class SqlTurnStore:
         reply_id: ReplyId | None = None,
         prompt_version: str | None = None,
     ) -> None:
-        await self._execute(
-            _END,
-            turn=turn_id,
-            outcome=outcome.value,
-            reply=reply_id,
-            prompt_version=prompt_version,
-        )
+        values = {
+            "tenant": self._tenant_id,
+            "turn": turn_id,
+            "outcome": outcome.value,
+            "reply": reply_id,
+            "prompt_version": prompt_version,
+        }
+        await _END.defer(self._connection, values)
 
     async def end_open(self, conversation_id: ConversationId, outcome: TurnOutcome) -> None:
         await self._execute(_END_OPEN, conversation=conversation_id, outcome=outcome.value)

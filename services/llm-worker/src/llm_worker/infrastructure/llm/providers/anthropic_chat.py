@@ -34,6 +34,7 @@ from llm_worker.infrastructure.llm.providers.chat_model import (
     ProviderChatModel,
     Request,
     present,
+    sdk_arguments,
 )
 from llm_worker.infrastructure.llm.providers.headers import send_only
 from llm_worker.infrastructure.llm.providers.quirks import is_at_provider, known_quirks
@@ -86,7 +87,7 @@ class Messages:
 
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
         # raw: thinking blocks must go back exactly as they came
-        response = await self._messages.with_raw_response.create(**body)
+        response = await self._messages.with_raw_response.create(**sdk_arguments(body))
         payload = json.loads(await response.read())
         if payload.get("error"):
             raise error_in_response(payload["error"])
@@ -107,7 +108,7 @@ class Messages:
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
         usage: Json = {}
         stop_reason = None
-        async with await self._messages.create(**body, stream=True) as events:
+        async with await self._messages.create(**sdk_arguments(body), stream=True) as events:
             async for event in events:
                 sent: Json = event.to_dict(warnings=False)
                 usage |= present(**(sent.get("message", sent).get("usage") or {}))

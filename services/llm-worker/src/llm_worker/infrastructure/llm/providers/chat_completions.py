@@ -21,7 +21,7 @@ from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 from llm_worker.infrastructure.llm.completions import repair_arguments
 from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_response
 from llm_worker.infrastructure.llm.provider_data import Replayed
-from llm_worker.infrastructure.llm.providers.chat_model import Json, Request, present
+from llm_worker.infrastructure.llm.providers.chat_model import Json, Request, present, sdk_arguments
 from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks
 
 _STANDARD_IN_MESSAGE = frozenset(
@@ -60,7 +60,7 @@ class ChatCompletions:
 
     async def send(self, body: Json) -> tuple[AIMessage, Json]:
         # raw: servers send values that the SDK's types do not allow
-        response = await self._completions.with_raw_response.create(**body)
+        response = await self._completions.with_raw_response.create(**sdk_arguments(body))
         payload = json.loads(response.content)
         choice = _first_choice(payload)
         sent = choice["message"]
@@ -84,7 +84,7 @@ class ChatCompletions:
 
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
         usage, finish_reason, is_refusal, has_begun = None, None, False, False
-        async with await self._completions.create(**body, stream=True) as events:
+        async with await self._completions.create(**sdk_arguments(body), stream=True) as events:
             async for event in events:
                 sent: Json = event.to_dict(warnings=False)
                 has_begun = True

@@ -210,6 +210,16 @@ class ProviderChatModel(BaseChatModel):
         return sha256(source.encode()).hexdigest()[:16]
 
 
+def sdk_arguments(body: Json) -> Json:
+    """Return a request's arguments for an SDK, with messages and tools in ``extra_body``.
+
+    They are JSON already. As typed arguments, the SDK would convert each nested value again.
+    """
+    large = {name: body[name] for name in ("messages", "tools") if name in body}
+    rest = {name: value for name, value in body.items() if name not in large}
+    return rest | {"messages": [], "extra_body": body.get("extra_body", {}) | large}
+
+
 def present(**fields: Any) -> Json:
     """Return the fields that are not ``None``."""
     return {name: value for name, value in fields.items() if value is not None}

@@ -1,0 +1,83 @@
+"""Messages that code answers instead of the model: opt-outs, marketing consent and ratings."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from commerce_agent.application.ports.message_store import MessageResolution, NewMessage
+from commerce_agent.application.services.inbound.marketing_consent import apply_marketing_keyword
+from commerce_agent.application.services.inbound.opt_out import apply_opt_out_keyword
+from commerce_agent.application.services.inbound.ratings import (
+    RatingAnswer,
+    find_rating_answer,
+    record_rating,
+)
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.services.intents.marketing_consent import parse_marketing_keyword
+from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
+from shared.channels.events import MessageEvent
+
+
+@dataclass(frozen=True, slots=True)
+class Keywords:
+    """What a message asks for by keyword. ``None`` means that it does not say."""
+
+    wants_notifications: bool | None
+    wants_marketing: bool | None
+    rating: RatingAnswer | None
+
+    @property
+    def need_no_reply(self) -> bool:
+        """Whether the message leaves nothing for the model to answer."""
+        is_bare_rating = self.rating is not None and not self.rating.rating.comment
+        return is_bare_rating or (self.wants_notifications, self.wants_marketing) != (None, None)
+
+
+async def read_keywords(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    customer: Customer,
+    event: MessageEvent,
+    *,
+    sent_at: datetime,
+) -> Keywords:
+    """Read the keywords of a message that is not stored yet."""
+    wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
+    return Keywords(
+        wants_notifications=wanted,
+        wants_marketing=False if wanted is False else parse_marketing_keyword(event.text),
+        rating=await find_rating_answer(uow, conversation, event, sent_at=sent_at),
+    )
+
+
+async def apply_keywords(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    customer: Customer,
+    message: NewMessage,
+    keywords: Keywords,
+    *,
+    now: datetime,
+) -> None:
+    """Apply the keywords of a stored message, and confirm them unless the model will reply."""
+    answered = message.answered_how is MessageResolution.NOTHING_TO_ANSWER
+    wanted = keywords.wants_notifications
+    if keywords.wants_marketing is not None:
+        await apply_marketing_keyword(
+            uow,
+            conversation,
+            customer,
+            message.id,
+            wanted=keywords.wants_marketing,
+            sent_at=message.sent_at,
+            answered=answered and wanted is None,
+        )
+    if wanted is not None:
+        await apply_opt_out_keyword(
+            uow, conversation, customer, message.id, wanted=wanted, answered=answered
+        )
+    if keywords.rating is not None:
+        await record_rating(
+            uow, conversation, customer, keywords.rating, with_reply=answered, now=now
+        )
