@@ -25,6 +25,7 @@ SCENARIOS = {
     "jobs": "bench.jobs:Jobs",
     "scaling": "bench.scaling:Scaling",
     "end-to-end": "bench.end_to_end:EndToEnd",
+    "release": "bench.release:Release",
     "broadcast": "bench.broadcast:Broadcast",
     "start": "bench.start:Start",
 }
@@ -84,9 +85,7 @@ def _parser() -> argparse.ArgumentParser:
     )
     parser.add_argument("--rounds", type=int, default=3, help="repetitions of each pair (3)")
     parser.add_argument("--quick", action="store_true", help="short runs: does it work at all")
-    parser.add_argument(
-        "--scale", type=float, default=1.0, help="size of end-to-end, console and broadcast (1)"
-    )
+    parser.add_argument("--scale", type=float, default=1.0, help="size of the long scenarios (1)")
     parser.add_argument("--facqa", type=Path, metavar="FOLDER", help="questions for `knowledge`")
     parser.add_argument("--results", type=Path, default=report.RESULTS, metavar="FOLDER")
     parser.add_argument("--date", help="name of the result file (today)")

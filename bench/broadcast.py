@@ -19,7 +19,7 @@ from typing import Any
 import httpx2
 
 from bench.audit import audited
-from bench.end_to_end import LLM_SECONDS, NO_PACE, QUIET_SECONDS, SETTINGS, WORKERS
+from bench.chat_load import LLM_SECONDS, NO_PACE, QUIET_SECONDS, SETTINGS, WORKERS
 from bench.in_flight import Stubs, model_and_waha
 from bench.platform import Platform
 from bench.report import Row, percentile, row

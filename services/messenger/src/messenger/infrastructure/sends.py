@@ -44,6 +44,8 @@ _STATES = frozenset(
 )
 """The session states that the commerce agent knows. Any other is stored as ``failed``."""
 
+_LATE_WAKE_UP = timedelta(milliseconds=500)
+
 _LOAD = SingleStatement("", sql.LOAD.text)
 _BUSY_FOR = SingleStatement("", sql.BUSY_FOR.text)
 # Nothing is sent before the claim, whose commit makes these two durable.
@@ -54,7 +56,12 @@ _SAVE_NATIVE_ID = SingleStatement(
 _CLAIM = Prepared(sql.CLAIM)
 _END = SingleStatement(
     f"ended AS ({sql.END.text}), " + insert_events_sql("EXISTS (TABLE ended)", at="(TABLE ended)"),
-    "SELECT finish_task(:task, :generation, :lease) FROM ended",
+    """
+    SELECT finish_task(:task, :generation, :lease) = 'released' OR EXISTS (
+        SELECT FROM sends WHERE tenant_id = :tenant AND conversation_id = :conversation
+        AND state IN ('pending', 'sending', 'unknown') AND id <> :send) AS has_next
+    FROM ended
+    """,
     events=JSONB,
 )
 """Commits even if the task's lease was lost: the message is finished either way."""
@@ -132,6 +139,7 @@ class SqlSendRepository:
             "native_id": native_id,
             "error_code": error_code,
             "error_detail": error_detail,
+            "conversation": send.conversation_id,
             "events": event_rows([_event(send, state, utc_now(), error_code)]),
             "task": claim.id,
             "generation": claim.generation,
@@ -140,8 +148,10 @@ class SqlSendRepository:
         ended = await retry_on_contention(
             lambda: _END.commit(self.database, send.tenant_id, values)
         )
-        if ended:
-            self.database.waker.wake(claim.queue)  # the conversation's next message can be claimed
+        if ended and ended[0]["has_next"]:
+            self.database.waker.wake(claim.queue)
+        elif ended:  # one that was queued at this very moment may have found its turn blocked
+            self.database.wake_within(claim.queue, _LATE_WAKE_UP)
         return bool(ended)
 
     async def mark_unknown(self, send: OutgoingMessage, number: int, error_detail: str) -> bool:
