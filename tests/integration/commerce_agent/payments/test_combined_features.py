@@ -10,9 +10,9 @@ from commerce_agent.application.services.orders.staff_orders import (
     OrderItem,
     StaffOrderService,
 )
+from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
-from commerce_agent.domain.entities.voucher import VoucherUsedUp
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.refunds import RefundItems
@@ -95,18 +95,63 @@ async def test_a_late_proof_for_the_original_voids_its_change(shop):
     assert (await shop.orders.open_draft(shop.tenant_id, shop.customer_id)).lines == ()
 
 
-async def test_an_expired_order_and_its_replacement_share_one_voucher_use(till):
+async def changed_and_expired(till, order, *, minutes):
+    """Start a change shortly before the order expires. Returns a function that confirms it."""
+    await passes(till, minutes=minutes - 10)
+    confirm = await changed(till, order, 3)
+    await passes(till, minutes=15)
+    assert await till.standing(order) == ("expired", 10, 0)
+    return confirm
+
+
+async def test_late_money_for_an_expired_order_that_was_replaced_is_to_be_refunded(till):
+    order, payment = await till.started()
+    replacement = await (await changed_and_expired(till, order, minutes=60))()
+    till.provider.pay(payment.reference)
+
+    await till.checks.check(till.tenant_id, payment.id)
+
+    assert await till.standing(order) == ("expired", 10, 3)
+    assert await till.standing(replacement) == ("confirmed", 10, 3)
+    assert await till.money() == {"captured": 2 * PRICE, "unapplied": -2 * PRICE}
+    assert await till.tickets() == ["paid_after_cancellation"]
+
+
+@pytest.mark.parametrize("is_dropped", [False, True])
+async def test_late_money_pays_an_expired_order_whose_change_was_not_placed(till, is_dropped):
+    order, payment = await till.started()
+    await changed_and_expired(till, order, minutes=60)
+    if is_dropped:
+        draft = await till.orders.open_draft(till.tenant_id, till.customer_id)
+        await till.orders.cancel(till.tenant_id, draft.id, actor="Dewi")
+    till.provider.pay(payment.reference)
+
+    await till.checks.check(till.tenant_id, payment.id)
+
+    assert await till.standing(order) == ("paid", 8, 0)
+
+
+async def test_an_expired_order_that_was_replaced_takes_no_proof(shop):
+    order = await placed(shop, "bank_transfer")
+    replacement = await (await changed_and_expired(shop, order, minutes=180))()
+
+    await prove(shop, caption=order.number)
+
+    [row] = (await shop.queries.queue(shop.tenant_id)).data
+    assert row.proof.order_id == replacement.id
+
+
+async def test_staff_record_a_payment_only_on_the_replacement_of_an_expired_order(till):
     await vouchers.a_voucher(till, max_uses=1)
     original = await vouchers.confirm(till, await vouchers.shown(till))
-    await passes(till, minutes=50)
-    confirm = await changed(till, original, 2)
-    await passes(till, minutes=15)
-    replacement = await confirm()
+    replacement = await (await changed_and_expired(till, original, minutes=60))()
     await passes(till, hours=2)
-    await record(till, original, original.total.amount)
 
-    with pytest.raises(VoucherUsedUp):
-        await record(till, replacement, replacement.total.amount)
+    with pytest.raises(NothingToPay):
+        await record(till, original, original.total.amount)
+    await record(till, replacement, replacement.total.amount)
+
+    assert await till.standing(replacement) == ("paid", 7, 0)
 
 
 async def test_a_hand_over_that_was_a_mistake_can_end_as_a_refused_parcel(shop):

@@ -89,6 +89,7 @@ class Shop:
             stock=self,
             tickets=self,
             now=_given(NOW),
+            orders=SimpleNamespace(is_replaced=_given(False)),
             payments=SimpleNamespace(of_order=_given([self.payment])),
             ticket_boards=SimpleNamespace(default=_given(SimpleNamespace(id=new_id()))),
             tenants=SimpleNamespace(get=_given(SimpleNamespace(id=TENANT, sla=SLA))),

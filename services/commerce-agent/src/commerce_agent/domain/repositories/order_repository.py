@@ -32,6 +32,10 @@ class OrderRepository(Protocol):
         """Count the customer's confirmed, unpaid orders, which reserve stock."""
         ...
 
+    async def is_replaced(self, order: Order) -> bool:
+        """Check whether a change of the order was placed. The caller holds the order's lock."""
+        ...
+
     async def transfer_totals(
         self, amounts: range, *, for_order: Order, since: datetime | None = None
     ) -> set[int]:
@@ -45,7 +49,10 @@ class OrderRepository(Protocol):
         ...
 
     async def awaiting_proof(self, customer_id: CustomerId, *, since: datetime) -> list[Order]:
-        """Return the customer's orders that accept a proof, unless expired before ``since``."""
+        """Return the customer's orders that accept a proof.
+
+        Those that were replaced, or that expired before ``since``, are left out.
+        """
         ...
 
     async def next_number(self, month: str) -> int:

@@ -17,6 +17,7 @@ class PaymentIssue(StrEnum):
     WRONG_CURRENCY = "wrong_currency"
     PAID_TWICE = "paid_twice"
     PAID_AFTER_CANCELLATION = "paid_after_cancellation"
+    """Also for an order that expired and was then replaced by a changed one."""
     PAID_THOUGH_CALLED_OFF = "paid_though_called_off"
     """The payment arrived before a pending cancellation completed."""
     PAID_AFTER_EXPIRY = "paid_after_expiry"

@@ -23,7 +23,7 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
     ),
     "paid_after_cancellation": (
         "Order %(number)s: paid after it was cancelled",
-        "The order is cancelled or refunded. Refund this payment.",
+        "The order is cancelled, replaced or refunded. Refund this payment.",
     ),
     "paid_though_called_off": (
         "Order %(number)s: paid before it could be cancelled",

@@ -79,7 +79,6 @@ async def retake_voucher_use(uow: UnitOfWork, order: Order) -> None:
 async def _other_uses(uow: UnitOfWork, voucher: Voucher, order: Order) -> Uses:
     if voucher.terms.max_uses is None and voucher.terms.max_uses_per_customer is None:
         return Uses()
-    # A basket may take over the use of the order that it replaces. Later, that order can hold one
-    # only because it expired and was paid late.
+    # A basket may take over the use of the order that it replaces.
     own = [order.id, order.replaces] if order.replaces and order.is_open else [order.id]
     return await uow.vouchers.count_uses(voucher.id, order.customer_id, but=own)

@@ -161,6 +161,11 @@ class ManualPaymentService:
         note: str = "",
     ) -> Payment:
         if order.status is OrderStatus.EXPIRED:
+            if await uow.orders.is_replaced(order):
+                raise NothingToPay(
+                    "A changed order replaced this one. Record the payment on that order.",
+                    status=order.status.value,
+                )
             await uow.stock.reserve(order)
             await retake_voucher_use(uow, order)
         at = await uow.now()

@@ -106,7 +106,9 @@ class PaymentOutcome:
             await escalate_to_staff(self.uow, self.order, self.payment, issue, received=money)
 
     async def _revive(self) -> PaymentIssue | None:
-        """Take an expired order's stock and voucher use again, or say which is gone."""
+        """Take an expired order's stock and voucher use again, or say why it stays expired."""
+        if await self.uow.orders.is_replaced(self.order):
+            return PaymentIssue.PAID_AFTER_CANCELLATION
         if not self.sells_again:
             return PaymentIssue.PAID_AFTER_EXPIRY
         await self.uow.stock.reserve(self.order)

@@ -115,6 +115,15 @@ class SqlOrderRepository:
         )
         return int((await self._connection.execute(query)).scalar_one())
 
+    async def is_replaced(self, order: Order) -> bool:
+        query = select(orders.c.id).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.customer_id == order.customer_id,
+            orders.c.replaces == order.id,
+            orders.c.number.is_not(None),
+        )
+        return await self._connection.scalar(query.limit(1)) is not None
+
     async def transfer_totals(
         self, amounts: range, *, for_order: Order, since: datetime | None = None
     ) -> set[int]:
@@ -141,7 +150,11 @@ class SqlOrderRepository:
         )
         query = query.order_by(orders.c.id).with_for_update()
         found = await read_orders(self._connection, self._tenant_id, query)
-        return [self._identity_map.load(each) for each in found if each.accepts_proof]
+        return [
+            self._identity_map.load(each)
+            for each in found
+            if each.accepts_proof and not await self.is_replaced(each)
+        ]
 
     async def next_number(self, month: str) -> int:
         claim = (
