@@ -107,7 +107,9 @@ RULES = (
                 WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL GROUP BY 1, 2, 3
             ), wanted AS (
                 SELECT l.tenant_id, l.order_id, l.variant_id,
-                       sum(CASE WHEN o.status = 'confirmed' AND NOT o.is_test
+                       sum(CASE WHEN (o.status = 'confirmed' OR o.status = 'expired'
+                                      AND o.proof_at IS NOT NULL AND o.expires_at IS NULL)
+                                     AND NOT o.is_test
                                      AND o.fulfilment_status IN ('unfulfilled', 'processing')
                                 THEN l.quantity ELSE 0 END) AS units
                 FROM order_lines l

@@ -143,6 +143,66 @@ async def test_a_rejected_proof_starts_a_new_reservation_and_a_late_one_can_stil
     assert await shop.standing(order) == ("paid", 8, 0)
 
 
+async def expired(shop, method="bank_transfer", **more):
+    order = await placed(shop, method, **more)
+    await passes(shop, hours=4)
+    assert await shop.standing(order) == ("expired", 10, 0)
+    return order
+
+
+@pytest.mark.parametrize("end", ["approved", "recorded", "paid by link", "rejected"])
+async def test_a_late_proof_reserves_the_stock_until_it_is_decided(shop, end):
+    order = await placed(shop, "bank_transfer")
+    link = await shop.payments.start(shop.tenant_id, order.id)
+    await passes(shop, hours=4)
+    assert await shop.standing(order) == ("expired", 10, 0)
+
+    assert await prove(shop)
+    await passes(shop, days=2)
+    assert await prove(shop, b"another")
+    assert await shop.standing(order) == ("expired", 10, 2)
+
+    if end == "approved":
+        await shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi")
+    elif end == "recorded":
+        await record(shop, order, order.total.amount)
+    elif end == "paid by link":
+        shop.provider.pay(link.reference)
+        await shop.checks.check(shop.tenant_id, link.id)
+    else:
+        await shop.proofs.reject(shop.tenant_id, order.id, reason="Belum masuk", actor="Dewi")
+    assert await shop.standing(order) == (
+        ("expired", 10, 0) if end == "rejected" else ("paid", 8, 0)
+    )
+    assert await shop.tickets() == []
+
+
+async def test_a_late_proof_for_sold_out_items_is_kept_and_staff_get_one_ticket(shop):
+    order = await expired(shop)
+    other = await CustomerService(shop.orders.uow, utc_now).create(shop.tenant_id, name="Budi")
+    rival = await placed(shop, "qris", quantity=9, customer=other.id)
+
+    assert await prove(shop)
+    assert await prove(shop, b"another")
+
+    assert await shop.standing(order) == ("expired", 10, 9)
+    assert await shop.tickets() == ["proof_sold_out"]
+    await shop.orders.cancel(shop.tenant_id, rival.id, actor="Dewi")
+    await shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi")
+    assert await shop.standing(order) == ("paid", 8, 0)
+
+
+async def test_late_proofs_reserve_no_more_orders_than_a_customer_may_hold(shop):
+    async with shop.orders.uow(shop.tenant_id) as uow:
+        most = (await uow.tenants.get(shop.tenant_id)).selling.most_holds
+    orders = [await expired(shop, quantity=1) for _ in range(most + 1)]
+
+    for each in orders:
+        assert await prove(shop, caption=each.number)
+
+    assert await shop.standing(orders[0]) == ("expired", 10, most)
+
+
 async def test_one_photo_for_two_orders_is_flagged_on_both(shop):
     first, second = await placed(shop, "qris"), await placed(shop, "bank_transfer")
     await prove(shop, caption=first.number.lower())

@@ -29,6 +29,10 @@ class Stock(Protocol):
         """
         ...
 
+    async def try_reserve(self, order: Order) -> bool:
+        """Reserve all of the order's units, or none. Returns whether it did."""
+        ...
+
     async def lock(self, *orders: Order) -> None:
         """Lock the variants of several orders at once, before moving the stock of each."""
         ...

@@ -195,7 +195,12 @@ class Order(Aggregate):
 
     @property
     def holds_stock(self) -> bool:
-        """True while the order's units are reserved: it is unpaid and still in the shop."""
+        """True while the order's units are reserved: it is unpaid and still in the shop.
+
+        An expired order holds them only for a late proof, and has no ``expires_at`` meanwhile.
+        """
+        if self.status is OrderStatus.EXPIRED:
+            return self.proof_at is not None and self.expires_at is None
         return self.status.holds_stock and not self.fulfilment_status.is_dispatched
 
     @property
@@ -489,22 +494,28 @@ class Order(Aggregate):
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
 
-    def receive_proof(self, *, at: datetime) -> None:
-        """Wait for staff to check a payment proof. Raises `IllegalOrderTransition`."""
+    def receive_proof(self, *, at: datetime, is_reserved_again: bool = False) -> None:
+        """Wait for staff to check a payment proof. Raises `IllegalOrderTransition`.
+
+        ``is_reserved_again`` says that the caller has reserved an expired order's stock for it.
+        """
         if not self.accepts_proof:
             raise IllegalOrderTransition("the order is not waiting for a transfer or QRIS payment")
         self.proof_at = self.proof_at or at
-        if self.holds_stock:
+        if self.holds_stock or is_reserved_again:
             self.expires_at = None
         self._record(OrderProofReceived(**self._event_fields(at), number=self.number or ""))
 
     def reject_proof(self, *, actor: str, hold: timedelta, at: datetime) -> None:
-        """Wait for payment again, with a new reservation time. Raises `NoProofWaiting`."""
+        """Wait for payment again, with a new reservation time. Raises `NoProofWaiting`.
+
+        An expired order gets none: the reservation for its late proof ends now.
+        """
         if self.proof_at is None:
             raise NoProofWaiting
-        self.proof_at = None
         if self.holds_stock and self.expires_at is None:
-            self.expires_at = at + hold
+            self.expires_at = at if self.status is OrderStatus.EXPIRED else at + hold
+        self.proof_at = None
         self._record(
             OrderProofRejected(**self._event_fields(at), number=self.number or "", actor=actor)
         )

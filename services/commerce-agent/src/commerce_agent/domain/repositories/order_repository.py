@@ -29,7 +29,7 @@ class OrderRepository(Protocol):
         ...
 
     async def count_holds(self, customer_id: CustomerId) -> int:
-        """Count the customer's confirmed, unpaid orders, which reserve stock."""
+        """Count the customer's unpaid orders that reserve stock."""
         ...
 
     async def is_replaced(self, order: Order) -> bool:

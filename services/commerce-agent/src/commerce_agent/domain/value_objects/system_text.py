@@ -40,6 +40,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "The order had expired and its items are gone. Refund this payment, or offer the customer"
         " something else.",
     ),
+    "proof_sold_out": (
+        "Order %(number)s: a late payment proof, and now sold out",
+        "The order had expired and its items are gone. If the money has arrived, restock and"
+        " approve the proof, or return the money and reject the proof.",
+    ),
     "wrong_environment": (
         "Order %(number)s: test and real payments are mixed up",
         "A test payment cannot pay a real order, nor the reverse, so nothing was booked. Check your"

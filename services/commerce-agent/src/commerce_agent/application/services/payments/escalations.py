@@ -161,6 +161,17 @@ async def escalate_missing_account(
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 
 
+async def escalate_sold_out_proof(uow: UnitOfWork, order: Order) -> None:
+    """Open a ticket for a proof that arrived after its order expired and its stock was sold."""
+    draft = TicketDraft.of_system(
+        SystemText("proof_sold_out", {"number": order.number or ""}),
+        priority=TicketPriority.HIGH,
+        links=TicketLinks(customer_id=order.customer_id, order_id=order.id),
+        source_key=f"order {order.id} proof_sold_out",
+    )
+    await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
 def _missing_account_key(order: Order) -> str:
     return f"order {order.id} no_payment_account"
 

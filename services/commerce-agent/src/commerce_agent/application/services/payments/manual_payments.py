@@ -166,7 +166,8 @@ class ManualPaymentService:
                     "A changed order replaced this one. Record the payment on that order.",
                     status=order.status.value,
                 )
-            await uow.stock.reserve(order)
+            if not order.holds_stock:
+                await uow.stock.reserve(order)
             await retake_voucher_use(uow, order)
         at = await uow.now()
         attempts = await uow.payments.of_order(order.id)

@@ -111,11 +111,13 @@ class PaymentOutcome:
             return PaymentIssue.PAID_AFTER_CANCELLATION
         if not self.sells_again:
             return PaymentIssue.PAID_AFTER_EXPIRY
-        await self.uow.stock.reserve(self.order)
+        if not self.order.holds_stock:  # a late proof may have reserved it already
+            await self.uow.stock.reserve(self.order)
         try:
             await retake_voucher_use(self.uow, self.order)
         except VoucherRefused:
-            await self.uow.stock.release(self.order)
+            if not self.order.holds_stock:
+                await self.uow.stock.release(self.order)
             return PaymentIssue.VOUCHER_USED_UP
         return None
 

@@ -6,6 +6,7 @@ from datetime import timedelta
 from typing import Final
 
 from commerce_agent.application.ports.message_store import PendingAttachment
+from commerce_agent.application.services.payments.escalations import escalate_sold_out_proof
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -44,7 +45,8 @@ async def take_proof(
     order = max(waiting, key=lambda each: _likelihood(each, attachment.caption))
     if len(await uow.payment_proofs.of_order(order.id)) >= _MAX_PROOFS_PER_ORDER:
         return False
-    order.receive_proof(at=at)
+    is_reserved_again = not order.holds_stock and await _reserve_again(uow, order)
+    order.receive_proof(at=at, is_reserved_again=is_reserved_again)
     digest = hashlib.sha256(data).hexdigest()
     await uow.payment_proofs.add(
         PaymentProof(
@@ -57,6 +59,17 @@ async def take_proof(
         )
     )
     return True
+
+
+async def _reserve_again(uow: UnitOfWork, order: Order) -> bool:
+    """Reserve an expired order's stock for its late proof, or tell staff that it is gone."""
+    tenant = await uow.tenants.get(order.tenant_id)
+    if await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds:
+        return False  # any photo counts as a proof, so it must not lift the limit
+    if await uow.stock.try_reserve(order):
+        return True
+    await escalate_sold_out_proof(uow, order)
+    return False
 
 
 def _likelihood(order: Order, caption: str) -> tuple[object, ...]:
@@ -102,11 +115,14 @@ class PaymentProofService:
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             order, at = await uow.orders.get(order_id), await uow.now()
+            held = order.holds_stock
             order.reject_proof(actor=actor, hold=tenant.hold(order.payment_method), at=at)
             await uow.payment_proofs.decide(
                 order.id, ProofStatus.REJECTED, at=at, actor=actor, reason=reason
             )
             if order.holds_stock:
                 await uow.tx.enqueue(expiry_task(order))
+            elif held:
+                await uow.stock.release(order)
             await uow.commit()
         return order

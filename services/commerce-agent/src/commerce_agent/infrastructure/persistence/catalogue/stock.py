@@ -49,6 +49,15 @@ class SqlStock:
                 raise OutOfStock(sku=sku, wanted=wanted, available=left or 0)
             await self._record_movement(order, variant_id, "reserved", reserved=wanted)
 
+    async def try_reserve(self, order: Order) -> bool:
+        await self.lock(order)
+        try:
+            await self._require_available(order)
+        except OutOfStock:
+            return False
+        await self.reserve(order)
+        return True
+
     async def lock(self, *orders: Order) -> None:
         for _, variant_id in sorted({key for each in orders for key, _ in _to_move(each)}):
             await self._connection.execute(_LOCK, self._key(variant_id))

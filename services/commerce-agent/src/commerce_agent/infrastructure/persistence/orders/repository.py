@@ -75,6 +75,11 @@ _LOCK_TOTALS = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('order totals ' || :tenant, 0))"
 ).bindparams(bindparam("tenant", type_=Text))
 _NEEDS_PROOF = orders.c.payment_method.in_([m.value for m in PaymentMethod if m.needs_proof])
+_HOLDS_FOR_LATE_PROOF = and_(
+    orders.c.status == OrderStatus.EXPIRED,
+    orders.c.proof_at.is_not(None),
+    orders.c.expires_at.is_(None),
+)
 
 
 class SqlOrderRepository:
@@ -110,7 +115,7 @@ class SqlOrderRepository:
         query = select(func.count()).where(
             orders.c.tenant_id == self._tenant_id,
             orders.c.customer_id == customer_id,
-            orders.c.status.in_(holding),
+            or_(orders.c.status.in_(holding), _HOLDS_FOR_LATE_PROOF),
             orders.c.fulfilment_status != FulfilmentStatus.DELIVERED,
         )
         return int((await self._connection.execute(query)).scalar_one())
@@ -146,7 +151,7 @@ class SqlOrderRepository:
             orders.c.tenant_id == self._tenant_id,
             orders.c.customer_id == customer_id,
             _NEEDS_PROOF,
-            or_(orders.c.status == OrderStatus.CONFIRMED, has_just_expired),
+            or_(orders.c.status == OrderStatus.CONFIRMED, has_just_expired, _HOLDS_FOR_LATE_PROOF),
         )
         query = query.order_by(orders.c.id).with_for_update()
         found = await read_orders(self._connection, self._tenant_id, query)
