@@ -2,6 +2,11 @@
 
 from functools import partial
 
+import pytest
+
+from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
+from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.integration.commerce_agent.agent.conftest import ask
 from tests.integration.commerce_agent.agent.test_sale import (
@@ -12,7 +17,7 @@ from tests.integration.commerce_agent.agent.test_sale import (
     recap_sent,
     results,
 )
-from tests.support.paying import offer_every_method
+from tests.support.paying import offer_every_method, send_proof
 from tests.support.scripted_model import ScriptedModel, asks, says
 from tests.support.waha_webhooks import file
 
@@ -71,3 +76,44 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
         placed = await order(desk)
         assert (placed["status"], placed["expires_at"]) == ("confirmed", None)
         assert await desk.count("ledger_entries") == 0
+
+
+@pytest.mark.parametrize(
+    ("tool", "payment", "code"),
+    [
+        ("cancel_order", "transfer", "only_staff_cancel"),
+        ("cancel_order", "cod", "only_staff_cancel"),
+        ("change_order", "transfer", "order_not_changeable"),
+        ("change_order", "cod", "order_not_changeable"),
+    ],
+)
+async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_it(
+    open_shop, monkeypatch, tool, payment, code
+):
+    model = a_sale(payment, says("Baik"), asks((tool, {})), says("Sebentar ya, Kak."))
+    async with open_shop(model) as desk:
+        await recap(desk)
+        await ask(desk, "ya")
+        await desk.all_sent()
+        uow, placed = partial(SqlUnitOfWork, desk.work.database), await order(desk)
+        owner, name = {
+            "cancel_order": (ProposedConsent, "wants_cancelled"),
+            "change_order": (OrderChanges, "close_payment"),
+        }[tool]
+        step, overtaken = getattr(owner, name), []
+
+        async def step_and_be_overtaken(*arguments, **more):
+            result = await step(*arguments, **more)
+            if payment == "cod":
+                await OrderService(uow, None).prepare(desk.tenant, placed["id"])
+            else:
+                assert await send_proof(uow, desk.tenant, placed["customer_id"])
+            overtaken.append(name)
+            return result
+
+        monkeypatch.setattr(owner, name, step_and_be_overtaken)
+        await ask(desk, "tolong batalkan" if tool == "cancel_order" else "mau ubah pesanan")
+
+        assert overtaken == [name]
+        assert [row[0] for row in await desk.db.fetch("SELECT status FROM orders")] == ["confirmed"]
+        assert results(model.calls[-1])[-1]["error"]["code"] == code

@@ -256,18 +256,18 @@ class OrderTools:
         Raises:
             NoOrder, UnknownOrder, IllegalOrderTransition: there is nothing to cancel.
             CancellationNotRequested: the customer has done neither.
+            OnlyStaffCancel: staff are working on the order.
         """
         target = await self.customer_orders.find(
             context, order, OrderStatus.DRAFT, OrderStatus.CONFIRMED
         )
         if not await self.consent.wants_cancelled(context, target):
             raise CancellationNotRequested
-        if target.proof_at or target.unpaid_progress or target.is_free_and_in_shop:
-            raise OnlyStaffCancel
         await self.orders.cancel(
             context.tenant_id,
             target.id,
             actor=CUSTOMER,
+            check=_require_customer_may_cancel,
             effect=context.change(partial(order_results.cancelled, context)),
         )
 
@@ -331,6 +331,11 @@ class OrderTools:
             choices = [{"code": codes[each.id], "name": each.name} for each in variants]
             raise VariantRequired(variants=choices)
         return handle.product_id, variants[0].id
+
+
+def _require_customer_may_cancel(order: Order) -> None:
+    if order.proof_at or order.unpaid_progress or order.is_free_and_in_shop:
+        raise OnlyStaffCancel
 
 
 def _was_only_quoted_again(context: AgentContext, asked: PendingRecap, order: Order) -> bool:

@@ -1,6 +1,6 @@
 """The order life cycle: basket, confirmation, cancellation and fulfilment."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
@@ -405,6 +405,7 @@ class OrderService:
         reason: str = "",
         expected_version: int | None = None,
         effect: Effect[Order] | None = None,
+        check: Callable[[Order], None] | None = None,
     ) -> Order:
         """Cancel the order and release its stock.
 
@@ -413,6 +414,8 @@ class OrderService:
         ``called_off`` set, and `ReservationExpiry` keeps checking. An order that had nothing to pay
         counts as paid, so it ends as refunded.
 
+        ``check`` gets the order under its lock, and raises to refuse the cancellation.
+
         Raises:
             OrderNotFound, VersionConflict, BadText: nothing is changed.
             IllegalOrderTransition: the order is paid or finished.
@@ -420,6 +423,8 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             expect_version(order.version, expected_version)
+            if check is not None:
+                check(order)
             at = await uow.now()
             if order.is_free_and_in_shop:
                 await uow.stock.put_back(order)
