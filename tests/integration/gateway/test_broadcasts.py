@@ -50,11 +50,11 @@ async def test_a_broadcast_is_previewed_tested_scheduled_and_cancelled(http, sho
     edited = await http.put(one, json=body | {"name": "Gajian"}, headers=key)
     assert (edited.json()["name"], edited.json()["audience"]["max_orders"]) == ("Gajian", 0)
 
-    tested = await http.post(f"{one}/test", json={"phone": "0812 3456 7890"}, headers=key)
+    tested = await http.post(f"{one}/test", json={"phone": "0813 0000 001"}, headers=key)
     sent = await gateway_db.fetchval(
         "SELECT body FROM sends WHERE id = $1", tested.json()["send_id"]
     )
-    assert sent.startswith("Halo *Kak*")
+    assert sent.startswith("Halo *Sari Dewi*")
 
     past = await http.post(f"{one}/schedule", json={"starts_at": "2020-01-01T00:00Z"}, headers=key)
     assert past.json()["code"] == "bad_start_time"
@@ -68,6 +68,44 @@ async def test_a_broadcast_is_previewed_tested_scheduled_and_cancelled(http, sho
     assert [each["name"] for each in (await http.get(url, headers=key)).json()["data"]] == [
         "Gajian"
     ]
+
+
+async def test_a_test_reaches_only_an_alert_number_or_a_customer_who_agreed(http, shop, gateway_db):
+    _, owner = await console_member(gateway_db, shop)
+    key = await a_key(gateway_db, shop, "broadcasts:write")
+    url = f"/v1/crm/tenants/{shop.slug}/broadcasts"
+    await add_subscribers(gateway_db, shop.id, shop.channel_id, 3)
+    await gateway_db.execute(
+        "UPDATE customers SET marketing_consent_at = NULL, marketing_consent_source = NULL,"
+        " marketing_withdrawn_at = platform_now(), opted_out = phone LIKE '%3'"
+        " WHERE tenant_id = $1 AND phone IN ('+628130000002', '+628130000003')",
+        shop.id,
+    )
+    await gateway_db.execute(
+        "INSERT INTO alert_preferences (tenant_id, member_id, phone)"
+        " SELECT tenant_id, id, '+6281234567890' FROM memberships WHERE tenant_id = $1",
+        shop.id,
+    )
+    body = {"name": "Promo", "channel_id": str(shop.channel_id), "text": "Halo"}
+    one = (await http.post(url, json=body, headers=key)).json()["id"]
+
+    for phone, code in (
+        ("0812 3456 7890", None),
+        ("+628130000001", None),
+        ("+628130000002", "no_marketing_consent"),
+        ("+628130000003", "customer_opted_out"),
+        ("0857 1111 2222", "no_marketing_consent"),
+    ):
+        answer = await http.post(f"{url}/{one}/test", json={"phone": phone}, headers=key)
+        assert (answer.status_code, answer.json().get("code")) == (409 if code else 202, code)
+    form = {"phone": "0857 1111 2222"}
+    refused = await http.post(f"/console/broadcasts/{one}/test", data=form, headers=owner)
+
+    assert "phone" in field_errors(refused)
+    assert (
+        await gateway_db.fetchval("SELECT count(*) FROM sends WHERE tenant_id = $1", shop.id) == 2
+    )
+    assert not await gateway_db.fetch("SELECT 1 FROM customers WHERE phone = '+6285711112222'")
 
 
 async def test_staff_record_consent_but_cannot_override_a_stop(http, shop, gateway_db):

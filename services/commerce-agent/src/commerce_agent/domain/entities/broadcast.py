@@ -50,6 +50,14 @@ class NoRecipients(Conflict):
     message = "No customer who matches has agreed to marketing and can be reached on this number."
 
 
+class NoMarketingConsent(Conflict):
+    code = "no_marketing_consent"
+    message = (
+        "A test goes only to the alert number of an owner or admin, or to a customer who has agreed"
+        " to offers."
+    )
+
+
 class BroadcastStatus(StrEnum):
     DRAFT = "draft"
     SCHEDULED = "scheduled"

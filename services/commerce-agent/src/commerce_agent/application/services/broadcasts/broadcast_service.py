@@ -14,6 +14,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.broadcast import (
     Broadcast,
     BroadcastDraft,
+    NoMarketingConsent,
     NoRecipients,
     PauseReason,
 )
@@ -120,6 +121,7 @@ class BroadcastService:
 
         Raises:
             BadPhone, RecipientOptedOut: the number cannot be written to.
+            NoMarketingConsent: it has not agreed to marketing, and is no member's alert number.
             WindowClosed: the message is a text, and the number has not written recently.
             TemplateNotSendable, TemplateVariablesMissing: the template cannot be sent.
         """
@@ -131,6 +133,8 @@ class BroadcastService:
             address = phone_address(Phone(phone) if known else parse_phone(phone))
             customer = await find_or_create_customer(uow, tenant_id, (address,))
             respect_opt_out(customer)
+            if not customer.accepts_marketing and not await uow.alert_phones.includes((address,)):
+                raise NoMarketingConsent
             chat = await uow.conversations.open(draft.channel_id, customer.id, address=address)
             if message.template is None and not (await service_window(uow, chat)).is_open:
                 raise WindowClosed

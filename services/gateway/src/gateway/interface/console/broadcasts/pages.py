@@ -8,7 +8,7 @@ from fastapi import Form, Response
 
 from commerce_agent.application.queries.broadcasts.queries import RecipientStatus
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
-from commerce_agent.domain.entities.broadcast import BadStartTime, Broadcast
+from commerce_agent.domain.entities.broadcast import BadStartTime, Broadcast, NoMarketingConsent
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.services.broadcasts.limits import sending_limits
 from commerce_agent.domain.services.intents.marketing_consent import SUBSCRIBE_KEYWORD
@@ -92,7 +92,7 @@ async def broadcast_page(
 async def send_test(
     view: CurrentView, broadcast_id: BroadcastId, form: Annotated[PhoneForm, Form()]
 ) -> Response:
-    with errors_on("phone", BadPhone, RecipientOptedOut):
+    with errors_on("phone", BadPhone, RecipientOptedOut, NoMarketingConsent):
         await _writer(view).send_test(
             view.tenant_id, broadcast_id, phone=form.phone, actor=view.caller.name
         )

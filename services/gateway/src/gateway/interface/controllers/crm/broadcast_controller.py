@@ -117,7 +117,10 @@ async def send_broadcast_test(
     caller: CurrentCaller,
     broadcasts: Broadcasts,
 ) -> BroadcastTestResponse:
-    """Send the message to one phone number. It is not part of the report."""
+    """Send the message to one phone number. It is not part of the report.
+
+    The number needs marketing consent, unless it is an owner's or admin's number for alerts.
+    """
     send_id = await broadcasts.service.send_test(
         tenant, broadcast_id, phone=body.phone, actor=caller.name
     )
