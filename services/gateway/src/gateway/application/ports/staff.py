@@ -107,10 +107,12 @@ class Sessions(Protocol):
         *,
         tenant: str | None,
         password_hash: str | None = None,
+        without_code: bool = False,
     ) -> Session | None:
         """Open a session in the named shop, or in the person's first.
 
-        ``None``: member or shop is inactive, or ``password_hash`` is no longer the member's.
+        ``None``: member or shop is inactive, ``password_hash`` is no longer the member's, or the
+        sign-in was ``without_code`` and the member has since turned two-step sign-in on.
         """
         ...
 

@@ -13,6 +13,7 @@ from sqlalchemy import (
     func,
     literal,
     select,
+    text,
     update,
 )
 from sqlalchemy.dialects.postgresql import insert
@@ -28,6 +29,10 @@ from shared.persistence.unit_of_work import Transaction
 
 _SET_UP_TIME: Final = timedelta(hours=1)
 _COLUMN: Final = {"table": "second_factors", "column": "secret_ciphertext"}
+# A sign-in takes this lock too, so its session is either ended here or never opened.
+_LOCK_MEMBER: Final = text(
+    "SELECT FROM memberships WHERE tenant_id = :tenant AND id = :member FOR NO KEY UPDATE"
+)
 
 
 class SqlSecondFactors:
@@ -87,6 +92,8 @@ class SqlSecondFactors:
             login_sessions.c.digest != keep_session,
         )
         async with Transaction(self._database, factor.tenant_id) as tx:
+            member = {"tenant": factor.tenant_id, "member": factor.member_id}
+            await tx.connection.execute(_LOCK_MEMBER, member)
             if not (await tx.connection.execute(confirm)).rowcount:
                 return False
             await tx.connection.execute(end_sessions)

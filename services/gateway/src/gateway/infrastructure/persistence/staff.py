@@ -32,6 +32,11 @@ _FIND_ACCOUNT = text(
     ORDER BY m.active AND t.status = 'active' DESC, m.password_hash IS NULL, t.name, t.id
     """
 )
+# A statement of its own, so that the next one sees a second factor that was confirmed meanwhile.
+_LOCK_MEMBER = text(
+    "SELECT FROM memberships m JOIN tenants t ON t.id = m.tenant_id"
+    " WHERE m.id = :user AND t.slug = :tenant FOR NO KEY UPDATE OF m"
+)
 # locks the membership: a deactivation or a new password comes wholly before or after
 _BEGIN = text(
     """
@@ -40,6 +45,10 @@ _BEGIN = text(
         WHERE m.id = :user AND m.active AND t.status = 'active'
           AND (CAST(:tenant AS text) IS NULL OR t.slug = :tenant)
           AND (CAST(:hash AS text) IS NULL OR m.password_hash = :hash)
+          AND NOT (:without_code AND EXISTS (
+              SELECT FROM second_factors f
+              WHERE f.tenant_id = m.tenant_id AND f.member_id = m.id
+                AND f.confirmed_at IS NOT NULL))
         ORDER BY t.name, t.id LIMIT 1 FOR NO KEY UPDATE OF m
     ), seen AS (
         UPDATE memberships m SET seen_at = platform_now() FROM member
@@ -172,10 +181,13 @@ class SqlSessions:
         *,
         tenant: str | None,
         password_hash: str | None = None,
+        without_code: bool = False,
     ) -> Session | None:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
-            parameters = {"user": user_id, "tenant": tenant, "hash": password_hash}
-            await connection.execute(_BEGIN, parameters | {"digest": digest})
+            member = {"user": user_id, "tenant": tenant}
+            proof = {"hash": password_hash, "without_code": without_code}
+            await connection.execute(_LOCK_MEMBER, member)
+            await connection.execute(_BEGIN, {**member, **proof, "digest": digest})
             await connection.execute(_DELETE_EXPIRED, {"user": user_id})
             return await _session(connection, digest)
 

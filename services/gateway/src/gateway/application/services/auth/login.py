@@ -203,6 +203,7 @@ class StaffLogin:
                 self.session_digest(token),
                 tenant=membership.tenant_slug,
                 password_hash=membership.password_hash,
+                without_code=not membership.has_second_factor,
             )
         if session is None:
             await self._store.record_failure(membership, NoShop.code)
