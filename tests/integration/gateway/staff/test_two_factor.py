@@ -9,6 +9,7 @@ import pyotp
 import pytest_asyncio
 
 from gateway.application.services.auth import login
+from gateway.infrastructure.persistence.staff import SqlSessions
 from shared.kernel.clock import utc_now
 from tests.integration.gateway.audit.test_audit_log import entries, run_cli
 from tests.integration.gateway.conftest import a_key, a_shop, is_problem
@@ -80,6 +81,29 @@ async def test_it_is_on_only_after_the_password_and_a_code(api, gateway_db, shop
     is_problem(again, 401, "wrong_login_code")
     is_problem(await api.put(f"{URL}/secret", headers=token), 409, "two_factor_is_on")
     is_problem(await api.get(URL, headers=await a_key(gateway_db, shop)), 403, "members_only")
+
+
+async def test_a_sign_in_that_overlaps_turning_it_on_gets_no_session(
+    api, gateway_db, shop, monkeypatch
+):
+    email = (await add_member(api, gateway_db, shop))["email"]
+    token = await token_of(api, email)
+    totp = pyotp.TOTP((await api.put(f"{URL}/secret", headers=token)).json()["secret"])
+    begin, checked, enabled = SqlSessions.begin, asyncio.Event(), asyncio.Event()
+
+    async def begin_late(*arguments, **options):
+        checked.set()
+        await enabled.wait()
+        return await begin(*arguments, **options)
+
+    monkeypatch.setattr(SqlSessions, "begin", begin_late)
+    other_device = asyncio.create_task(sign_in(api, email))
+    await checked.wait()
+    await api.put(URL, json={"password": PASSWORD, "code": totp.now()}, headers=token)
+    enabled.set()
+
+    assert (await other_device).status_code == 403
+    assert len(await entries(api, gateway_db, shop, action="session.created")) == 1
 
 
 async def test_a_code_works_once(api, rina):
@@ -212,3 +236,12 @@ async def test_the_operator_resets_it(api, gateway_db, shop, rina):
     assert (await sign_in(api, email)).status_code == 201
     [entry] = await entries(api, gateway_db, shop, action="two_factor.disabled")
     assert (entry["subject"], entry["actor"]["kind"]) == ("Rina", "operator")
+
+
+async def test_a_reset_in_a_suspended_shop_is_recorded(api, gateway_db, shop, rina):
+    operator, url = await a_key(gateway_db, None), f"/v1/crm/tenants/{shop.slug}"
+    await api.post(f"{url}/suspend", headers=operator)
+    await run_cli(gateway_db, "users", "reset-two-factor", rina.member["email"])
+    await api.post(f"{url}/resume", headers=operator)
+
+    assert len(await entries(api, gateway_db, shop, action="two_factor.disabled")) == 1
