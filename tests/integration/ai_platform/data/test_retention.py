@@ -159,6 +159,27 @@ async def test_chat_files_go_unless_something_needs_them(database, story):
     assert json.loads(content) == {"file": {"type": "image", "problem": "removed"}}
 
 
+async def test_the_qris_code_of_an_open_payment_stays(database, story):
+    image = {"type": "image", "path": f"{story.tenant}/chats/qris.png"}
+    await story.one_more_bubble(media=image, queued=False, state="sent", ended_at=story.at(51))
+    payment = {"id": new_id(), "order_id": story.order, "reference": "qris", "amount": 45_000}
+    [paid] = await story.db.fetch(
+        "SELECT account_id, is_production, currency, paid_currency FROM payments"
+    )
+    times = {"status_at": story.at(50), "closes_at": story.at(500), "check_at": story.at(500)}
+    code = {"status": "starting", "code_method": "dynamic_qris", "code": "000201"}
+    await story.insert("payments", **payment, **paid, **times, **code)
+    await story.db.execute("UPDATE payments SET status = 'open' WHERE status = 'starting'")
+    removals = "SELECT key FROM queue_messages WHERE kind = 'file.remove'"
+
+    await remove(database)
+    assert await column(story, removals) == []
+
+    await story.db.execute("UPDATE payments SET status = 'expired' WHERE status = 'open'")
+    await remove(database)
+    assert await column(story, removals) == [image["path"]]
+
+
 async def test_two_processes_leave_recomputed_reports_unchanged(database, test_database, tmp_path):
     await a_demo_shop(database, tmp_path)
     tenant = await test_database.fetchval("SELECT id FROM tenants")

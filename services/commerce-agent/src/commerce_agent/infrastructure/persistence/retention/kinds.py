@@ -171,7 +171,16 @@ _RECEIVED_FILES: Final = Removal(
 )
 _SENT_FILES: Final = Removal(
     table="sends",
-    expired="r.media ->> 'path' LIKE '%/chats/%' AND r.ended_at < :before",
+    # a QRIS code is drawn once, and sent again for as long as its payment is open
+    expired="""
+        r.media ->> 'path' LIKE '%/chats/%' AND r.ended_at < :before
+        AND NOT EXISTS (
+            SELECT FROM conversations c
+            JOIN orders o ON o.tenant_id = :tenant AND o.customer_id = c.customer_id
+            JOIN payments p ON p.tenant_id = :tenant AND p.order_id = o.id
+            WHERE c.tenant_id = :tenant AND c.id = r.conversation_id AND p.status = 'open'
+              AND p.account_id IS NOT NULL AND p.code_method = 'dynamic_qris')
+    """,
     age="ended_at",
     remove=f"""
         WITH removed AS (
