@@ -8,6 +8,7 @@ from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 
 _master_key = typer.Typer(no_args_is_help=True, help="Rotate the master key.")
+_TAKE_A_BACKUP = "\nEarlier backups still need the old key. Take a new backup now."
 
 
 def register(cli: typer.Typer) -> None:
@@ -23,7 +24,6 @@ def rotate(data_dir: DataDirOption = None) -> None:
     MASTER_KEY_PREVIOUS. If this is interrupted, run it again.
     """
     typer.echo(run(_rotate(data_dir)))
-    typer.echo("Earlier backups still need the old key. Take a new backup now.")
 
 
 async def _rotate(data_dir: Path | None) -> str:
@@ -39,6 +39,7 @@ async def _rotate(data_dir: Path | None) -> str:
         return (
             f"{'Rotated the master key' if is_new else 'Finished the interrupted rotation'} for "
             f"{_shops(count)}. The new key is in {target.data_dir.credentials}: replace your copy."
+            + _TAKE_A_BACKUP
         )
     if target.previous_master_key is None:
         raise CommandFailed(
@@ -47,9 +48,14 @@ async def _rotate(data_dir: Path | None) -> str:
         )
     async with target.open() as database:
         count = await rewrap_keys(database, target.key_ring())
+    if not count:
+        return (
+            "Nothing was changed: the current master key already encrypts every shop's key. If you "
+            "expected a rotation, check that MASTER_KEY is the new key, or start `ai-platform up`."
+        )
     return (
         f"Rotated the master key for {_shops(count)}. No shop needs MASTER_KEY_PREVIOUS any more: "
-        "remove it from the services' settings."
+        "remove it from the services' settings." + _TAKE_A_BACKUP
     )
 
 

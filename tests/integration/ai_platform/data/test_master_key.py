@@ -58,6 +58,10 @@ async def test_a_key_in_the_environment_is_rotated(test_database, tmp_path):
     assert "still needed by 2 of the shops" in await run(*doctor, previous=OLD)
     assert await secrets(test_database, key_ring(new, OLD)) == ["rahasia"] * 2
 
+    env["MASTER_KEY"] = OLD  # the new key has only been rolled out as the previous one
+    assert "Nothing was changed" in await run(*rotate, previous=new)
+    env["MASTER_KEY"] = new
+
     assert "for 2 shops" in await run(*rotate, previous=OLD)
     assert "ok Master key" in await run(*doctor)
     assert await secrets(test_database, key_ring(new, None)) == ["rahasia"] * 2
