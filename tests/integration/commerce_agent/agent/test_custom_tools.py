@@ -132,6 +132,19 @@ async def test_failures_reach_the_model_as_one_sentence_and_the_turn_goes_on(ope
     assert len(receiver.got) == 4
 
 
+async def test_a_failed_call_that_the_model_repeats_keeps_its_key(open_shop, receiver):
+    other = ("custom_book", {"guests": 2})
+    model = ScriptedModel(asks(BOOK, other), asks(BOOK), asks(BOOK), says("Kodenya BK-1."))
+    receiver.script(Reply(504), answer(code="BK-2"), answer(code="BK-1"), answer(code="BK-3"))
+    async with open_shop(model) as desk:
+        await add_tool(desk, receiver)
+        assert await ask(desk, "ada meja?") == ["Kodenya BK-1."]
+    failed, different, repeated, further = (got.headers["idempotency-key"] for got in receiver.got)
+    assert repeated == failed
+    assert len({failed, different, further}) == 3
+    assert receiver.got[2].body == receiver.got[0].body
+
+
 async def test_invalid_arguments_and_unknown_tools_are_not_sent(open_shop, receiver):
     calls = (("custom_book", {"guests": "4"}), ("custom_book", {"customer": 1}), ("custom_x", {}))
     model = ScriptedModel(asks(*calls), says(SORRY))

@@ -79,6 +79,14 @@ def test_a_result_supports_no_price_offer_payment_or_other_contact(reply, known)
     assert problems(reply, known=known)
 
 
+@pytest.mark.parametrize("code", ["BCA-1234567890", "VA-1234-5678-90", "BK-20270109"])
+def test_a_code_with_many_digits_is_no_place_to_pay_or_call(code):
+    facts = SHOP | result_facts({"name": code, "note": f"atas nama {code}"}, TOOL, "IDR")
+    for reply in ("Silakan transfer ke {}.", "Bayar ke kode {}.", "Hubungi {}."):
+        assert check_reply(reply.format(code), facts)
+    assert bool(check_reply(f"Kode booking Kakak {code}.", facts)) == code.startswith("BCA")
+
+
 def test_amounts_and_links_need_the_shops_permission():
     plain = replace(TOOL, amount_words=(), link_hosts=())
     assert problems("Saldo Kakak Rp7.000.", plain)

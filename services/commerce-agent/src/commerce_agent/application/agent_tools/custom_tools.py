@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
+from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
@@ -10,7 +11,10 @@ from commerce_agent.application.agent_tools.context import (
     as_result,
     error_result,
 )
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools.tool_caller import (
+    CustomToolCaller,
+    call_id_of,
+)
 from commerce_agent.domain.services.custom_tools.results import read_result, result_facts
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 
@@ -32,17 +36,26 @@ class CustomToolExecutor:
     caller: CustomToolCaller
 
     async def __call__(
-        self, context: AgentContext, *, tool: CustomTool, arguments: Mapping[str, Any]
+        self,
+        context: AgentContext,
+        *,
+        tool: CustomTool,
+        arguments: Mapping[str, Any],
+        repeats: UUID | None = None,
     ) -> ToolOutcome:
+        """``repeats`` is the id of a failed call, on which the endpoint may still have acted."""
+        key = context.effect()
+        call_id = repeats or call_id_of(key)
         response = await self.caller.call(
             tool,
             arguments,
             customer_id=context.customer_id,
             language=context.language,
-            key=context.effect(),
+            key=key,
+            call_id=call_id,
         )
         if response.failure:
-            cause = {"cause": response.failure, "status": response.status}
+            cause = {"cause": response.failure, "status": response.status, "call_id": str(call_id)}
             return ToolOutcome(result=error_result("tool_failed", _FAILED, **cause))
         data = read_result(response.body)
         result = {"untrusted_data": data, "note": _NOTE}

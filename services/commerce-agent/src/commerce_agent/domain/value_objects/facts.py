@@ -22,6 +22,8 @@ class FactKind(StrEnum):
     """Supplied only, never searched for: words in a product name do not count as claims."""
     SOURCE = "source"
     """Supplied only: the id of a knowledge entry that was shown, for the reply's trace."""
+    LONG_CODE = "long_code"
+    """Supplied only: a custom tool's code with enough digits to be an account or a phone number."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -36,6 +36,7 @@ from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
     MAX_CUSTOM_CALLS,
     custom_results,
+    repeated_call,
     schemas_with,
 )
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
@@ -165,7 +166,10 @@ class ToolCalls:
             message = "This reply has used up its calls to the shop's own tools."
             return ToolOutcome(result=error_result("too_many_calls", message))
         execute = self._tools.executors[CALL_CUSTOM_TOOL]
-        return await execute(self._context(change), tool=tool, arguments=request.args)
+        repeats = repeated_call(self._journal.steps, request)
+        return await execute(
+            self._context(change), tool=tool, arguments=request.args, repeats=repeats
+        )
 
     def _context(self, change: "_EffectRecorder") -> AgentContext:
         turn = self._turn

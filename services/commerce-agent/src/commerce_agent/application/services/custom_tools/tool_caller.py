@@ -24,6 +24,11 @@ from shared.security.crypto import KeyRing
 from shared.security.signatures import standard_signature
 
 
+def call_id_of(key: EffectKey) -> UUID:
+    """Derive an idempotency key from a call's position in the journal."""
+    return uuid5(key.turn_id, f"{key.step}.{key.call}")
+
+
 @dataclass(frozen=True, slots=True)
 class CustomToolCaller:
     uow: UnitOfWorkFactory
@@ -38,10 +43,11 @@ class CustomToolCaller:
         customer_id: CustomerId,
         language: str,
         key: EffectKey,
+        call_id: UUID,
     ) -> ToolResponse:
         """Call a tool in a turn. The caller has journaled the request and journals the result.
 
-        The idempotency key is the call's position in the journal, so a resumed turn repeats it.
+        ``call_id`` is the idempotency key. A resumed turn must pass the same one.
 
         Raises:
             BadToolArguments, Fenced, EffectAlreadyApplied: nothing was sent.
@@ -55,7 +61,6 @@ class CustomToolCaller:
             "conversation_id": str(key.conversation_id),
             "customer": {"id": str(customer.id), "phone": customer.phone, "language": language},
         }
-        call_id = uuid5(key.turn_id, f"{key.step}.{key.call}")
         return await self._post(tenant, tool, arguments, context, call_id=call_id, at=now)
 
     async def try_out(

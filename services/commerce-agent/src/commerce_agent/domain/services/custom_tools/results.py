@@ -49,8 +49,10 @@ def result_facts(data: Any, tool: ToolDefinition, currency: str) -> TurnFacts:
 
 def _codes(texts: list[str], found: Scan) -> Iterator[Fact]:
     for code in (*filter(_CODE.fullmatch, texts), *(each.value for each in found.codes)):
-        if any(map(str.isalpha, code)) or sum(map(str.isdigit, code)) <= _MAX_CODE_DIGITS:
+        if sum(map(str.isdigit, code)) <= _MAX_CODE_DIGITS:
             yield Fact(FactKind.ORDER_NUMBER, code.lower())
+        elif any(map(str.isalpha, code)):
+            yield Fact(FactKind.LONG_CODE, code.lower())
 
 
 def _links(texts: list[str], tool: ToolDefinition) -> Iterator[Fact]:

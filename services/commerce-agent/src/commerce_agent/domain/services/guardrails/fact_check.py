@@ -92,7 +92,12 @@ def _check_values(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
         is_name = value.kind is FactKind.PRODUCT_CODE and any(
             each.is_full and overlap(each, value) for each in reply.mentions
         )
-        if not (is_name or _is_shops(value, evidence) or _is_customers(value, reply, evidence)):
+        if not (
+            is_name
+            or _is_shops(value, evidence)
+            or _is_customers(value, reply, evidence)
+            or _is_reference(value, reply, evidence)
+        ):
             yield Problem(value.kind, value.text, _REASONS[value.kind])
 
 
@@ -115,6 +120,14 @@ def _is_shops(value: Value, evidence: Evidence) -> bool:
             passage.reading.scan.codes if passage.owners else _values(passage.reading.scan)
         )
     )
+
+
+def _is_reference(value: Value, reply: Reading, evidence: Evidence) -> bool:
+    """Check for a custom tool's long code that is not presented as a place to pay or call."""
+    if not evidence.has(FactKind.LONG_CODE, value.value):
+        return False
+    sentence = reply.words_of(reply.sentence(reply.clause_at(value)))
+    return not _DIRECTS.search(f"{sentence} {value.text}")
 
 
 def _is_customers(value: Value, reply: Reading, evidence: Evidence) -> bool:

@@ -3,10 +3,11 @@
 from collections.abc import Sequence
 from functools import lru_cache
 from typing import Any, Final
+from uuid import UUID
 
 import orjson
 
-from commerce_agent.application.ports.shop_agent import JournalStep, ToolResultStep
+from commerce_agent.application.ports.shop_agent import JournalStep, ToolRequest, ToolResultStep
 from commerce_agent.domain.value_objects.custom_tool import PREFIX, CustomTool
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 
@@ -27,6 +28,16 @@ def custom_results(steps: Sequence[JournalStep]) -> list[str]:
     """Return the results of a turn's calls to custom tools."""
     results = (step for step in steps if isinstance(step, ToolResultStep))
     return [step.result for step in results if step.request.name.startswith(PREFIX)]
+
+
+def repeated_call(steps: Sequence[JournalStep], request: ToolRequest) -> UUID | None:
+    """Return the id of the turn's latest call with this name and these arguments, if it failed."""
+    results = (step for step in reversed(steps) if isinstance(step, ToolResultStep))
+    for done in results:
+        if (done.request.name, done.request.args) == (request.name, request.args):
+            call_id = orjson.loads(done.result).get("error", {}).get("call_id")
+            return UUID(call_id) if call_id else None
+    return None
 
 
 def _schema(tool: CustomTool) -> dict[str, Any]:
