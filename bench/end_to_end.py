@@ -163,7 +163,7 @@ async def conversations(bench: Bench, name: str, count: int, rate: float) -> lis
 
 
 async def _unit_costs(bench: Bench, shops: int, rate: float) -> list[Row]:
-    """Measure what the sizing table is computed from: one conversation per shop, so no cache hits."""
+    """Measure the sizing table's inputs. Each shop has one conversation, so caches miss."""
     await bench.start_workers()
     await _waits(bench, TENANTS, rate)  # warm-up
     cpu, empty = bench.cpu_meter(), await bench.stored_bytes()

@@ -94,6 +94,9 @@ UNITS = {
 }
 """Each transaction between a webhook and its answer, by a statement that only it sends."""
 
+COMMITTED_BY = {b"UPDATE sends SET state": b"send.sent"}
+"""A statement that commits by itself runs when its arguments arrive; this is one of them."""
+
 BREAKS = ("before COMMIT", "in COMMIT", "after COMMIT")
 
 
@@ -102,7 +105,9 @@ def cut(proxy: FaultProxy, statement: bytes, when: str) -> None:
         proxy.cut_when(statement, direction="up", forward=False)
     else:
         forward = when == "after COMMIT"
-        proxy.cut_when(b"COMMIT", after=statement, direction="up", forward=forward)
+        proxy.cut_when(
+            COMMITTED_BY.get(statement, b"COMMIT"), after=statement, direction="up", forward=forward
+        )
 
 
 @pytest.mark.parametrize("when", [pytest.param(BREAKS[0], marks=pytest.mark.whole), *BREAKS[1:]])

@@ -186,15 +186,36 @@ DOORS = (
         name="store-looks-before-it-inserts",
         breaks="of two workers with the same message one fails",
         file=f"{PERSISTENCE}/conversations/messages.py",
-        old=".on_conflict_do_nothing(\n"
-        '                index_elements=["tenant_id", "channel_id", "direction", "kind",'
-        ' "native_id"]\n            )',
+        old=" ON CONFLICT (tenant_id, channel_id, direction, kind, native_id) DO NOTHING",
         new="",
         tests=(
             "tests/integration/commerce_agent/inbound/test_store_races.py"
             "::test_who_comes_second_hears_that_it_is_stored",
         ),
         says="assert set(outcomes) == {True, False}",
+    ),
+    Mutant(
+        name="store-locks-no-message-id",
+        breaks="a deletion that arrives together with its message is never applied",
+        file=f"{PERSISTENCE}/inbound/intake.py",
+        old="            message_lock_name(channel_id, native_id),\n",
+        new="",
+        tests=(
+            "tests/integration/commerce_agent/inbound/test_store_races.py"
+            "::test_a_deletion_that_commits_while_its_message_waits_is_applied",
+        ),
+        says="assert revoked_at is not None",
+    ),
+    Mutant(
+        name="deferred-write-outlives-a-rollback",
+        breaks="the next transaction on the connection commits a write that was rolled back",
+        file="shared/persistence/database.py",
+        old="    driver.deferred = ()\n",
+        new="",
+        tests=(
+            "tests/integration/shared/persistence/test_deferred.py::test_a_rollback_discards_it",
+        ),
+        says="assert await written(database) == set()",
     ),
     Mutant(
         name="store-takes-messages-twice",

@@ -20,7 +20,8 @@ async def test_the_sweep_counts_empty_searches_and_hand_overs(open_shop):
         await ask(desk, "ada xylofon?")
         await ask(desk, "tolong carikan ya")
 
-        assert await desk.container.sweeper.refresh_reports() == 1
+        assert await desk.container.sweeper.refresh_busy_reports() == 0
+        assert await desk.container.sweeper.refresh_reports(min_changes=2) == 1
         assert await desk.container.sweeper.refresh_reports() == 0
 
         totals, always = (

@@ -1,8 +1,9 @@
-"""Two workers store the same message at the same moment, from two deliveries of it."""
+"""Two workers handle events about the same message at the same moment."""
 
 import asyncio
 
 from commerce_agent.application.ports.message_store import NewMessage
+from commerce_agent.application.ports.out_of_order_events import OutOfOrderEvent
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
@@ -49,6 +50,27 @@ async def test_who_comes_second_hears_that_it_is_stored(
     outcomes = await asyncio.gather(first, second, return_exceptions=True)
     assert set(outcomes) == {True, False}
     assert await test_database.fetchval("SELECT count(*) FROM messages") == 1
+
+
+async def test_a_deletion_that_commits_while_its_message_waits_is_applied(desk):
+    message = desk.hooks.message("salah kirim")
+    await desk.deliver(message)
+    claim = await desk.claim("inbox.waha")
+    channel = await desk.db.fetchval("SELECT endpoint_id FROM inbox_events")
+
+    async with SqlUnitOfWork(desk.work.database, claim.tenant_id) as work:
+        await work.early.alone(channel, message.native_id)
+        body = {"at": (await work.now()).isoformat(), "own": False}
+        await work.early.keep(
+            channel, message.native_id, OutOfOrderEvent(kind="revoked", body=body)
+        )
+        storing = asyncio.create_task(desk.do(claim))
+        await until_blocked(desk.db, storing)
+        await work.commit()
+
+    assert await storing == "done"
+    revoked_at = await desk.db.fetchval("SELECT revoked_at FROM messages")
+    assert revoked_at is not None
 
 
 async def _until_written(db: TestDatabase) -> None:

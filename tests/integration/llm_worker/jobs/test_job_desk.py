@@ -402,11 +402,29 @@ async def test_while_one_job_reads_it_anew_the_others_go_on_for_a_second(
     )
     old = await setups.of(path.tenant)
     now = age
+    await path.db.execute("UPDATE llm_configs SET max_tokens = max_tokens + 1")
 
     first, second = await asyncio.gather(setups.of(path.tenant), setups.of(path.tenant))
 
     assert first is not old
     assert second is (old if goes_on else first)
+
+
+@pytest.mark.parametrize(
+    ("change", "is_read_again"),
+    [
+        ("SELECT", False),
+        ("UPDATE llm_configs SET active = active", True),
+        ("UPDATE prompt_templates SET active = active", True),
+        ("UPDATE agent_configs SET active = active", True),
+        ("UPDATE tenants SET wrapped_key = wrapped_key", True),
+    ],
+)
+async def test_expired_settings_are_read_again_only_after_a_change(path, change, is_read_again):
+    setups = SqlLLMSettingsSource(path.work.database, KeyRing(rows.MASTER_KEY))
+    old = await setups.of(path.tenant)
+    await path.db.execute(change)
+    assert (await setups.of(path.tenant, fresh=True) is not old) == is_read_again
 
 
 async def test_each_tenant_has_its_own(path: JobPath) -> None:

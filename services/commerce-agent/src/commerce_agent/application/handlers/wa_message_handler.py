@@ -91,8 +91,8 @@ class _Batch:
     """The progress through the events of one inbox row."""
 
     claim: Claim
-    events: Sequence[ChannelEvent] | None = None
-    """``None`` until the body is parsed."""
+    arrival: ReceivedEvent | None = None
+    events: Sequence[ChannelEvent] = ()
     results: list[IngestResult] = field(default_factory=list)
     lookup: _Lookup | None = None
     """The lookup that was made for the current event."""
@@ -100,7 +100,7 @@ class _Batch:
 
     async def commit(self, uow: UnitOfWork, result: IngestResult) -> IngestResult:
         """Commit the current event, and with the last one the inbox row and its task."""
-        is_last = len(self.results) + 1 >= len(self.events or ())
+        is_last = len(self.results) + 1 >= len(self.events)
         if is_last:
             overall = overall_result([*self.results, result])
             await uow.inbox.settle_with_commit(_inbox_id(self.claim), overall.state, overall.reason)
@@ -165,16 +165,15 @@ class WAMessageHandler:
 
     async def _apply_next(self, uow: UnitOfWork, batch: _Batch) -> IngestResult | _Lookup:
         """Apply the next event, or return the lookup that it needs first."""
-        arrival = await uow.intake.find_event(_inbox_id(batch.claim))
-        if arrival is None or arrival.is_settled:
-            batch.events = ()  # nothing is left to apply
-            return ignored("settled_before")
-        if batch.events is None:
+        if batch.arrival is None:
+            found = await uow.intake.find_event(_inbox_id(batch.claim))
+            if found is None or found.is_settled:
+                return ignored("settled_before")
             try:
-                batch.events = parse_webhook(arrival.source, arrival.body)
+                batch.arrival, batch.events = found, parse_webhook(found.source, found.body)
             except Unreadable as error:
                 return parked(error.code)
-        event = batch.events[len(batch.results)]
+        arrival, event = batch.arrival, batch.events[len(batch.results)]
         if isinstance(event, IgnoredEvent):
             return ignored(event.reason)
         channel = await self._find_channel(uow, arrival, event)
