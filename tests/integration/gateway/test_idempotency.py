@@ -150,6 +150,23 @@ async def test_an_operators_key_works_without_a_tenant(
     assert again.json() == first.json()
 
 
+async def test_an_operators_response_is_encrypted_and_a_plain_one_is_still_replayed(
+    http, shop, gateway_db
+):
+    key = uuid4().hex
+    headers = {**await a_key(gateway_db, None), "idempotency-key": key}
+    url, body = f"/v1/crm/tenants/{shop.id}/channels", {"kind": "simulator", "name": "Ketiga"}
+    first = await http.post(url, json=body, headers=headers)
+    assert first.status_code == 201
+    stored = await gateway_db.fetchval("SELECT body FROM idempotency_keys WHERE key = $1", key)
+    assert b'"headers"' not in stored
+    assert (await http.post(url, json=body, headers=headers)).json() == first.json()
+
+    plain = b'{"headers": {}, "body": "e30="}'
+    await gateway_db.execute("UPDATE idempotency_keys SET body = $1 WHERE key = $2", plain, key)
+    assert (await http.post(url, json=body, headers=headers)).json() == {}
+
+
 async def test_a_secret_in_a_kept_answer_is_not_readable_in_the_database(
     http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:

@@ -91,7 +91,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             settings=settings,
             stopping=stopping,
             cache=cache,
-            idempotency=SqlIdempotencyStore(database, resources.ciphers),
+            idempotency=SqlIdempotencyStore(database, resources.ciphers, pepper),
             readiness=_readiness(settings, database, cache),
             addresses=resources.addresses,
             media=resources.media,

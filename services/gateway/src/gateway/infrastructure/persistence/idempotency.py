@@ -1,16 +1,18 @@
 """Idempotency keys in PostgreSQL.
 
-A tenant's responses are encrypted, because they may contain secrets and personal data.
+Responses are encrypted, because they may contain secrets and personal data.
 """
 
 import asyncio
 import base64
+import hmac
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any, NamedTuple
 from uuid import NAMESPACE_URL, UUID, uuid5
 
 import orjson
+from pydantic import SecretStr
 from sqlalchemy import Row, TextClause, text
 
 from gateway.application.ports.idempotency import (
@@ -25,6 +27,7 @@ from shared.kernel.batcher import Batcher
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, DatabaseUnavailable
 from shared.persistence.unit_of_work import Transaction
+from shared.security.crypto import TenantCipher
 
 _EXPIRE = text(
     "DELETE FROM idempotency_keys WHERE tenant_id = :holder"
@@ -74,7 +77,10 @@ class _Finished(NamedTuple):
 class SqlIdempotencyStore:
     """Implements `IdempotencyStore`, batching a tenant's concurrent requests in one transaction."""
 
-    def __init__(self, database: Database, ciphers: TenantCiphers) -> None:
+    def __init__(
+        self, database: Database, ciphers: TenantCiphers, pepper: SecretStr | None = None
+    ) -> None:
+        self._pepper = pepper
         self._database = database
         self._ciphers = ciphers
         self._begins: Batcher[UUID, IdempotentRequest, Row[Any] | None] = Batcher(self._claim_batch)
@@ -114,8 +120,7 @@ class SqlIdempotencyStore:
         document = orjson.dumps(
             {"headers": dict(answer.headers), "body": base64.b64encode(answer.body).decode()}
         )
-        if attempt.tenant_id is not None:
-            cipher = await self._ciphers.of(attempt.tenant_id)
+        if cipher := await self._cipher(attempt):
             document = cipher.seal(
                 document.decode(), table="idempotency_keys", column="body", row=_row_id(attempt)
             )
@@ -158,8 +163,8 @@ class SqlIdempotencyStore:
         if earlier.status is None:
             raise OutcomeUnknown if earlier.stale else RequestInProgress
         document = earlier.body
-        if attempt.tenant_id is not None:
-            cipher = await self._ciphers.of(attempt.tenant_id)
+        is_plain = document.startswith(b"{")  # as the first release stored an operator's
+        if not is_plain and (cipher := await self._cipher(attempt)):
             document = cipher.open(
                 document, table="idempotency_keys", column="body", row=_row_id(attempt)
             )
@@ -167,6 +172,15 @@ class SqlIdempotencyStore:
         return StoredResponse(
             status=earlier.status, body=base64.b64decode(stored["body"]), headers=stored["headers"]
         )
+
+    async def _cipher(self, attempt: IdempotentRequest) -> TenantCipher | None:
+        """Return the tenant's cipher, or for an operator one that lasts as long as its API key."""
+        if attempt.tenant_id is not None:
+            return await self._ciphers.of(attempt.tenant_id)
+        if self._pepper is None:
+            return None
+        key = hmac.digest(self._pepper.get_secret_value().encode(), b"idempotency_keys", "sha256")
+        return TenantCipher(TenantId(attempt.holder), key)
 
     def _transaction(self, holder: UUID) -> Transaction:
         # An operator has no tenant, so row-level security scopes its keys by the API key's id.
