@@ -1,7 +1,10 @@
 """Laying out the demo shop on a real database."""
 
 from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 from pathlib import Path
+from uuid import UUID
 
 import pytest
 from pydantic import SecretStr
@@ -11,6 +14,11 @@ from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
+from commerce_agent.application.services.channels.channel_service import ChannelService
+from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
+from commerce_agent.domain.entities.channel import ChannelKind
+from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
 from gateway.application.services.auth.passwords import Passwords
@@ -18,7 +26,9 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import WrongLogin
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.staff import SqlSessions
+from shared.kernel.clock import utc_now
 from shared.kernel.errors import Unauthorized
+from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
 from tests.support.postgres import TestDatabase
@@ -142,3 +152,48 @@ async def test_a_revoked_demo_key_is_replaced_at_the_next_start(database, test_d
     await test_database.execute("UPDATE api_keys SET revoked_at = now()")
     assert await _is_in_force(database, (await _open(database, tmp_path)).api_key)
     assert not await _is_in_force(database, revoked)
+
+
+async def _remove_samples(database, test_database, folder):
+    """Leave the shop as the first release made it, which had none of these."""
+    demo = await _open(database, folder)
+    tenant_id, uow = TenantId(UUID(demo.tenant_id)), partial(SqlUnitOfWork, database)
+    await PaymentSettingsService(uow).save(tenant_id, PaymentSettings())
+    await test_database.execute("TRUNCATE vouchers, knowledge_entries CASCADE")
+    credentials.save_demo(DataDir(folder), replace(demo, catalogue="older"))
+    return tenant_id, uow
+
+
+async def _has_samples(test_database, tenant_id, uow):
+    return [
+        not (await PaymentSettingsService(uow).get(tenant_id)).is_link_only,
+        await test_database.fetchval("SELECT EXISTS (SELECT FROM vouchers)"),
+        await test_database.fetchval("SELECT EXISTS (SELECT FROM knowledge_entries)"),
+    ]
+
+
+async def test_an_upgrade_adds_no_made_up_terms(database, test_database, tmp_path):
+    shop = await _remove_samples(database, test_database, tmp_path)
+    await _open(database, tmp_path)
+    assert await _has_samples(test_database, *shop) == [False] * 3
+
+
+async def test_an_interrupted_first_load_is_completed(database, test_database, tmp_path):
+    shop = await _remove_samples(database, test_database, tmp_path)
+    (tmp_path / "demo.json").unlink()
+    await _open(database, tmp_path)
+    assert await _has_samples(test_database, *shop) == [True] * 3
+
+
+async def test_a_demo_shop_with_a_real_number_gets_no_samples(database, test_database, tmp_path):
+    tenant_id, uow = await _remove_samples(database, test_database, tmp_path)
+    await ChannelService(uow, KeyRing(MASTER_KEY), utc_now).create(
+        tenant_id, kind=ChannelKind.WAHA, name="Shop", session="s", base_url="https://waha.example"
+    )
+    await test_database.execute("TRUNCATE products, search_synonyms, simulator_customers CASCADE")
+    before = await _counts(test_database)
+    (tmp_path / "demo.json").unlink()  # as after a restore without keys
+    demo = await _open(database, tmp_path)
+    assert await _counts(test_database) == before
+    assert await _has_samples(test_database, tenant_id, uow) == [False] * 3
+    assert await _is_in_force(database, demo.api_key)

@@ -108,7 +108,8 @@ class DemoLoader:
         """Create the shop and whatever data it lacks.
 
         With ``login`` it gets an API key and an owner. Without it, the credentials in ``known`` are
-        invalidated.
+        invalidated. A shop with a WhatsApp number gets no sample data, because real customers
+        would be offered it.
 
         Raises:
             DecryptionFailed: the shop was created under another MASTER_KEY.
@@ -119,14 +120,14 @@ class DemoLoader:
         tenant_id = await self._tenant(shop)
         channel = await self._channel(tenant_id)
         await self.payment_accounts.ensure_sandbox(tenant_id)
-        await self.products.create_many(tenant_id, _drafts(shop.products), on_existing="skip")
-        await self._payment_methods(tenant_id)
-        await self.synonyms.put(tenant_id, shop.synonyms)
-        if self.knowledge is not None:
-            await self.knowledge.seed(tenant_id, shop.faq)
-        with suppress(VoucherCodeTaken):
-            await VoucherService(self.tenants.uow).create(tenant_id, vouchers.CODE, vouchers.TERMS)
-        await self._customers(shop)
+        await MediaFolder(self.media).put(QRIS_IMAGE, draw_code("QRIS (demo)"))
+        if all(each.kind is ChannelKind.SIMULATOR for each in await self.channels.list(tenant_id)):
+            await self.products.create_many(tenant_id, _drafts(shop.products), on_existing="skip")
+            await self.synonyms.put(tenant_id, shop.synonyms)
+            await self._customers(shop)
+            # `known` is saved after a complete load; from then on the terms are the owner's
+            if known is None or known.tenant_id != str(tenant_id):
+                await self._terms(tenant_id, shop)
         api_key = await self._api_key(tenant_id, known.api_key if known else None, login=login)
         email = f"demo@{shop.slug}.example"
         password = known.password if known else None
@@ -165,12 +166,15 @@ class DemoLoader:
             await seed_delivery_rules(self.tenants.uow, created.id, DEMO_DELIVERY)
             return created.id
 
-    async def _payment_methods(self, tenant_id: TenantId) -> None:
-        """Switch on every method, unless the shop has already chosen its own."""
-        await MediaFolder(self.media).put(QRIS_IMAGE, draw_code("QRIS (demo)"))
+    async def _terms(self, tenant_id: TenantId, shop: DemoShop) -> None:
+        """Add the made-up payment methods, answers and voucher, unless the shop has its own."""
         service = PaymentSettingsService(self.tenants.uow)
         if (await service.get(tenant_id)).is_link_only:
             await service.save(tenant_id, DEMO_PAYMENT)
+        if self.knowledge is not None:
+            await self.knowledge.seed(tenant_id, shop.faq)
+        with suppress(VoucherCodeTaken):
+            await VoucherService(self.tenants.uow).create(tenant_id, vouchers.CODE, vouchers.TERMS)
 
     async def _channel(self, tenant_id: TenantId) -> Channel:
         for channel in await self.channels.list(tenant_id):
