@@ -19,7 +19,7 @@ from bench.runner import Options
 
 RELEASE = "e01e2490"
 RELEASE_RATE = 10.0
-SCALE = 0.2
+SCALE = 0.25
 """Of the ``end-to-end`` scenario's size."""
 
 Figures = dict[str, float]

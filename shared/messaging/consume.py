@@ -34,7 +34,8 @@ MAX_ATTEMPTS = 3
 """Attempts that may end in an unexpected error or an expired lease."""
 
 _BATCH_WAIT_SECONDS = 0.005
-"""Time that a full worker waits for more slots to free up before it claims again."""
+_MAX_BATCH_WAITS = 6
+"""How often a full worker waits for a quarter of its slots to free up before it claims again."""
 
 _SLOTS_PER_OVERFLOW_SLOT = 4
 """One overflow slot per this many of ``worker_concurrency``, and at least one.
@@ -125,7 +126,10 @@ class _Worker:
         await sleep_until(self._freed, timeout)
         if ended := self._freed.is_set():
             # claiming ten rows costs about as much as claiming one, so wait briefly for more slots
-            await asyncio.wait({stopped}, timeout=_BATCH_WAIT_SECONDS)
+            for _ in range(_MAX_BATCH_WAITS):
+                await asyncio.wait({stopped}, timeout=_BATCH_WAIT_SECONDS)
+                if len(self._running) <= slots * 0.75:
+                    break
         return ended
 
     async def _claim(self, free: int, stopped: asyncio.Task[bool]) -> Sequence[Claim]:

@@ -151,11 +151,11 @@ async def test_an_operators_key_works_without_a_tenant(
 
 
 async def test_an_operators_response_is_encrypted_and_a_plain_one_is_still_replayed(
-    http, shop, gateway_db
+    http, gateway_db
 ):
     key = uuid4().hex
     headers = {**await a_key(gateway_db, None), "idempotency-key": key}
-    url, body = f"/v1/crm/tenants/{shop.id}/channels", {"kind": "simulator", "name": "Ketiga"}
+    url, body = "/v1/crm/tenants", {"slug": "toko-rahasia", "name": "Toko"}
     first = await http.post(url, json=body, headers=headers)
     assert first.status_code == 201
     stored = await gateway_db.fetchval("SELECT body FROM idempotency_keys WHERE key = $1", key)

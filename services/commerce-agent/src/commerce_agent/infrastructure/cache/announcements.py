@@ -20,5 +20,5 @@ class CacheChangeNotifier:
     async def conversation_changed(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> None:
-        await self._cache.publish(f"conversation:{tenant_id}:{conversation_id}", _CHANGED)
-        await self._cache.publish(shop_topic(tenant_id), _CHANGED)
+        for topic in (f"conversation:{tenant_id}:{conversation_id}", shop_topic(tenant_id)):
+            await self._cache.publish(topic, _CHANGED, may_wait=True)

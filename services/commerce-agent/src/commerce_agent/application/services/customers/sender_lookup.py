@@ -22,8 +22,8 @@ async def find_or_create_customer(
     merged into the oldest. ``push_name`` names a customer who has no name yet. Changes are flushed,
     so that other rows can reference the customer. ``chat`` saves reading what it already has.
     """
-    phone = _phone(addresses)
     known = chat.customers if chat else await uow.customers.find_by_addresses(addresses)
+    phone = None if known and known[0].phone else _phone(addresses)
     if not known and phone is not None:
         # Staff may have added the customer by phone number only.
         by_number = await uow.customers.find_by_phone(phone)

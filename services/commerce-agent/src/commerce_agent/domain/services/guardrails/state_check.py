@@ -335,16 +335,17 @@ def _unclear_payment(
     if state is None:
         return None
     is_owed = any(each.status is _S.CONFIRMED for each in orders)
-    is_asked = _Subject.MONEY in map(_asked_about, evidence.facts.customer[-2:])
-    is_implied = is_asked and (_subject(clause.text) or earlier) is _Subject.MONEY
+    is_implied = (_subject(clause.text) or earlier) is _Subject.MONEY and any(
+        map(_NOUNS[_Subject.MONEY].search, evidence.facts.customer[-2:])
+    )
     if (
         (is_owed and denies_debt(clause))
         or may_confirm_payment(reply, clause, evidence.payment_stage, is_implied=is_implied)
         or (
             clause is reply.clauses[0]
             and not evidence.has_blocks
-            and awaits_confirmation(evidence.facts.customer)
             and only_agrees(reply)
+            and awaits_confirmation(evidence.facts.customer)
         )
     ):
         return f"{state}. {_READS_AS_PAID}"
