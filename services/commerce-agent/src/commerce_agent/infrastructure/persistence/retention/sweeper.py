@@ -61,21 +61,27 @@ class SqlRetention:
     async def remove_expired(self, *, is_stopping: Callable[[], bool] = lambda: False) -> int:
         """Remove all that has expired, and return the number of batches that removed something.
 
-        Shops take turns, one batch each. What another process is working on is left to it, and a
-        batch that fails is left for the next run.
+        Shops take turns, one batch each. A shop that another process is working on is left to it,
+        and a batch that fails is left for the next run.
         """
         batches, remaining = 0, await self._plan()
+        # whole shops: if two processes each skipped single batches, both could skip the same one
+        left_to_others: set[TenantId] = set()
         while remaining:
             current, remaining = remaining, []
             for tenant_id, kind, removal, before in current:
                 if is_stopping():
                     return batches
+                if tenant_id in left_to_others:
+                    continue
                 try:
                     found = await self._remove_batch(tenant_id, removal, before)
                 except (Contended, DBAPIError) as error:
                     name = type(error).__name__
                     log.warning("retention_deferred", tenant=str(tenant_id), kind=kind, error=name)
                     continue
+                if found is None:
+                    left_to_others.add(tenant_id)
                 batches += bool(found)
                 if found == self.batch_size:
                     remaining.append((tenant_id, kind, removal, before))
@@ -94,7 +100,10 @@ class SqlRetention:
             for removal in KINDS[kind]
         ]
 
-    async def _remove_batch(self, tenant_id: TenantId, removal: Removal, before: datetime) -> int:
+    async def _remove_batch(
+        self, tenant_id: TenantId, removal: Removal, before: datetime
+    ) -> int | None:
+        """Return the number of items removed, or ``None`` if another process has the shop."""
         oldest = text(
             f"SELECT r.id {_expired_rows(removal)}"
             f" ORDER BY r.{removal.age} LIMIT :most FOR NO KEY UPDATE OF r SKIP LOCKED"
@@ -102,7 +111,7 @@ class SqlRetention:
         values = {"tenant": tenant_id, "before": before, "most": self.batch_size}
         async with Transaction(self.database, tenant_id) as tx:
             if not await tx.connection.scalar(_BEGIN, {"name": f"retention {tenant_id}"}):
-                return 0
+                return None
             ids = (await tx.connection.scalars(oldest, values)).all()
             if not ids:
                 return 0
