@@ -17,7 +17,7 @@ import pytest
 from tests.support.fake_llm import CallTools, FakeLlm, Say
 from tests.support.fake_llm_services import OpenAiReasoning
 from tests.support.fake_midtrans import FakeMidtrans
-from tests.support.fake_waha import FakeWaha
+from tests.support.fake_waha import Drip, FakeWaha
 from tests.support.import_files import SHOPIFY_EXPORT
 from tests.support.stack import until
 from tests.support.up import ROOT, Up, clean_environment
@@ -167,8 +167,16 @@ async def _buy(api, waha, midtrans):
         except TimeoutError:
             pytest.fail(f"{pattern} is not in {waha.texts(CUSTOMER)}")
 
+    async def is_recorded_as_sent():
+        [chat] = (await api("GET", f"{SHOP}/conversations"))["data"]
+        messages = (await api("GET", f"{SHOP}/conversations/{chat['id']}/messages"))["data"]
+        return {each["state"] for each in messages if each["by"] == "ai"} == {"sent"}
+
+    # WAHA's response may arrive after the message itself, and only a later yes confirms the recap
+    waha.fault("/sendText", Drip(0.002), Drip(0.002))
     await write("halo, mau 2 kaos ombak ukuran M, diambil di toko")
     await receive(r"Total.*Rp178\.000")
+    await until(is_recorded_as_sent, seconds=TIMEOUT_SECONDS)
     await write("oke kak, saya ambil jam 4 ya")
     [(reference, page)] = await until(midtrans.pages.items, seconds=TIMEOUT_SECONDS)
     await receive(page.token)
