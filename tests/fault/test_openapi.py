@@ -28,6 +28,7 @@ from schemathesis.specs.openapi.checks import (
     status_code_conformance,
 )
 
+from commerce_agent.application.ports.sheets import SheetFormat
 from gateway.application.services.llm import configs as llm_configs
 from gateway.main import create_api
 from shared.kernel.ids import new_id
@@ -294,6 +295,18 @@ async def test_an_operation_answers_many_requests_as_it_is_documented(
     world: World, method: str, path: str
 ) -> None:
     await _explore(world, method, path, WHOLE)
+
+
+def test_every_operation_with_a_file_format_documents_the_files() -> None:
+    downloads = {
+        path: operation["responses"]["200"]["content"].keys()
+        for path, methods in DOCUMENT["paths"].items()
+        for operation in methods.values()
+        if "SheetFormat" in str(operation.get("parameters"))
+    }
+    assert "application/json" in downloads["/v1/crm/tenants/{tenant_id}/reports/sales"]
+    files = {form.media_type for form in SheetFormat}
+    assert [path for path, types in downloads.items() if not files <= types] == []
 
 
 async def test_the_document_is_the_one_that_is_served(world: World) -> None:

@@ -23,6 +23,7 @@ from gateway.crm.dependencies import (
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.downloads import sheet_download, sheet_responses
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
@@ -106,13 +107,7 @@ async def place_order(
     return await container.staff_orders.place(tenant, new, actor=caller.name)
 
 
-@router.get(
-    "/export",
-    response_class=StreamingResponse,
-    responses={
-        200: {"content": {form.media_type: {} for form in SheetFormat}, "description": "The file"}
-    },
-)
+@router.get("/export", response_class=StreamingResponse, responses=sheet_responses())
 async def export_orders(
     tenant: Reader,
     which: OrderFilterQuery,
@@ -122,11 +117,8 @@ async def export_orders(
 ) -> StreamingResponse:
     """Export placed orders, one row each. Drafts and test orders are left out."""
     caller.require_right(Right.EXPORT)
-    return StreamingResponse(
-        get_container(request).order_export.export_file(tenant, which, format),
-        media_type=format.media_type,
-        headers={"content-disposition": f'attachment; filename="orders.{format}"'},
-    )
+    content = get_container(request).order_export.export_file(tenant, which, format)
+    return sheet_download(content, "orders", format)
 
 
 @router.get("/{order_id}", response_model=OrderResponse)

@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.period import Interval
 from gateway.crm.dependencies import PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.downloads import sheet_download
+from gateway.interface.http.downloads import sheet_download, sheet_responses
 from gateway.interface.schemas.reports import RankingResponse, SeriesResponse
 from shared.kernel.ids import TenantId
 
@@ -104,6 +104,7 @@ def _add_route(name: str, kind: ReportKind) -> None:
         name=f"report_{name.replace('-', '_')}",
         description=kind.description,
         response_model=schema[kind.row],
+        responses=sheet_responses("The report, or with `format` its rows as a file"),
     )
     async def get_report(
         request: Request,

@@ -1,7 +1,7 @@
 """Routes to import and export products and customers as spreadsheets."""
 
 from collections.abc import Awaitable, Callable
-from typing import Annotated, Any, TypeAlias
+from typing import Annotated, TypeAlias
 
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
@@ -21,7 +21,7 @@ from gateway.crm.dependencies import (
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.downloads import sheet_download
+from gateway.interface.http.downloads import sheet_download, sheet_responses
 from gateway.interface.http.uploads import file_body, spooled_body
 from gateway.interface.schemas.sheets import ImportResponse
 from shared.kernel.ids import TenantId
@@ -38,9 +38,6 @@ _FILE = file_body(
     "application/vnd.oasis.opendocument.spreadsheet",
     "text/vcard",
 )
-_DOWNLOAD: dict[int | str, dict[str, Any]] = {
-    200: {"content": {form.media_type: {} for form in SheetFormat}, "description": "The file"}
-}
 
 
 async def _import_options(
@@ -111,7 +108,7 @@ def _add_routes(
             "to an agent if the shop does not let agents export."
         ),
         response_class=StreamingResponse,
-        responses=_DOWNLOAD,
+        responses=sheet_responses(),
     )
     async def export_file(
         tenant: Annotated[TenantId, Depends(PathTenant(read))],
