@@ -15,7 +15,7 @@ _INDONESIAN = _words(
     mau pesan beli ambil kirim bayar tidak tdk nggak ngga gak ga enggak bukan belum blm sudah udah
     udh bisa boleh tolong mohon terima kasih makasih makasi trims dong donk ya iya kok sih deh nih
     tuh aja saja lagi juga jg dengan dgn kalau kalo klo gimana bagaimana mana kapan kenapa siapa
-    kopi teh roti susu gula es panas dingin enak murah mahal rekomendasi punya jual satu dua tiga
+    enak murah mahal rekomendasi punya jual satu dua tiga
     empat lima alamat buka tutup jam hari besok bapak ibu masih bikin kasih toko barang produk
     siji loro telu papat limo sing nang ning karo wae piro pira pinten monggo nuwun suwun matur
     nggih njih iki kuwi arep tumbas hiji tilu opat weh teu moal sabaraha mangga nuhun leres muhun
@@ -32,6 +32,10 @@ _ENGLISH = _words(
     delivery deliver
     """
 )
+_MENU_WORDS = _words("kopi teh roti susu gula es panas dingin")
+"""Indonesian, but also part of product names, which an English sentence quotes unchanged."""
+_ENGLISH_GRAMMAR = _words("i we my is are does have can could would what which how")
+"""Words of a whole English sentence; Indonesians mix in others, such as "order" or "no sugar"."""
 _WORD = re.compile(r"(?<![a-z0-9])[a-z]+(?![a-z0-9])")
 _HOUSE = re.compile(r"\b(?:no|blok|block)\b\.? *\w+")
 """A house or block number, whose "no" must not count as English."""
@@ -60,6 +64,8 @@ def detect_language(text: str) -> str | None:
     """Return ``id`` or ``en``, or ``None`` if the text is inconclusive ("ok", "2 americano")."""
     words = _WORD.findall(_HOUSE.sub(" ", text.lower()))
     indonesian = sum(word in _INDONESIAN for word in words)
+    if _ENGLISH_GRAMMAR.isdisjoint(words):
+        indonesian += sum(word in _MENU_WORDS for word in words)
     english = sum(word in _ENGLISH for word in words)
     if indonesian == english:
         return None
