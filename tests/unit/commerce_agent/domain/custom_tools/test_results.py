@@ -87,6 +87,26 @@ def test_a_code_with_many_digits_is_no_place_to_pay_or_call(code):
     assert bool(check_reply(f"Kode booking Kakak {code}.", facts)) == code.startswith("BCA")
 
 
+@pytest.mark.parametrize(
+    ("balance", "is_negative"),
+    [
+        (-7000, True),
+        (-7000.0, True),
+        ("-7000", True),
+        ("-Rp7.000", True),
+        ("Rp-7.000", True),
+        ("Saldo: \u2212Rp7.000", True),
+        ("Saldo minus Rp7.000", True),
+        ("Saldo - Rp7.000", False),
+        ("Rp5.000-Rp7.000", False),
+        ("Rp7.000,-", False),
+    ],
+)
+def test_a_debt_cannot_be_stated_as_a_balance(balance, is_negative):
+    facts = SHOP | result_facts({"balance": balance}, TOOL, "IDR")
+    assert bool(check_reply("Saldo Kakak Rp7.000.", facts)) == is_negative
+
+
 def test_amounts_and_links_need_the_shops_permission():
     plain = replace(TOOL, amount_words=(), link_hosts=())
     assert problems("Saldo Kakak Rp7.000.", plain)

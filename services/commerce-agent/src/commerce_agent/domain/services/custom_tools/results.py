@@ -6,6 +6,7 @@ cannot support a discount, a payment, a total or a price.
 
 import re
 from collections.abc import Iterator
+from itertools import takewhile
 from typing import Any, Final
 from urllib.parse import urlsplit
 
@@ -19,6 +20,8 @@ from commerce_agent.domain.value_objects.facts import Fact, FactKind, LabelledAm
 
 _MAX_DEPTH: Final = 12
 _CODE: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9_/-]{0,40}")
+_MINUS: Final = re.compile(r"(?:(?<!\d)[-\u2212]|\bminus )(?:[a-z$]{1,3}\.? ?)?\Z", re.IGNORECASE)
+"""Ends where the digits of a negative amount begin: "-", "-Rp", "Rp-", "minus Rp"."""
 _NUMBER: Final = re.compile(r"\d{1,15}(?:\.\d{1,2})?")
 _PLAIN_LINK: Final = re.compile(r"https://[A-Za-z0-9.-]+(?:[/?#][^\s<>\"\\]*)?")
 _MAX_CODE_DIGITS: Final = 7
@@ -38,13 +41,22 @@ def result_facts(data: Any, tool: ToolDefinition, currency: str) -> TurnFacts:
     texts = list(dict.fromkeys(_texts(data)))
     priced = (f"{currency} {text}" if _NUMBER.fullmatch(text) else text for text in texts)
     found = scan(";\n".join(priced), currency)
-    amounts = {int(each.value) for each in found.amounts if each.value.isdigit()}
+    amounts = set(_positive_amounts(found))
     return TurnFacts(
         values=tuple(dict.fromkeys((*_codes(texts, found), *_links(texts, tool)))),
         labelled_amounts=tuple(
             LabelledAmount(tool.amount_words, each) for each in sorted(amounts) if tool.amount_words
         ),
     )
+
+
+def _positive_amounts(found: Scan) -> Iterator[int]:
+    """Skip negative amounts. The reply check reads no signs, so a debt could pass as credit."""
+    for each in found.amounts:
+        currency = "".join(takewhile(lambda c: not c.isdigit(), found.text[each.start : each.end]))
+        lead = found.text[max(0, each.start - 12) : each.start] + currency
+        if each.value.isdigit() and not _MINUS.search(lead):
+            yield int(each.value)
 
 
 def _codes(texts: list[str], found: Scan) -> Iterator[Fact]:
