@@ -23,7 +23,6 @@ from gateway.interface.console.access import (
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.login import check_origin
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.setup.numbers import waha_state
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.view import CurrentView, get_view
 from gateway.interface.http.audit_actor import attribute_to_visitor
@@ -65,7 +64,6 @@ async def setup_page(request: Request, token: str | None = None) -> Response:
     return await view.page(
         "console/setup/checklist.html",
         progress=progress,
-        waha=None if view.region or progress.whatsapp else await waha_state(view),
         has_simulator=await has_simulator(request, view.tenant_id),
         address=setup.address,
     )
