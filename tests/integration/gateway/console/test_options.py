@@ -128,3 +128,22 @@ async def test_staff_change_an_order_once_with_options_and_notes(http, desk, age
     assert await desk.reserved() == 3
     old_page = await text_of(http, f"/console/orders/{order['id']}", agent)
     assert f"changed to {new['number']}" in old_page
+
+
+async def test_an_expired_order_that_was_replaced_leads_to_its_replacement(
+    http, desk, owner, gateway_db
+):
+    order = await desk.confirmed(2)
+    page = f"/console/orders/{order['id']}"
+    draft = await desk.must("POST", f"/orders/{order['id']}/change")
+    await gateway_db.execute(
+        "UPDATE orders SET status = 'expired', expires_at = NULL WHERE id = $1", order["id"]
+    )
+    assert f"{page}/record-payment" in await text_of(http, page, owner)
+
+    shown = await desk.must("POST", f"/orders/{draft['id']}/show")
+    new = await desk.must("POST", f"/orders/{draft['id']}/confirm", {"recap": shown["recap"]})
+
+    text = await text_of(http, page, owner)
+    assert f'{new["id"]}">Replaced by order {new["number"]}' in text
+    assert f"{page}/record-payment" not in text

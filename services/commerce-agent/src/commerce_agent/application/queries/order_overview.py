@@ -127,6 +127,10 @@ class OrderOverviews(Protocol):
         """Count the placed orders in each status, up to `MAX_COUNT`."""
         ...
 
+    async def find_replacement(self, order: Order) -> Order | None:
+        """Return the placed order that is a changed version of this one."""
+        ...
+
     async def latest_chat(
         self, tenant_id: TenantId, customer_id: CustomerId
     ) -> ConversationId | None:

@@ -26,7 +26,10 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.infrastructure.persistence.orders.filters import order_conditions
-from commerce_agent.infrastructure.persistence.orders.repository import read_orders
+from commerce_agent.infrastructure.persistence.orders.repository import (
+    read_orders,
+    select_replacement,
+)
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
@@ -106,6 +109,11 @@ class SqlOrderOverviews:
         async with Transaction(self._database, tenant_id) as tx:
             counts = (await tx.connection.execute(select(*map(capped, statuses)))).one()
         return dict(zip(statuses, counts, strict=True))
+
+    async def find_replacement(self, order: Order) -> Order | None:
+        async with Transaction(self._database, order.tenant_id) as tx:
+            found = await read_orders(tx.connection, order.tenant_id, select_replacement(order))
+        return next(iter(found), None)
 
     async def latest_chat(
         self, tenant_id: TenantId, customer_id: CustomerId

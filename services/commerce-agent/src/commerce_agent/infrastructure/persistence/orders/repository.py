@@ -121,13 +121,8 @@ class SqlOrderRepository:
         return int((await self._connection.execute(query)).scalar_one())
 
     async def is_replaced(self, order: Order) -> bool:
-        query = select(orders.c.id).where(
-            orders.c.tenant_id == self._tenant_id,
-            orders.c.customer_id == order.customer_id,
-            orders.c.replaces == order.id,
-            orders.c.number.is_not(None),
-        )
-        return await self._connection.scalar(query.limit(1)) is not None
+        query = select_replacement(order).with_only_columns(orders.c.id)
+        return await self._connection.scalar(query) is not None
 
     async def transfer_totals(
         self, amounts: range, *, for_order: Order, since: datetime | None = None
@@ -247,6 +242,20 @@ class SqlOrderRepository:
                     for position, line in enumerate(lines)
                 ],
             )
+
+
+def select_replacement(order: Order) -> Select[Any]:
+    """Select the placed order that is a changed version of this one."""
+    return (
+        select(orders)
+        .where(
+            orders.c.tenant_id == order.tenant_id,
+            orders.c.customer_id == order.customer_id,
+            orders.c.replaces == order.id,
+            orders.c.number.is_not(None),
+        )
+        .limit(1)
+    )
 
 
 async def read_orders(

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 from typing import Annotated, Final, Literal
 
 from fastapi import Depends, Query
-from starlette.responses import Response, StreamingResponse
+from starlette.responses import Response
 
 from commerce_agent.application.ports.sheets import SheetFormat
 from commerce_agent.application.queries.order_overview import OrderFilter
@@ -16,6 +16,7 @@ from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
+from gateway.interface.http.downloads import sheet_download
 from shared.kernel.clock import utc_now
 
 router = console_router("/console/orders", Scope.ORDERS_READ)
@@ -80,12 +81,8 @@ async def export(
     view: CurrentView, which: Filter, format: SheetFormat = SheetFormat.CSV
 ) -> Response:
     view.caller.require_right(Right.EXPORT)
-    name = f"orders-{utc_now().astimezone(view.zone):%Y-%m-%d}.{format}"
-    return StreamingResponse(
-        view.container.order_export.export_file(view.tenant_id, which, format),
-        media_type=format.media_type,
-        headers={"content-disposition": f'attachment; filename="{name}"'},
-    )
+    content = view.container.order_export.export_file(view.tenant_id, which, format)
+    return sheet_download(content, f"orders-{utc_now().astimezone(view.zone):%Y-%m-%d}", format)
 
 
 @router.get("/{order_id:uuid}")
@@ -96,6 +93,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         "console/orders/detail.html",
         overview=overview,
         is_changeable=is_changeable(overview.order),
+        replacement=await overviews.find_replacement(overview.order),
         timeline=await overviews.timeline(view.tenant_id, order_id),
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,
