@@ -28,7 +28,7 @@ from bench.report import Row, percentile, row
 from bench.runner import Options
 from bench.shop import Shop, a_shop, open_conversations
 from bench.turn import a_turn
-from commerce_agent.application.ports.shop_agent import CustomerMessageStep
+from commerce_agent.application.ports.turns.shop_agent import CustomerMessageStep
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph

@@ -14,7 +14,7 @@ from random import Random
 
 from bench.report import Row, percentile, row
 from bench.runner import Options
-from commerce_agent.application.ports.embeddings import Embedder
+from commerce_agent.application.ports.knowledge.embeddings import Embedder
 from commerce_agent.application.services.knowledge.knowledge_service import add_entry
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate

@@ -11,7 +11,7 @@ from functools import partial
 
 from langchain_core.language_models import BaseChatModel
 
-from commerce_agent.application.ports.shop_agent import ShopAgent
+from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,

@@ -28,8 +28,12 @@ from bench.runner import Options
 from bench.shop import Shop, Worker, a_shop, fill_catalogue, open_conversations, open_worker
 from bench.stages import REST, Stages
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
-from commerce_agent.application.ports.shop_agent import CustomerInfo, CustomerMessageStep, ShopInfo
-from commerce_agent.application.ports.shop_agent import Turn as AgentTurn
+from commerce_agent.application.ports.turns.shop_agent import (
+    CustomerInfo,
+    CustomerMessageStep,
+    ShopInfo,
+)
+from commerce_agent.application.ports.turns.shop_agent import Turn as AgentTurn
 from commerce_agent.application.services.turns.context_loader import TurnContextLoader
 from commerce_agent.application.services.turns.journal import TurnJournal
 from commerce_agent.application.services.turns.runner import TurnRun

@@ -13,10 +13,29 @@ MOVED_MODULES: dict[str, str] = {
     "commerce_agent.application.agent_tools.desk": "commerce_agent.application.agent_tools.helpdesk",
     "commerce_agent.application.agent_tools.handle_book": "commerce_agent.application.agent_tools.handles",
     "commerce_agent.application.agent_tools.own_words": "commerce_agent.application.agent_tools.free_text",
-    "commerce_agent.application.ports.announcements": "commerce_agent.application.ports.change_notifier",
-    "commerce_agent.application.ports.early_events": "commerce_agent.application.ports.out_of_order_events",
-    "commerce_agent.application.ports.places": "commerce_agent.application.ports.locations",
-    "commerce_agent.application.ports.turn_scene": "commerce_agent.application.ports.turn_snapshot",
+    "commerce_agent.application.ports.announcements": "commerce_agent.application.ports.conversations.change_notifier",
+    "commerce_agent.application.ports.callbacks": "commerce_agent.application.ports.webhooks.callbacks",
+    "commerce_agent.application.ports.channel_files": "commerce_agent.application.ports.channels.files",
+    "commerce_agent.application.ports.channel_history": "commerce_agent.application.ports.channels.history",
+    "commerce_agent.application.ports.channel_server": "commerce_agent.application.ports.channels.server",
+    "commerce_agent.application.ports.early_events": "commerce_agent.application.ports.inbound.out_of_order_events",
+    "commerce_agent.application.ports.inbox": "commerce_agent.application.ports.inbound.inbox",
+    "commerce_agent.application.ports.message_store": "commerce_agent.application.ports.conversations.message_store",
+    "commerce_agent.application.ports.participants": "commerce_agent.application.ports.conversations.participants",
+    "commerce_agent.application.ports.payment_accounts": "commerce_agent.application.ports.payments.accounts",
+    "commerce_agent.application.ports.payment_gateway": "commerce_agent.application.ports.payments.gateway",
+    "commerce_agent.application.ports.payment_record": "commerce_agent.application.ports.payments.record",
+    "commerce_agent.application.ports.places": "commerce_agent.application.ports.inbound.locations",
+    "commerce_agent.application.ports.prompt_cache": "commerce_agent.application.ports.turns.prompt_cache",
+    "commerce_agent.application.ports.reconciliations": "commerce_agent.application.ports.payments.reconciliations",
+    "commerce_agent.application.ports.sandbox_payments": "commerce_agent.application.ports.payments.sandbox",
+    "commerce_agent.application.ports.send_store": "commerce_agent.application.ports.conversations.send_store",
+    "commerce_agent.application.ports.sheets": "commerce_agent.application.ports.imports.sheets",
+    "commerce_agent.application.ports.shop_agent": "commerce_agent.application.ports.turns.shop_agent",
+    "commerce_agent.application.ports.turn_scene": "commerce_agent.application.ports.turns.snapshot",
+    "commerce_agent.application.ports.turn_store": "commerce_agent.application.ports.turns.store",
+    "commerce_agent.application.ports.webhook_endpoints": "commerce_agent.application.ports.webhooks.endpoints",
+    "commerce_agent.application.ports.webhook_secrets": "commerce_agent.application.ports.webhooks.secrets",
     "commerce_agent.application.queries.desk_queries": "commerce_agent.application.queries.helpdesk_queries",
     "commerce_agent.application.services.away": "commerce_agent.application.services.conversations.out_of_hours",
     "commerce_agent.application.services.callback_body": "commerce_agent.application.services.webhooks.payloads",
@@ -360,26 +379,26 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.application.handlers.wa_message_handler": {
         "StoreContended": "StoreConflict",
     },
-    "commerce_agent.application.ports.callbacks": {
+    "commerce_agent.application.ports.webhooks.callbacks": {
         "Answered": "CallbackResult",
         "CallbackDesk": "DeliveryRepository",
         "Told": "CallbackSubject",
     },
-    "commerce_agent.application.ports.change_notifier": {
+    "commerce_agent.application.ports.conversations.change_notifier": {
         "Announcements": "ChangeNotifier",
     },
-    "commerce_agent.application.ports.channel_files": {
+    "commerce_agent.application.ports.channels.files": {
         "WantedFile": "FileReference",
     },
-    "commerce_agent.application.ports.inbox": {
+    "commerce_agent.application.ports.inbound.inbox": {
         "Arrival": "ReceivedEvent",
     },
-    "commerce_agent.application.ports.locations": {
+    "commerce_agent.application.ports.inbound.locations": {
         "MapLinks": "MapLinkResolver",
         "Place": "SharedLocation",
         "Places": "LocationFinder",
     },
-    "commerce_agent.application.ports.message_store": {
+    "commerce_agent.application.ports.conversations.message_store": {
         "Answered": "ReplyRecord",
         "AnsweredHow": "MessageResolution",
         "FileOfMessage": "PendingAttachment",
@@ -389,31 +408,31 @@ RENAMED: dict[str, dict[str, str]] = {
         "NoticeTemplate": "NotificationTemplate",
         "NoticeTemplates": "NotificationTemplateStore",
     },
-    "commerce_agent.application.ports.out_of_order_events": {
+    "commerce_agent.application.ports.inbound.out_of_order_events": {
         "EarlyEvent": "OutOfOrderEvent",
         "EarlyEvents": "OutOfOrderEventStore",
         "EarlyKind": "OutOfOrderKind",
     },
-    "commerce_agent.application.ports.payment_gateway": {
+    "commerce_agent.application.ports.payments.gateway": {
         "SHORTEST_PAGE": "MIN_PAGE_LIFETIME",
     },
-    "commerce_agent.application.ports.payment_record": {
+    "commerce_agent.application.ports.payments.record": {
         "PaymentRecord": "PaymentAuditLog",
         "Question": "ProviderOperation",
     },
-    "commerce_agent.application.ports.prompt_cache": {
+    "commerce_agent.application.ports.turns.prompt_cache": {
         "Remembered": "CachedHistory",
     },
-    "commerce_agent.application.ports.reconciliations": {
+    "commerce_agent.application.ports.payments.reconciliations": {
         "Books": "PaymentSnapshot",
     },
-    "commerce_agent.application.ports.send_store": {
+    "commerce_agent.application.ports.conversations.send_store": {
         "Bubble": "MessagePart",
     },
-    "commerce_agent.application.ports.sheets": {
+    "commerce_agent.application.ports.imports.sheets": {
         "Pages": "RowBatches",
     },
-    "commerce_agent.application.ports.shop_agent": {
+    "commerce_agent.application.ports.turns.shop_agent": {
         "Asked": "PendingRecap",
         "Checked": "DraftRejectedStep",
         "CustomerCard": "CustomerInfo",
@@ -426,17 +445,17 @@ RENAMED: dict[str, dict[str, str]] = {
         "ToolDone": "ToolResultStep",
         "told": "journal_step_for",
     },
-    "commerce_agent.application.ports.turn_snapshot": {
+    "commerce_agent.application.ports.turns.snapshot": {
         "Scene": "TurnSnapshot",
         "Scenes": "TurnSnapshotReader",
     },
-    "commerce_agent.application.ports.turn_store": {
+    "commerce_agent.application.ports.turns.store": {
         "Entry": "JournalEntry",
     },
-    "commerce_agent.application.ports.webhook_endpoints": {
+    "commerce_agent.application.ports.webhooks.endpoints": {
         "EventNews": "EventFanOut",
     },
-    "commerce_agent.application.ports.webhook_secrets": {
+    "commerce_agent.application.ports.webhooks.secrets": {
         "OVERLAP": "ROTATION_OVERLAP",
     },
     "commerce_agent.application.queries.conversation_queries": {

@@ -18,7 +18,7 @@ from uuid import UUID
 import asyncpg
 import httpx2
 
-from commerce_agent.application.ports.shop_agent import AgentOutcome, EffectKey, Journal, Turn
+from commerce_agent.application.ports.turns.shop_agent import AgentOutcome, EffectKey, Journal, Turn
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.turns.journal import TurnJournal
 from commerce_agent.domain.repositories.conversation_repository import Lease

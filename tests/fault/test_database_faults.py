@@ -17,7 +17,7 @@ import pytest
 import pytest_asyncio
 from prometheus_client import REGISTRY
 
-from commerce_agent.application.ports.shop_agent import EffectKey
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

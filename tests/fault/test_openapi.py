@@ -28,7 +28,7 @@ from schemathesis.specs.openapi.checks import (
     status_code_conformance,
 )
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from gateway.application.services.llm import configs as llm_configs
 from gateway.main import create_api
 from shared.kernel.ids import new_id

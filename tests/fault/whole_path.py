@@ -28,7 +28,7 @@ from typing import Any
 import asyncpg
 import httpx2
 
-from commerce_agent.application.ports.shop_agent import ShopAgent
+from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from openpyxl import Workbook
 
-from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     ListKind,

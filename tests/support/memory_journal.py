@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     DraftRejectedStep,
     EffectKey,
     Fenced,

@@ -7,7 +7,7 @@ from types import TracebackType
 from typing import Any, Generic, Self, TypeVar
 from uuid import UUID
 
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.domain.entities.channel import Channel, ChannelNameTaken, ChannelNotFound
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
 from commerce_agent.domain.entities.product import Product, ProductNotFound, SkuTaken

@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
-from commerce_agent.application.ports.channel_files import FileReference
-from commerce_agent.application.ports.message_store import PendingAttachment
+from commerce_agent.application.ports.channels.files import FileReference
+from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.services.payments.proofs import take_proof
 from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod

@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import TypeAlias
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     AgentUnavailable,
     CustomerMessageStep,

@@ -14,11 +14,11 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.callbacks import CallbackSubject
-from commerce_agent.application.ports.inbox import InboxState
-from commerce_agent.application.ports.message_store import MessageResolution
-from commerce_agent.application.ports.shop_agent import Handle, ModelResponseStep
-from commerce_agent.application.ports.turn_store import JournalEntry, TurnOutcome
+from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.inbound.inbox import InboxState
+from commerce_agent.application.ports.turns.shop_agent import Handle, ModelResponseStep
+from commerce_agent.application.ports.turns.store import JournalEntry, TurnOutcome
+from commerce_agent.application.ports.webhooks.callbacks import CallbackSubject
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveryNotFound
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.tenant import TenantNotFound

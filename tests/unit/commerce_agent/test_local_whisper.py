@@ -8,7 +8,7 @@ from io import BytesIO
 
 import pytest
 
-from commerce_agent.application.ports.transcriber import TranscriptionRefused
+from commerce_agent.application.ports.inbound.transcriber import TranscriptionRefused
 from commerce_agent.infrastructure.transcription.local_whisper import LocalWhisper
 
 MODEL = os.environ.get("TEST_WHISPER_MODEL", "")

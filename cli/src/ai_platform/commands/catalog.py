@@ -113,7 +113,7 @@ def export_file(
     context: typer.Context = None,  # type: ignore[assignment]
 ) -> None:
     """Export all records to a file that `import` can read."""
-    from commerce_agent.application.ports.sheets import SheetFormat
+    from commerce_agent.application.ports.imports.sheets import SheetFormat
 
     extension = file.suffix.lower().removeprefix(".")
     if extension not in set(SheetFormat):

@@ -5,7 +5,7 @@ import asyncio
 import asyncpg
 
 from ai_platform.doctor.report import Finding, note, ok
-from commerce_agent.application.ports.embeddings import EmbeddingFailed
+from commerce_agent.application.ports.knowledge.embeddings import EmbeddingFailed
 from commerce_agent.infrastructure.embeddings.open import open_embedder
 from shared.config.settings import EmbeddingSettings
 from shared.persistence.connect import UnusableDatabaseUrl, connect

@@ -20,7 +20,7 @@ from ai_platform.scenarios.scenario import (
 )
 from ai_platform.scenarios.staff import Staff, StaffActionFailed
 from ai_platform.scenarios.texts import missing, present
-from commerce_agent.application.ports.sandbox_payments import SandboxPaymentEnded
+from commerce_agent.application.ports.payments.sandbox import SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import (

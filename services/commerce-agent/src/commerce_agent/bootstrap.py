@@ -15,13 +15,13 @@ from typing import TYPE_CHECKING, Final
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
-from commerce_agent.application.ports.callbacks import CallbackSender
-from commerce_agent.application.ports.channel_files import ChannelFiles, ChannelFilesByKind
-from commerce_agent.application.ports.channel_server import ChannelServers
-from commerce_agent.application.ports.embeddings import Embedder
-from commerce_agent.application.ports.payment_accounts import PaymentGateways
-from commerce_agent.application.ports.shop_agent import ShopAgent
-from commerce_agent.application.ports.transcriber import Transcriber
+from commerce_agent.application.ports.channels.files import ChannelFiles, ChannelFilesByKind
+from commerce_agent.application.ports.channels.server import ChannelServers
+from commerce_agent.application.ports.inbound.transcriber import Transcriber
+from commerce_agent.application.ports.knowledge.embeddings import Embedder
+from commerce_agent.application.ports.payments.accounts import PaymentGateways
+from commerce_agent.application.ports.turns.shop_agent import ShopAgent
+from commerce_agent.application.ports.webhooks.callbacks import CallbackSender
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.chatbot_orchestrator import (
     AgentRunner,

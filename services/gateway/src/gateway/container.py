@@ -7,8 +7,8 @@ from typing import Any, NoReturn
 
 from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.webhook_endpoints import WebhookEndpoints
-from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
+from commerce_agent.application.ports.webhooks.endpoints import WebhookEndpoints
+from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets
 from commerce_agent.application.queries.broadcasts.queries import BroadcastQueries
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries

@@ -7,7 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import AgentUnavailable, Draft, ModelResponseStep
+from commerce_agent.application.ports.turns.shop_agent import (
+    AgentUnavailable,
+    Draft,
+    ModelResponseStep,
+)
 from commerce_agent.infrastructure.persistence.turns import journal_codec
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings

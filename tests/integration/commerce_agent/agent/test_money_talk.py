@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from langchain_core.messages import AIMessage, BaseMessage
 
-from commerce_agent.application.ports.payment_gateway import TransactionState
+from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.value_objects.contact import QuietHours

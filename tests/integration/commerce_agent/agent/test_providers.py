@@ -13,7 +13,7 @@ import pytest_asyncio
 from pydantic import SecretStr
 from yarl import URL
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentUnavailable,
     CustomerInfo,
     Draft,

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest_asyncio
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
 from commerce_agent.domain.entities.tenant import Tenant

@@ -6,7 +6,7 @@ import zipfile
 
 import pytest
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
     ListKind,

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import EffectKey, Fenced, ToolRequest
+from commerce_agent.application.ports.turns.shop_agent import EffectKey, Fenced, ToolRequest
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.product import (
     ProductDraft,

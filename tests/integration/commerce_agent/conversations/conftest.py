@@ -15,8 +15,8 @@ from uuid import UUID
 
 import pytest_asyncio
 
-from commerce_agent.application.ports.channel_files import FileGone, FileReference
-from commerce_agent.application.ports.channel_server import ChannelServer, SessionState
+from commerce_agent.application.ports.channels.files import FileGone, FileReference
+from commerce_agent.application.ports.channels.server import ChannelServer, SessionState
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )

@@ -10,7 +10,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import AgentOutcome, EffectKey, Journal, Turn
+from commerce_agent.application.ports.turns.shop_agent import AgentOutcome, EffectKey, Journal, Turn
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.conversation import NotOwnedByPerson
 from commerce_agent.domain.value_objects.ids import CustomerId

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import EffectKey
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.application.ports.payment_gateway import TransactionState
+from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.value_objects.order_status import OrderStatus

@@ -10,8 +10,8 @@ from typing import Protocol, TypeAlias
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.payment_accounts import AccountKeys
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.accounts import AccountKeys
+from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     BadPage,
     PaymentGateway,
@@ -22,7 +22,7 @@ from commerce_agent.application.ports.payment_gateway import (
     ReferenceTaken,
     TransactionState,
 )
-from commerce_agent.application.ports.sandbox_payments import SandboxState
+from commerce_agent.application.ports.payments.sandbox import SandboxState
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from commerce_agent.application.ports.payment_gateway import TransactionState
+from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.value_objects.ids import CustomerId
 from tests.integration.commerce_agent.payments.conftest import PRICE, Till
 from tests.support import rows

@@ -4,7 +4,7 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.ports.payment_gateway import TransactionState
+from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.orders.changes import PaymentStillOpen
 from commerce_agent.application.services.orders.filling import Shortfall

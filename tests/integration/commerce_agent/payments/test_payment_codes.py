@@ -9,7 +9,7 @@ import pytest_asyncio
 import zxingcpp
 from PIL import Image
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
     VirtualAccountRefund,
 )

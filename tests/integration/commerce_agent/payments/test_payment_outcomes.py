@@ -9,7 +9,7 @@ from typing import Any
 import asyncpg
 import pytest
 
-from commerce_agent.application.ports.payment_gateway import TransactionState
+from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.money import Money

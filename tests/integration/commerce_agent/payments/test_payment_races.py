@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable
 
-from commerce_agent.application.ports.payment_gateway import TransactionState
+from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.services.optimistic_lock import VersionConflict

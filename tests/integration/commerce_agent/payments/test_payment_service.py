@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     ProviderRefused,
     ProviderUnavailable,
     TransactionState,

@@ -9,7 +9,7 @@ from typing import Any, cast
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.sandbox_payments import SandboxState
+from commerce_agent.application.ports.payments.sandbox import SandboxState
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )

@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import Fenced
+from commerce_agent.application.ports.turns.shop_agent import Fenced
 from commerce_agent.application.services.turns.lease import LeaseKeeper
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import EffectKey
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from shared.config.settings import QueueSettings
 from shared.messaging.consume import consume
 from shared.messaging.port import Queue

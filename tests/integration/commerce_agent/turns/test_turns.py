@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     EffectKey,
     Fenced,

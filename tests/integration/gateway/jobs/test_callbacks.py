@@ -13,7 +13,11 @@ import httpx2
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.callbacks import Callback, CallbackResult, CallbackSubject
+from commerce_agent.application.ports.webhooks.callbacks import (
+    Callback,
+    CallbackResult,
+    CallbackSubject,
+)
 from commerce_agent.application.services.webhooks.callback_service import MAX_CALLS_PER_TENANT
 from commerce_agent.bootstrap import Container, build
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository

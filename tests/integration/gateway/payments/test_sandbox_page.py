@@ -9,7 +9,7 @@ import httpx2
 import orjson
 import pytest
 
-from commerce_agent.application.ports.payment_gateway import PaymentItem, PaymentPage
+from commerce_agent.application.ports.payments.gateway import PaymentItem, PaymentPage
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )

@@ -7,7 +7,11 @@ from typing import Any
 import pytest
 
 from commerce_agent.application.agent_tools.confirmation import confirmed_recap
-from commerce_agent.application.ports.shop_agent import CustomerMessageStep, PendingRecap, Question
+from commerce_agent.application.ports.turns.shop_agent import (
+    CustomerMessageStep,
+    PendingRecap,
+    Question,
+)
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.recap import Recap
 from shared.kernel.ids import new_id

@@ -1,12 +1,12 @@
 """The numbers of journal steps: they are part of the effects' keys."""
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     DraftDiscardedStep,
     ModelResponseStep,
     ToolRequest,
     ToolResultStep,
 )
-from commerce_agent.application.ports.turn_store import JournalEntry
+from commerce_agent.application.ports.turns.store import JournalEntry
 from commerce_agent.application.services.turns.journal import step_after
 
 REQUEST = ToolRequest(id="1", name="check_stock", args={})

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.options import BadImportOption
 from tests.support.import_files import a_workbook, products
 

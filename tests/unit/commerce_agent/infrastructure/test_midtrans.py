@@ -7,8 +7,8 @@ from typing import Any, cast
 import orjson
 import pytest
 
-from commerce_agent.application.ports.payment_accounts import AccountKeys
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.accounts import AccountKeys
+from commerce_agent.application.ports.payments.gateway import (
     PaymentItem,
     PaymentPage,
     ProviderRefused,

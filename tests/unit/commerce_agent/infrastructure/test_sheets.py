@@ -8,7 +8,12 @@ from typing import Any
 import pytest
 from openpyxl import Workbook, load_workbook
 
-from commerce_agent.application.ports.sheets import RowBatches, SheetFormat, UnreadableFile, Value
+from commerce_agent.application.ports.imports.sheets import (
+    RowBatches,
+    SheetFormat,
+    UnreadableFile,
+    Value,
+)
 from commerce_agent.domain.services.imports.cells import Cell
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 

@@ -12,7 +12,7 @@ from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.customers import CustomerTools
 from commerce_agent.application.ports.catalogue_search import SearchResult
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     CustomerInfo,
     CustomerMessageStep,

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage
 
-from commerce_agent.application.ports.shop_agent import CustomerInfo, HistoryMessage, ShopInfo
+from commerce_agent.application.ports.turns.shop_agent import CustomerInfo, HistoryMessage, ShopInfo
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.conversation_messages import (
     build_messages,

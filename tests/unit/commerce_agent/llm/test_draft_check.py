@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     Draft,
     DraftRejectedStep,
     HandedOver,

@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import DraftRejectedStep
+from commerce_agent.application.ports.turns.shop_agent import DraftRejectedStep
 from tests.support.scripted_model import ScriptedModel, asks, says
 from tests.unit.commerce_agent.domain.test_order_options import GROUPS
 from tests.unit.commerce_agent.llm.shop import AgentShop, MemoryCatalogue, a_product

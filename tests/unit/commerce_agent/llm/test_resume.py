@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     CustomerMessageStep,
     Draft,

@@ -13,7 +13,7 @@ from langchain_core.messages.ai import UsageMetadata
 from langchain_core.outputs import ChatGeneration, ChatResult
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentUnavailable,
     Draft,
     DraftDiscardedStep,

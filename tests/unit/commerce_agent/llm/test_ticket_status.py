@@ -3,7 +3,7 @@
 from typing import Any, cast
 
 from commerce_agent.application.agent_tools.helpdesk import HelpdeskTools
-from commerce_agent.application.ports.shop_agent import Draft
+from commerce_agent.application.ports.turns.shop_agent import Draft
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from tests.support.scripted_model import ScriptedModel, asks, says
 from tests.unit.commerce_agent.llm.shop import AgentShop, a_turn

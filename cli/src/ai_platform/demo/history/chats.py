@@ -12,7 +12,7 @@ from sqlalchemy import Table
 from ai_platform.demo.history.follow_ups import BASKET_PAUSE, FollowUpPlan
 from ai_platform.demo.history.plan import STAFF, Visit
 from ai_platform.demo.history.sales import MINUTES_UNTIL
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     JournalStep,
     ModelResponseStep,

@@ -10,8 +10,8 @@ from datetime import datetime, timedelta
 from typing import Any, Final
 
 from ai_platform.demo.history.plan import STAFF, Visit, texts
-from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
-from commerce_agent.application.ports.payment_record import ProviderOperation
+from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
+from commerce_agent.application.ports.payments.record import ProviderOperation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.product import Product

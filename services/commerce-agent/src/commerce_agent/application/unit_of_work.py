@@ -14,22 +14,22 @@ from typing import Any, Protocol, Self
 
 from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
-from commerce_agent.application.ports.channel_history import ChannelHistory
-from commerce_agent.application.ports.inbox import Inbox
-from commerce_agent.application.ports.intake import Intake
-from commerce_agent.application.ports.message_store import MessageStore
+from commerce_agent.application.ports.channels.history import ChannelHistory
+from commerce_agent.application.ports.conversations.message_store import MessageStore
+from commerce_agent.application.ports.conversations.participants import Participants
+from commerce_agent.application.ports.conversations.send_store import SendStore
+from commerce_agent.application.ports.inbound.inbox import Inbox
+from commerce_agent.application.ports.inbound.intake import Intake
+from commerce_agent.application.ports.inbound.out_of_order_events import OutOfOrderEventStore
+from commerce_agent.application.ports.knowledge.unanswered_questions import UnansweredQuestions
 from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
-from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
-from commerce_agent.application.ports.participants import Participants
-from commerce_agent.application.ports.payment_proofs import PaymentProofStore
-from commerce_agent.application.ports.payment_record import PaymentAuditLog
-from commerce_agent.application.ports.reconciliations import ReconciliationStore
-from commerce_agent.application.ports.send_store import SendStore
-from commerce_agent.application.ports.shop_agent import Effect, EffectKey, ToolResultStep
+from commerce_agent.application.ports.payments.proofs import PaymentProofStore
+from commerce_agent.application.ports.payments.reconciliations import ReconciliationStore
+from commerce_agent.application.ports.payments.record import PaymentAuditLog
 from commerce_agent.application.ports.stock import Stock
-from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
-from commerce_agent.application.ports.turn_store import TurnStore
-from commerce_agent.application.ports.unanswered_questions import UnansweredQuestions
+from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.snapshot import TurnSnapshotReader
+from commerce_agent.application.ports.turns.store import TurnStore
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.payment_accounts import webhook_path
+from commerce_agent.application.ports.payments.accounts import webhook_path
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from gateway.application.ports.simulated_phone import SimulatedShop
 from shared.channels.capabilities import ChannelKind

@@ -11,8 +11,8 @@ from fastapi import Depends, Request
 from starlette.requests import HTTPConnection
 
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.webhook_endpoints import WebhookEndpoints
-from commerce_agent.application.ports.webhook_secrets import WebhookSecrets
+from commerce_agent.application.ports.webhooks.endpoints import WebhookEndpoints
+from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries

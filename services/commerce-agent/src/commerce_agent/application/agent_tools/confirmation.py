@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     HistoryMessage,
     PendingRecap,

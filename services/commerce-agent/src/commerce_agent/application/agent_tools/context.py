@@ -8,7 +8,7 @@ from typing import Any, Protocol, TypeAlias, TypeVar
 import orjson
 
 from commerce_agent.application.agent_tools.handles import HandleRegistry
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
     CustomerMessageStep,
     Effect,

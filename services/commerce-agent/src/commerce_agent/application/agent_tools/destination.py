@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.free_text import is_harmless, validate_free_text
-from commerce_agent.application.ports.locations import (
+from commerce_agent.application.ports.inbound.locations import (
     LocationFinder,
     MapLinkResolver,
     SharedLocation,

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 from itertools import count
 
-from commerce_agent.application.ports.shop_agent import AnyHandle, Handle, OrderHandle
+from commerce_agent.application.ports.turns.shop_agent import AnyHandle, Handle, OrderHandle
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
 from shared.kernel.errors import NotFound
 

@@ -23,8 +23,8 @@ from commerce_agent.application.agent_tools.proposed_consent import (
 )
 from commerce_agent.application.agent_tools.shipping import ShippingTools
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
-from commerce_agent.application.ports.shop_agent import PendingRecap
 from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.turns.shop_agent import PendingRecap
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem

@@ -12,8 +12,8 @@ from commerce_agent.application.agent_tools.context import (
 )
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.order_facts import order_fact
-from commerce_agent.application.ports.payment_gateway import ProviderUnavailable
-from commerce_agent.application.ports.shop_agent import AgentUnavailable
+from commerce_agent.application.ports.payments.gateway import ProviderUnavailable
+from commerce_agent.application.ports.turns.shop_agent import AgentUnavailable
 from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.services.payments.payment_service import (
     NoPaymentAccount,

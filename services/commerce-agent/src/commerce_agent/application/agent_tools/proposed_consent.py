@@ -11,7 +11,7 @@ from commerce_agent.application.agent_tools.confirmation import (
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.free_text import is_harmless
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.shop_agent import PendingRecap
+from commerce_agent.application.ports.turns.shop_agent import PendingRecap
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.intents.cancellation import empties_basket, objects_of_request
 from commerce_agent.domain.services.intents.consent import (

@@ -13,9 +13,9 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.channel_server import ChannelServers
-from commerce_agent.application.ports.inbox import InboxState, ReceivedEvent
+from commerce_agent.application.ports.channels.server import ChannelServers
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.inbound.inbox import InboxState, ReceivedEvent
 from commerce_agent.application.services.channels.secrets import (
     PREVIOUS_WEBHOOK_SECRET,
     ChannelSecrets,

@@ -2,7 +2,7 @@
 
 from typing import Protocol
 
-from commerce_agent.application.ports.reconciliations import Reconciliation
+from commerce_agent.application.ports.payments.reconciliations import Reconciliation
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId

@@ -20,8 +20,8 @@ from commerce_agent.application.agent_tools.proposed_consent import ProposedCons
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW, SaleOverview
 from commerce_agent.application.agent_tools.shipping import ShippingTools
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.locations import LocationFinder, MapLinkResolver
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.inbound.locations import LocationFinder, MapLinkResolver
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Journal,
     Turn,

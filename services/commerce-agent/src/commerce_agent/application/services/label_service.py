@@ -6,7 +6,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.label import (
     AppliedBy,

@@ -9,7 +9,7 @@ from uuid import UUID
 import orjson
 from sqlalchemy import delete, select, text, update
 
-from commerce_agent.application.ports.callbacks import CallbackResult, CallbackSender
+from commerce_agent.application.ports.webhooks.callbacks import CallbackResult, CallbackSender
 from commerce_agent.application.tasks.alerts import Alert
 from commerce_agent.domain.services.alert_texts import TEST_MARK, alert_text
 from commerce_agent.domain.services.text.money_format import format_money

@@ -15,7 +15,7 @@ from commerce_agent.application.ports.couriers import (
     Parcel,
     TrackingNotFound,
 )
-from commerce_agent.application.ports.payment_gateway import AccountRefused, ProviderUnavailable
+from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderUnavailable
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.services.shipping.couriers import (
     COURIERS,

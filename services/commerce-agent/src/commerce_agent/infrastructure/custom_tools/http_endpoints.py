@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 import httpx2
 
-from commerce_agent.application.ports.tool_endpoints import (
+from commerce_agent.application.ports.turns.tool_endpoints import (
     MAX_RESPONSE_BYTES,
     ToolFailure,
     ToolResponse,

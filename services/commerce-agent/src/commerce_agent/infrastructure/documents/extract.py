@@ -6,8 +6,8 @@ import unicodedata
 from copy import deepcopy
 from typing import Any, Final
 
-from commerce_agent.application.ports.documents import Document
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
+from commerce_agent.application.ports.knowledge.documents import Document
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH
 from commerce_agent.domain.services.knowledge.formats import DocumentFormat, format_of

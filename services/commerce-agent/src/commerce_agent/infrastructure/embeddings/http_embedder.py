@@ -6,7 +6,7 @@ from typing import Final
 import httpx2
 from pydantic import BaseModel, Field, FiniteFloat, ValidationError
 
-from commerce_agent.application.ports.embeddings import EmbeddingFailed, Vector
+from commerce_agent.application.ports.knowledge.embeddings import EmbeddingFailed, Vector
 from shared.security.addresses import AddressRefused
 
 MAX_DIMENSIONS: Final = 8192

@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 from typing import Any, Final
 
-from commerce_agent.application.ports.embeddings import EmbeddingFailed, Vector
+from commerce_agent.application.ports.knowledge.embeddings import EmbeddingFailed, Vector
 
 _BATCH_SIZE: Final = 8
 """Small, so that a customer's query never waits long behind a document."""

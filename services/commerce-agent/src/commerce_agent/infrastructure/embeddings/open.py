@@ -5,7 +5,7 @@ from contextlib import aclosing, asynccontextmanager
 from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.ports.embeddings import Embedder
+from commerce_agent.application.ports.knowledge.embeddings import Embedder
 from commerce_agent.application.services.knowledge.semantic import SemanticSearch
 from commerce_agent.infrastructure.embeddings.http_embedder import HttpEmbedder
 from commerce_agent.infrastructure.embeddings.local_embedder import LocalEmbedder

@@ -4,7 +4,7 @@ import codecs
 import re
 from typing import Final
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.options import BadImportOption
 from commerce_agent.application.services.imports.report import Warnings
 

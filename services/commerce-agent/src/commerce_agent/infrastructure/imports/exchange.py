@@ -11,7 +11,7 @@ from typing import Final
 
 import orjson
 
-from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
+from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import (
     BadImportOption,

@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.table import Table
 from commerce_agent.infrastructure.imports.csv_reader import read_csv

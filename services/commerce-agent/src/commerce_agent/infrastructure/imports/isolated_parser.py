@@ -13,7 +13,7 @@ from typing import BinaryIO, Final
 
 import structlog
 
-from commerce_agent.application.ports.sheets import ParsedSheet, SheetRow, UnreadableFile
+from commerce_agent.application.ports.imports.sheets import ParsedSheet, SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.infrastructure.imports import exchange
 

@@ -20,7 +20,7 @@ from python_calamine import (
     SheetVisibleEnum,
 )
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.table import (
     MAX_CELL_LENGTH,
     MAX_COLUMNS,

@@ -11,7 +11,7 @@ from typing import Final
 from xml.etree import ElementTree
 from zipfile import ZipFile
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH
 
 MAX_UNPACKED_BYTES: Final = 200 << 20

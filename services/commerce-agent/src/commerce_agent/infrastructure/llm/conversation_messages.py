@@ -11,7 +11,7 @@ from typing import Final, TypeAlias
 from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, ToolMessage
 
 from commerce_agent.application.agent_tools.context import error_result
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     HistoryMessage,
     JournalStep,

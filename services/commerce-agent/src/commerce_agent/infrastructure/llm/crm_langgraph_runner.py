@@ -18,7 +18,7 @@ from functools import partial
 from commerce_agent.application.agent_tools.confirmation import unconfirming_tap
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.order_facts import CURRENT_ORDERS
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Block,
     Draft,

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Final
 
 from commerce_agent.application.agent_tools.context import ToolOutcome
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     Journal,
     ModelResponseStep,

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
     DraftDiscardedStep,

@@ -1,6 +1,6 @@
 """Translating a failed model call for the turn: wait, or hand over to staff."""
 
-from commerce_agent.application.ports.shop_agent import AgentMisconfigured, AgentUnavailable
+from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
 from llm_worker.infrastructure.llm.errors import ModelCallFailed, ModelRequestInvalid
 from llm_worker.infrastructure.llm.fallback import permanent_cause
 from shared.kernel.errors import DomainError, Unavailable

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from commerce_agent.application.ports.shop_agent import ModelResponseStep
+from commerce_agent.application.ports.turns.shop_agent import ModelResponseStep
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 
 

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.shop_agent import ShopInfo, Turn
+from commerce_agent.application.ports.turns.shop_agent import ShopInfo, Turn
 
 PROMPT_VERSION: Final = "shop-agent-6"
 

@@ -3,7 +3,11 @@
 from collections.abc import Sequence
 from typing import Final
 
-from commerce_agent.application.ports.shop_agent import JournalStep, ModelResponseStep, ToolRequest
+from commerce_agent.application.ports.turns.shop_agent import (
+    JournalStep,
+    ModelResponseStep,
+    ToolRequest,
+)
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT

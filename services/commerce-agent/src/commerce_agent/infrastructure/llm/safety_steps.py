@@ -6,7 +6,7 @@ from typing import Final
 import orjson
 
 from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     JournalStep,
     ModelResponseStep,
     ToolRequest,

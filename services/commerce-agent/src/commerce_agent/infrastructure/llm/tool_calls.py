@@ -19,7 +19,7 @@ from commerce_agent.application.agent_tools.context import (
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL
 from commerce_agent.application.agent_tools.handles import HandleRegistry
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
     EffectAlreadyApplied,
     EffectKey,

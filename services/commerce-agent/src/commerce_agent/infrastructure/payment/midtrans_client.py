@@ -10,7 +10,7 @@ from urllib.parse import quote, urlsplit
 import orjson
 import structlog
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     Notification,
     PaymentItem,

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta, timezone
 from hashlib import sha512
 from typing import Any, Final
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     Notification,
     TransactionState,
     TransactionStatus,

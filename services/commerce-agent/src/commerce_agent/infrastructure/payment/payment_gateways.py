@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from typing import assert_never
 from urllib.parse import urlsplit
 
-from commerce_agent.application.ports.payment_accounts import AccountKeys, webhook_path
-from commerce_agent.application.ports.payment_gateway import PaymentGateway
-from commerce_agent.application.ports.sandbox_payments import SandboxPayments
+from commerce_agent.application.ports.payments.accounts import AccountKeys, webhook_path
+from commerce_agent.application.ports.payments.gateway import PaymentGateway
+from commerce_agent.application.ports.payments.sandbox import SandboxPayments
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )

@@ -14,7 +14,7 @@ from typing import Any, Final
 
 import httpx2
 
-from commerce_agent.application.ports.payment_gateway import AccountRefused, ProviderUnavailable
+from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderUnavailable
 from commerce_agent.infrastructure.payment.wire import read_object
 from shared.kernel.clock import utc_now
 from shared.kernel.retry_after import read_retry_after

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 import orjson
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     Notification,
     PaymentPage,
     ProviderRefused,
@@ -18,7 +18,7 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.application.ports.sandbox_payments import (
+from commerce_agent.application.ports.payments.sandbox import (
     SandboxPayment,
     SandboxPaymentEnded,
     SandboxPayments,

@@ -10,8 +10,8 @@ from sqlalchemy import Select, select, text, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.payment_gateway import PaymentItem, PaymentPage
-from commerce_agent.application.ports.sandbox_payments import (
+from commerce_agent.application.ports.payments.gateway import PaymentItem, PaymentPage
+from commerce_agent.application.ports.payments.sandbox import (
     NoSandboxPayment,
     SandboxPayment,
     SandboxPaymentEnded,

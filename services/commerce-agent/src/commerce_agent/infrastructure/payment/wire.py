@@ -5,7 +5,7 @@ import re
 from decimal import Decimal
 from typing import Any
 
-from commerce_agent.application.ports.payment_gateway import ProviderRefused
+from commerce_agent.application.ports.payments.gateway import ProviderRefused
 from commerce_agent.domain.value_objects.currency import UnknownCurrency, currency, minor_digits
 from shared.kernel.money import Money
 

@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 import structlog
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     ProviderRefused,
     ProviderUnavailable,

@@ -9,7 +9,7 @@ from uuid import UUID
 
 from sqlalchemy import Row, TextClause, text
 
-from commerce_agent.application.ports.import_store import LIFETIME as IMPORT_LIFETIME
+from commerce_agent.application.ports.imports.import_store import LIFETIME as IMPORT_LIFETIME
 from commerce_agent.application.tasks.alerts import dispatch_alerts_task
 from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.tasks.broadcasts import broadcast_task

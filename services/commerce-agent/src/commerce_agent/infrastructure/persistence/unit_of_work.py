@@ -8,28 +8,28 @@ from sqlalchemy import delete
 
 from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
-from commerce_agent.application.ports.channel_history import ChannelHistory
-from commerce_agent.application.ports.inbox import Inbox
-from commerce_agent.application.ports.intake import Intake
-from commerce_agent.application.ports.message_store import MessageStore
+from commerce_agent.application.ports.channels.history import ChannelHistory
+from commerce_agent.application.ports.conversations.message_store import MessageStore
+from commerce_agent.application.ports.conversations.participants import Participants
+from commerce_agent.application.ports.conversations.send_store import SendStore
+from commerce_agent.application.ports.inbound.inbox import Inbox
+from commerce_agent.application.ports.inbound.intake import Intake
+from commerce_agent.application.ports.inbound.out_of_order_events import OutOfOrderEventStore
+from commerce_agent.application.ports.knowledge.unanswered_questions import UnansweredQuestions
 from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
-from commerce_agent.application.ports.out_of_order_events import OutOfOrderEventStore
-from commerce_agent.application.ports.participants import Participants
-from commerce_agent.application.ports.payment_proofs import PaymentProofStore
-from commerce_agent.application.ports.payment_record import PaymentAuditLog
-from commerce_agent.application.ports.reconciliations import ReconciliationStore
-from commerce_agent.application.ports.send_store import SendStore
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.payments.proofs import PaymentProofStore
+from commerce_agent.application.ports.payments.reconciliations import ReconciliationStore
+from commerce_agent.application.ports.payments.record import PaymentAuditLog
+from commerce_agent.application.ports.stock import Stock
+from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
     EffectAlreadyApplied,
     EffectKey,
     Fenced,
     ToolResultStep,
 )
-from commerce_agent.application.ports.stock import Stock
-from commerce_agent.application.ports.turn_snapshot import TurnSnapshotReader
-from commerce_agent.application.ports.turn_store import JournalEntry, TurnStore
-from commerce_agent.application.ports.unanswered_questions import UnansweredQuestions
+from commerce_agent.application.ports.turns.snapshot import TurnSnapshotReader
+from commerce_agent.application.ports.turns.store import JournalEntry, TurnStore
 from commerce_agent.application.services.follow_ups.planning import plan_follow_ups
 from commerce_agent.application.tasks.attachments import removal_task
 from commerce_agent.application.tasks.orders import follow_up_task, notification_tasks_for

@@ -4,7 +4,12 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import AbstractAsyncContextManager
 from typing import BinaryIO
 
-from commerce_agent.application.ports.sheets import ParsedSheet, RowBatches, Sheet, SheetFormat
+from commerce_agent.application.ports.imports.sheets import (
+    ParsedSheet,
+    RowBatches,
+    Sheet,
+    SheetFormat,
+)
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
 from commerce_agent.infrastructure.sheets.header import PlainSheet

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import BinaryIO
 
-from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
+from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.services.imports.cells import Cell
 from commerce_agent.infrastructure.imports.formats import read_tables

@@ -8,7 +8,7 @@ import tempfile
 from collections.abc import AsyncIterator, Sequence
 from typing import Any, Final
 
-from commerce_agent.application.ports.sheets import RowBatches, Value
+from commerce_agent.application.ports.imports.sheets import RowBatches, Value
 from commerce_agent.infrastructure.imports.csv_reader import FORMULA_SIGNS
 
 _CHUNK: Final = 1 << 16

@@ -3,7 +3,7 @@
 import httpx2
 from pydantic import BaseModel, ValidationError
 
-from commerce_agent.application.ports.transcriber import (
+from commerce_agent.application.ports.inbound.transcriber import (
     TranscriberUnavailable,
     TranscriptionRefused,
 )

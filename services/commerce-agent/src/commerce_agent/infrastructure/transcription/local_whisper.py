@@ -6,7 +6,7 @@ from functools import cached_property
 from io import BytesIO
 from typing import Any, Final
 
-from commerce_agent.application.ports.transcriber import TranscriptionRefused
+from commerce_agent.application.ports.inbound.transcriber import TranscriptionRefused
 
 _SAMPLE_RATE: Final = 16_000
 _MAX_SECONDS: Final = 180

@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator
 from contextlib import aclosing, asynccontextmanager
 
-from commerce_agent.application.ports.transcriber import TRANSCRIPTION_TIMEOUT, Transcriber
+from commerce_agent.application.ports.inbound.transcriber import TRANSCRIPTION_TIMEOUT, Transcriber
 from commerce_agent.infrastructure.transcription.http_transcriber import HttpTranscriber
 from commerce_agent.infrastructure.transcription.local_whisper import LocalWhisper
 from shared.config.settings import TranscriptionSettings

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from sqlalchemy import select
 
-from commerce_agent.application.ports.channel_files import FileGone, FileReference
+from commerce_agent.application.ports.channels.files import FileGone, FileReference
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers

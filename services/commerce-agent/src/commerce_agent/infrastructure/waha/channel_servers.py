@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from commerce_agent.application.ports.channel_server import (
+from commerce_agent.application.ports.channels.server import (
     ChannelServer,
     NoHistory,
     SessionState,

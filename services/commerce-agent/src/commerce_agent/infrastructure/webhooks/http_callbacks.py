@@ -11,7 +11,7 @@ from typing import Final
 
 import httpx2
 
-from commerce_agent.application.ports.callbacks import GONE, CallbackResult
+from commerce_agent.application.ports.webhooks.callbacks import GONE, CallbackResult
 from commerce_agent.domain.services.callback_rules import MAX_RETRY_DELAY
 from shared.kernel.clock import Clock, utc_now
 from shared.kernel.retry_after import read_retry_after

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.application.ports.channel_files import FileGone, FileReference
+from commerce_agent.application.ports.channels.files import FileGone, FileReference
 from commerce_agent.application.services.inbound.attachments import MAX_ATTACHMENT_BYTES
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant

@@ -5,7 +5,7 @@ from collections.abc import Awaitable
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from commerce_agent.application.ports.cloud_numbers import NumberCheck
+from commerce_agent.application.ports.channels.cloud_numbers import NumberCheck
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant

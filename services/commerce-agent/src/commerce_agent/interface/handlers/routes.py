@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Final, TypeAlias
 
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
-from commerce_agent.application.ports.webhook_endpoints import EventFanOut
+from commerce_agent.application.ports.webhooks.endpoints import EventFanOut
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp

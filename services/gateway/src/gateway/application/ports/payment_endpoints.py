@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.application.ports.payment_gateway import PaymentGateway
+from commerce_agent.application.ports.payments.gateway import PaymentGateway
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from shared.kernel.ids import TenantId

@@ -4,7 +4,7 @@ from typing import Annotated, Final
 
 from fastapi import Form, Query, Response
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Final
 
-from commerce_agent.application.ports.import_store import ImportFailure, ImportRun
+from commerce_agent.application.ports.imports.import_store import ImportFailure, ImportRun
 from commerce_agent.application.services.imports.layouts import GENERIC
 from commerce_agent.application.services.imports.options import IGNORE, ListKind
 from commerce_agent.application.services.imports.report import FileWarning, RowError

@@ -7,8 +7,8 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Form, Response, UploadFile
 
-from commerce_agent.application.ports.import_store import ImportNotFound, ImportRun
-from commerce_agent.application.ports.sheets import SheetFormat, Value
+from commerce_agent.application.ports.imports.import_store import ImportNotFound, ImportRun
+from commerce_agent.application.ports.imports.sheets import SheetFormat, Value
 from commerce_agent.application.services.imports.options import IGNORE, ImportOptions, ListKind
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from gateway.domain.entities.api_key import Scope

@@ -8,7 +8,7 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response, UploadFile
 from starlette.datastructures import FormData
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.domain.entities.product import (
     MAX_STOCK,
     BadProduct,

@@ -5,7 +5,7 @@ from typing import Annotated, Any, Final
 
 from fastapi import Query, Response
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.reports.report_service import Reports
 from commerce_agent.domain.value_objects.period import BadPeriod, Interval, Period
 from gateway.domain.entities.api_key import Scope

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.ports.webhook_secrets import WebhookSecretStatus
+from commerce_agent.application.ports.webhooks.secrets import WebhookSecretStatus
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from gateway.crm.dependencies import CallerTenant, Deliveries, SigningSecrets
 from gateway.domain.entities.api_key import Scope

@@ -5,7 +5,7 @@ from typing import Any
 
 from fastapi.responses import StreamingResponse
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 
 
 def sheet_responses(description: str = "The file") -> dict[int | str, dict[str, Any]]:

@@ -10,7 +10,7 @@ from babel.dates import format_datetime
 from fastapi import APIRouter, Depends, Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
-from commerce_agent.application.ports.sandbox_payments import SandboxPayment, SandboxPaymentEnded
+from commerce_agent.application.ports.payments.sandbox import SandboxPayment, SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction, SandboxPage
 from commerce_agent.domain.services.text.money_format import format_money
 from gateway.crm.dependencies import get_container

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.application.ports.broadcasts.recipients import AudienceCount
-from commerce_agent.application.ports.send_store import SendKind
+from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.broadcasts.message import BroadcastMessage
 from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
 from commerce_agent.application.services.notifications.proactive import service_window

@@ -12,7 +12,7 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.broadcasts.recipients import WaitingRecipient
-from commerce_agent.application.ports.send_store import SendKind
+from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.broadcasts.broadcast_service import (
     pause_broadcast,
     reach_of,

@@ -5,7 +5,7 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.application.ports.cloud_numbers import CloudNumbers, NumberCheck
+from commerce_agent.application.ports.channels.cloud_numbers import CloudNumbers, NumberCheck
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelState

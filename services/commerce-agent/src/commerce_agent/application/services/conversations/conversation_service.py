@@ -6,11 +6,11 @@ from typing import Any, Final
 
 import orjson
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.message_store import MessageResolution
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
-from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.conversations.return_to_ai import (
     return_conversation,

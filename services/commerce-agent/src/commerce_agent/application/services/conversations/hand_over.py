@@ -3,9 +3,9 @@
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.message_store import MessageResolution
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
-from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.return_to_ai import schedule_return_to_ai
 from commerce_agent.application.services.notifications.order_placed import announce_placed
 from commerce_agent.application.unit_of_work import UnitOfWork

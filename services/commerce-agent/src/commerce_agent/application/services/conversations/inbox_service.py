@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.message_store import MessageResolution
-from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.participants import ensure_participant
 from commerce_agent.application.services.conversations.return_to_ai import (
     return_conversation,

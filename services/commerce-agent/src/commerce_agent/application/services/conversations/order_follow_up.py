@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.order_placed import announce_placed
 from commerce_agent.application.tasks.orders import FOLLOW_UP_DELAY

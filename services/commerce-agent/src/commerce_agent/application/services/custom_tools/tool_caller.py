@@ -8,8 +8,8 @@ from uuid import UUID, uuid5
 
 import orjson
 
-from commerce_agent.application.ports.shop_agent import EffectKey
-from commerce_agent.application.ports.tool_endpoints import ToolEndpoints, ToolResponse
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
+from commerce_agent.application.ports.turns.tool_endpoints import ToolEndpoints, ToolResponse
 from commerce_agent.application.services.custom_tools.tool_service import (
     AUTH_COLUMN,
     SECRET_COLUMN,

@@ -7,8 +7,8 @@ from typing import Final
 from urllib.parse import urlsplit
 from uuid import UUID
 
-from commerce_agent.application.ports.tool_endpoints import ToolEndpoints
-from commerce_agent.application.ports.webhook_secrets import ROTATION_OVERLAP
+from commerce_agent.application.ports.turns.tool_endpoints import ToolEndpoints
+from commerce_agent.application.ports.webhooks.secrets import ROTATION_OVERLAP
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.custom_tool import (

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 import orjson
 
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer, SameCustomer
 from commerce_agent.domain.services.optimistic_lock import expect_version

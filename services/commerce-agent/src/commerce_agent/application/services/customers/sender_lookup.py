@@ -1,6 +1,6 @@
 """Resolves WhatsApp addresses to a customer."""
 
-from commerce_agent.application.ports.intake import IncomingChat
+from commerce_agent.application.ports.inbound.intake import IncomingChat
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.alias_rules import PHONE_SUFFIX

@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any, Final
 
-from commerce_agent.application.ports.shop_agent import EffectKey
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.discounts.voucher_uses import apply_voucher
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order

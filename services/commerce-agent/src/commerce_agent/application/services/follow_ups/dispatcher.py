@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.services.follow_ups.sending import queue_follow_up
 from commerce_agent.application.services.follow_ups.stock_requests import is_in_stock
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory

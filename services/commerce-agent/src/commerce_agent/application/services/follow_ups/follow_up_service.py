@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 from functools import partial
 from typing import Final
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.services.follow_ups.sending import fill_template, queue_follow_up
 from commerce_agent.application.services.notifications.proactive import (
     customer_values,

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from commerce_agent.application.ports.send_store import SendKind
+from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.notifications.proactive import (
     customer_values,
     queue_proactive,

@@ -2,8 +2,8 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.shop_agent import Effect, journal_step_for
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.notifications.send import respect_opt_out
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.follow_up import FollowUp

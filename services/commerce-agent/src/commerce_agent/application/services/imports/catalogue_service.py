@@ -6,7 +6,12 @@ from typing import BinaryIO
 
 import orjson
 
-from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
+from commerce_agent.application.ports.imports.sheets import (
+    RowBatches,
+    SheetFiles,
+    SheetFormat,
+    Value,
+)
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
 from commerce_agent.application.services.imports.catalogue_writer import COLUMNS, CatalogueWriter

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 import orjson
 
-from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.field_names import (
     Columns,
     MissingCell,

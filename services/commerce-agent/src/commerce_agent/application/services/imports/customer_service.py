@@ -4,7 +4,12 @@ from collections.abc import AsyncIterator, Callable
 from dataclasses import dataclass
 from typing import BinaryIO, Final
 
-from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
+from commerce_agent.application.ports.imports.sheets import (
+    RowBatches,
+    SheetFiles,
+    SheetFormat,
+    Value,
+)
 from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.imports.customer_writer import COLUMNS, CustomerWriter

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
-from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.catalogue_writer import RepeatedRow
 from commerce_agent.application.services.imports.field_names import (
     Columns,

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Final
 
-from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import Row, Rows
 from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_keyword, read_text

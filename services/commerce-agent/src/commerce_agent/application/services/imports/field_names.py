@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Self, TypeAlias
 
-from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.layouts import Layout, split_aliases
 from commerce_agent.application.services.imports.report import RowError

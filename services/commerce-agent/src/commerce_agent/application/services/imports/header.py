@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import islice, zip_longest
 from typing import Final
 
-from commerce_agent.application.ports.sheets import UnreadableFile
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.columns import Column, detect_layout, match_columns
 from commerce_agent.application.services.imports.layouts import Layout
 from commerce_agent.application.services.imports.options import (

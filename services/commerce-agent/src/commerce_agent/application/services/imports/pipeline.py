@@ -6,7 +6,7 @@ It touches no database. Its rows have the column names and plain values of our o
 from collections.abc import Callable, Iterable, Sequence
 from itertools import takewhile
 
-from commerce_agent.application.ports.sheets import SheetRow, UnreadableFile
+from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.customers import customer_rows
 from commerce_agent.application.services.imports.header import (
     Header,

@@ -8,7 +8,7 @@ from typing import Final
 
 import orjson
 
-from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.layouts import PRODUCTS, SHOPIFY, WOOCOMMERCE
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.application.services.imports.product_numbers import ProductNumbers

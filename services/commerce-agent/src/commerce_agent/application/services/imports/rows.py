@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Final, TypeVar
 
-from commerce_agent.application.ports.sheets import SheetRow
+from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.columns import Column, choose_columns
 from commerce_agent.application.services.imports.header import Header
 from commerce_agent.application.services.imports.layouts import SHOPEE

@@ -7,7 +7,7 @@ from enum import StrEnum
 from itertools import islice
 from typing import Final, Protocol, TypeAlias
 
-from commerce_agent.application.ports.sheets import Sheet, SheetRow
+from commerce_agent.application.ports.imports.sheets import Sheet, SheetRow
 from commerce_agent.application.services.imports.report import FileReport, RowError
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.kernel.errors import DomainError, Unavailable

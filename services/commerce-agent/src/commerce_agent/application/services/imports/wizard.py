@@ -14,7 +14,7 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.import_store import (
+from commerce_agent.application.ports.imports.import_store import (
     ImportFailure,
     ImportRun,
     ImportState,

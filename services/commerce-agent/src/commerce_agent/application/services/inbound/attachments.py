@@ -5,8 +5,8 @@ from datetime import timedelta
 from typing import Any, Final
 from uuid import UUID
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.channel_files import ChannelFiles, FileGone
+from commerce_agent.application.ports.channels.files import ChannelFiles, FileGone
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.services.payments.proofs import take_proof
 from commerce_agent.application.tasks.attachments import removal_task, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from commerce_agent.application.ports.inbox import ReceivedEvent
-from commerce_agent.application.ports.message_store import (
+from commerce_agent.application.ports.conversations.message_store import (
     MessageResolution,
     NewMessage,
     StoredMessage,
 )
+from commerce_agent.application.ports.inbound.inbox import ReceivedEvent
 from commerce_agent.application.services.conversations.out_of_hours import send_out_of_hours_reply
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
 from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer

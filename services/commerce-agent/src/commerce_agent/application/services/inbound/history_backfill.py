@@ -9,8 +9,8 @@ import orjson
 import structlog
 
 from commerce_agent.application.handlers.wa_message_handler import read_phone
-from commerce_agent.application.ports.channel_history import GapRepair
-from commerce_agent.application.ports.channel_server import (
+from commerce_agent.application.ports.channels.history import GapRepair
+from commerce_agent.application.ports.channels.server import (
     ChannelServer,
     ChannelServers,
     NoHistory,

@@ -3,7 +3,10 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from commerce_agent.application.ports.message_store import MessageResolution, NewMessage
+from commerce_agent.application.ports.conversations.message_store import (
+    MessageResolution,
+    NewMessage,
+)
 from commerce_agent.application.services.inbound.marketing_consent import apply_marketing_keyword
 from commerce_agent.application.services.inbound.opt_out import apply_opt_out_keyword
 from commerce_agent.application.services.inbound.ratings import (

@@ -3,7 +3,7 @@
 from datetime import datetime
 from uuid import uuid5
 
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer

@@ -4,9 +4,15 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from commerce_agent.application.ports.message_store import MessageResolution, StoredMessage
-from commerce_agent.application.ports.out_of_order_events import OutOfOrderEvent, OutOfOrderKind
-from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.ports.conversations.message_store import (
+    MessageResolution,
+    StoredMessage,
+)
+from commerce_agent.application.ports.inbound.out_of_order_events import (
+    OutOfOrderEvent,
+    OutOfOrderKind,
+)
+from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.inbound.customer_messages import schedule_turn
 from commerce_agent.application.services.inbound.out_of_order_events import (
     reaction_from_json,

@@ -3,15 +3,15 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from commerce_agent.application.ports.inbox import ReceivedEvent
-from commerce_agent.application.ports.message_store import (
+from commerce_agent.application.ports.conversations.message_store import (
     AUTOMATIC,
     THROUGH_API,
     MessageResolution,
     NewMessage,
 )
-from commerce_agent.application.ports.send_store import EchoedSend
-from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.ports.conversations.send_store import EchoedSend
+from commerce_agent.application.ports.inbound.inbox import ReceivedEvent
+from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.return_to_ai import schedule_return_to_ai
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
 from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer

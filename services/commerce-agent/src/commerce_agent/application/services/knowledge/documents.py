@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 from uuid import UUID
 
-from commerce_agent.application.ports.documents import Document, DocumentReader
+from commerce_agent.application.ports.knowledge.documents import Document, DocumentReader
 from commerce_agent.application.services.knowledge.knowledge_service import index_entry
 from commerce_agent.application.tasks.knowledge import read_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -1,6 +1,6 @@
 """The approved template that replaces an order notification outside the 24-hour window."""
 
-from commerce_agent.application.ports.send_store import MessagePart
+from commerce_agent.application.ports.conversations.send_store import MessagePart
 from commerce_agent.application.services.notifications.proactive import template_part
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from commerce_agent.application.ports.qr_images import qr_image_path
+from commerce_agent.application.ports.payments.qr_images import qr_image_path
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text

@@ -1,6 +1,6 @@
 """Notifies a customer that their order is placed when the AI's reply does not."""
 
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation

@@ -7,7 +7,7 @@ from typing import Final
 from uuid import UUID, uuid5
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.restore_gap import RestoreGap
 from commerce_agent.application.services.notifications.fallback import find_fallback
 from commerce_agent.application.services.notifications.proactive import customer_values

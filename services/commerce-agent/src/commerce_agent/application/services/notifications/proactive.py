@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import datetime
 
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.services.notifications.send import split_into_parts
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation

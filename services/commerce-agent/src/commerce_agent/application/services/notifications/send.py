@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut

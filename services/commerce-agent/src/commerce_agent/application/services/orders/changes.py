@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks.payments import check_task

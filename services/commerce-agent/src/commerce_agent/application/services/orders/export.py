@@ -6,7 +6,12 @@ from datetime import datetime
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
+from commerce_agent.application.ports.imports.sheets import (
+    RowBatches,
+    SheetFiles,
+    SheetFormat,
+    Value,
+)
 from commerce_agent.application.queries.order_overview import (
     OrderFilter,
     OrderOverview,

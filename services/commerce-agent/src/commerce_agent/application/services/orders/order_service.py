@@ -6,7 +6,7 @@ from datetime import datetime
 from functools import partial
 from typing import Final
 
-from commerce_agent.application.ports.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.discounts.voucher_uses import take_voucher_use
 from commerce_agent.application.services.orders.changes import (
     PLATFORM,

@@ -3,8 +3,8 @@
 import secrets
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.payment_accounts import PaymentGateways
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.accounts import PaymentGateways
+from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     ProviderRefused,
     ProviderUnavailable,

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from itertools import chain, count
 
-from commerce_agent.application.ports.payment_gateway import AccountRefused
+from commerce_agent.application.ports.payments.gateway import AccountRefused
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.application.ports.payment_accounts import AccountKeys
+from commerce_agent.application.ports.payments.accounts import AccountKeys
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import PaymentAccountId

@@ -2,7 +2,7 @@
 
 from datetime import datetime
 
-from commerce_agent.application.ports.payment_gateway import PaymentItem, PaymentPage
+from commerce_agent.application.ports.payments.gateway import PaymentItem, PaymentPage
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Final
 
-from commerce_agent.application.ports.payment_gateway import Notification, TransactionStatus
+from commerce_agent.application.ports.payments.gateway import Notification, TransactionStatus
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order

@@ -8,7 +8,7 @@ status of a transaction is used only if it can be tied to the payment.
 from collections.abc import Sequence
 from dataclasses import replace
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     PageCancellation,
     PaymentGateway,
     ProviderRefused,

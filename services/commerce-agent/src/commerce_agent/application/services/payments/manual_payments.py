@@ -5,8 +5,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 
-from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
-from commerce_agent.application.ports.payment_record import ProviderOperation
+from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
+from commerce_agent.application.ports.payments.record import ProviderOperation
 from commerce_agent.application.services.discounts.voucher_uses import retake_voucher_use
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,

@@ -7,7 +7,7 @@ number of times: money is counted once, and only the provider's own reversal und
 from dataclasses import dataclass
 from datetime import datetime
 
-from commerce_agent.application.ports.payment_gateway import TransactionState, TransactionStatus
+from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
 from commerce_agent.application.services.discounts.voucher_uses import retake_voucher_use
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,

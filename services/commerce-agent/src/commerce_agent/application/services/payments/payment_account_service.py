@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from itertools import chain, count
 
-from commerce_agent.application.ports.payment_accounts import AccountKeys
+from commerce_agent.application.ports.payments.accounts import AccountKeys
 from commerce_agent.application.services.payments.account_secrets import (
     SECRET_KEY,
     WEBHOOK_SECRET,

@@ -6,13 +6,13 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.application.ports.payment_accounts import PaymentGateways
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.accounts import PaymentGateways
+from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     ProviderRefused,
     ProviderUnavailable,
 )
-from commerce_agent.application.ports.shop_agent import EffectKey
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.payments.escalations import (
     escalate_missing_account,
     resolve_refunded,

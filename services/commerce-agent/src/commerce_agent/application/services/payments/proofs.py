@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.ports.message_store import PendingAttachment
+from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.services.payments.escalations import escalate_sold_out_proof
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.tasks.orders import expiry_task

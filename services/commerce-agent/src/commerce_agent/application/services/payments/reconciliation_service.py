@@ -6,14 +6,14 @@ from typing import Final
 
 import structlog
 
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     ProviderRefused,
     ProviderUnavailable,
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.application.ports.reconciliations import Difference, PaymentSnapshot
+from commerce_agent.application.ports.payments.reconciliations import Difference, PaymentSnapshot
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks.payments import reconcile_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory

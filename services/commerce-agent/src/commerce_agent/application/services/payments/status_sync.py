@@ -11,8 +11,8 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.payment_accounts import PaymentGateways
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.payments.accounts import PaymentGateways
+from commerce_agent.application.ports.payments.gateway import (
     MIN_PAGE_LIFETIME,
     AccountRefused,
     PaymentGateway,
@@ -23,10 +23,10 @@ from commerce_agent.application.ports.payment_gateway import (
     TransactionStatus,
     VirtualAccountRefund,
 )
-from commerce_agent.application.ports.payment_record import ProviderOperation
-from commerce_agent.application.ports.qr_images import QrImages
-from commerce_agent.application.ports.shop_agent import EffectKey
+from commerce_agent.application.ports.payments.qr_images import QrImages
+from commerce_agent.application.ports.payments.record import ProviderOperation
 from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.payments.checkout_page import payment_page
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,

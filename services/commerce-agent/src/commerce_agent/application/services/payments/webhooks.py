@@ -3,9 +3,9 @@
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from commerce_agent.application.ports.inbox import InboxState, ReceivedEvent
-from commerce_agent.application.ports.payment_accounts import PaymentGateways
-from commerce_agent.application.ports.payment_gateway import (
+from commerce_agent.application.ports.inbound.inbox import InboxState, ReceivedEvent
+from commerce_agent.application.ports.payments.accounts import PaymentGateways
+from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     Notification,
     ProviderRefused,

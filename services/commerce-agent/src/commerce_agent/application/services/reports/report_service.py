@@ -10,8 +10,13 @@ from typing import Any, Final, TypeVar
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
+from commerce_agent.application.ports.imports.sheets import (
+    RowBatches,
+    SheetFiles,
+    SheetFormat,
+    Value,
+)
 from commerce_agent.application.ports.report_totals import Metric, ReportTotals
-from commerce_agent.application.ports.sheets import RowBatches, SheetFiles, SheetFormat, Value
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
 from commerce_agent.application.services.reports.bill_figures import (

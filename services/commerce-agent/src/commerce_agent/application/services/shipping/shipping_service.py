@@ -11,7 +11,7 @@ from commerce_agent.application.ports.couriers import (
     CouriersUnavailable,
     Parcel,
 )
-from commerce_agent.application.ports.shop_agent import EffectKey
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.shipping.order_terms import Item, weigh
 from commerce_agent.application.services.shipping.settings import DeliverySettings
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory

@@ -5,7 +5,7 @@ from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.application.ports.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.conversations.participants import ensure_participant
 from commerce_agent.application.services.notifications.send import notify

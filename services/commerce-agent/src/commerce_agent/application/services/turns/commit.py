@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
-from commerce_agent.application.ports.shop_agent import Draft
-from commerce_agent.application.ports.turn_store import TurnOutcome
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.turns.shop_agent import Draft
+from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext

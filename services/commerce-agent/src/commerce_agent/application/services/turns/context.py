@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.application.ports.message_store import PendingMessage
-from commerce_agent.application.ports.prompt_cache import CachedHistory
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.conversations.message_store import PendingMessage
+from commerce_agent.application.ports.turns.prompt_cache import CachedHistory
+from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     Draft,
     DraftDiscardedStep,
@@ -16,8 +16,8 @@ from commerce_agent.application.ports.shop_agent import (
     ShopInfo,
     Turn,
 )
-from commerce_agent.application.ports.turn_snapshot import TurnSnapshot
-from commerce_agent.application.ports.turn_store import JournalEntry
+from commerce_agent.application.ports.turns.snapshot import TurnSnapshot
+from commerce_agent.application.ports.turns.store import JournalEntry
 from commerce_agent.application.services.turns.journal import step_after
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     DraftRejectedStep,
     EffectKey,
     Fenced,
@@ -12,7 +12,7 @@ from commerce_agent.application.ports.shop_agent import (
     ToolRequest,
     ToolResultStep,
 )
-from commerce_agent.application.ports.turn_store import JournalEntry
+from commerce_agent.application.ports.turns.store import JournalEntry
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease

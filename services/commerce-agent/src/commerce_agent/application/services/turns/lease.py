@@ -12,7 +12,7 @@ from typing import TypeVar
 
 import structlog
 
-from commerce_agent.application.ports.shop_agent import Fenced
+from commerce_agent.application.ports.turns.shop_agent import Fenced
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from shared.kernel.errors import Unavailable

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import timedelta
 
-from commerce_agent.application.ports.turn_snapshot import TurnSnapshot
+from commerce_agent.application.ports.turns.snapshot import TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.services.turn_rules import MAX_MESSAGE_AGE, MAX_REPLIES_PER_WINDOW
 from llm_worker.domain.entities.llm_budget import LLMBudgetSpent

@@ -1,6 +1,6 @@
 """Hand-over to staff when the shop's models are misconfigured."""
 
-from commerce_agent.application.ports.shop_agent import AgentMisconfigured
+from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork

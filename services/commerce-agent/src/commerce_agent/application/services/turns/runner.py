@@ -6,9 +6,9 @@ from dataclasses import dataclass
 import structlog
 from structlog.contextvars import bound_contextvars
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.send_store import MessagePart, SendKind
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.turns.shop_agent import (
     AgentMisconfigured,
     AgentUnavailable,
     Draft,

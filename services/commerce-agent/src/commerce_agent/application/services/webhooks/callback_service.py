@@ -13,7 +13,7 @@ from typing import Final
 
 import structlog
 
-from commerce_agent.application.ports.callbacks import (
+from commerce_agent.application.ports.webhooks.callbacks import (
     Callback,
     CallbackSender,
     CallbackSubject,

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.services.conversations.conversation_service import (
     queue_staff_reply,
 )

@@ -8,7 +8,7 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.template_catalog import TemplateCatalog
+from commerce_agent.application.ports.channels.template_catalog import TemplateCatalog
 from commerce_agent.application.tasks.whatsapp_templates import template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel

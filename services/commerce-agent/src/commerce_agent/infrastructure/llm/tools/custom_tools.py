@@ -7,7 +7,11 @@ from uuid import UUID
 
 import orjson
 
-from commerce_agent.application.ports.shop_agent import JournalStep, ToolRequest, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import (
+    JournalStep,
+    ToolRequest,
+    ToolResultStep,
+)
 from commerce_agent.domain.value_objects.custom_tool import PREFIX, CustomTool
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import func, select, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.channel_history import GapRepair
+from commerce_agent.application.ports.channels.history import GapRepair
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.tables import channels
 

@@ -8,8 +8,8 @@ from sqlalchemy import Row, and_, case, exists, func, literal, or_, select, text
 from sqlalchemy.dialects.postgresql import JSONB, insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.channel_files import FileReference
-from commerce_agent.application.ports.message_store import (
+from commerce_agent.application.ports.channels.files import FileReference
+from commerce_agent.application.ports.conversations.message_store import (
     AUTOMATIC,
     THROUGH_API,
     MessageResolution,

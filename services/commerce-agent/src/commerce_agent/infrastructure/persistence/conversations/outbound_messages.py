@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import func, or_, select, text, update
 from sqlalchemy.dialects.postgresql import JSONB
 
-from commerce_agent.application.ports.send_store import (
+from commerce_agent.application.ports.conversations.send_store import (
     EchoedSend,
     MessagePart,
     SendKind,

@@ -7,7 +7,7 @@ from uuid import UUID
 from pydantic import TypeAdapter
 from sqlalchemy import ColumnElement, delete, func, insert, select, update
 
-from commerce_agent.application.ports.import_store import (
+from commerce_agent.application.ports.imports.import_store import (
     LIFETIME,
     MAX_SILENCE,
     ImportFailure,

@@ -4,7 +4,7 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from commerce_agent.application.ports.knowledge_index import (
+from commerce_agent.application.ports.knowledge.index import (
     LexicalMatches,
     PassageKey,
     StoredPassage,

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
 
-from commerce_agent.application.ports.reconciliations import Reconciliation
+from commerce_agent.application.ports.payments.reconciliations import Reconciliation
 from commerce_agent.application.queries.page import (
     Page,
     decode_cursor,

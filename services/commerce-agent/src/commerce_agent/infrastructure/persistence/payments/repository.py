@@ -8,8 +8,8 @@ from typing import Any
 from sqlalchemy import Select, func, insert, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.payment_gateway import TransactionStatus
-from commerce_agent.application.ports.payment_record import ProviderOperation
+from commerce_agent.application.ports.payments.gateway import TransactionStatus
+from commerce_agent.application.ports.payments.record import ProviderOperation
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
 from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId

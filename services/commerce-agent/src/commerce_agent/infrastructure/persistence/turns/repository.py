@@ -8,13 +8,13 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
     JournalStep,
     ModelResponseStep,
     ToolResultStep,
 )
-from commerce_agent.application.ports.turn_store import JournalEntry, OpenTurn, TurnOutcome
+from commerce_agent.application.ports.turns.store import JournalEntry, OpenTurn, TurnOutcome
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from commerce_agent.infrastructure.persistence.tables import turn_steps, turns

@@ -8,15 +8,15 @@ from uuid import UUID
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.message_store import PendingMessage
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.conversations.message_store import PendingMessage
+from commerce_agent.application.ports.turns.shop_agent import (
     CustomerInfo,
     HistoryMessage,
     PendingRecap,
     Question,
 )
-from commerce_agent.application.ports.turn_snapshot import TurnSnapshot
-from commerce_agent.application.ports.turn_store import OpenTurn
+from commerce_agent.application.ports.turns.snapshot import TurnSnapshot
+from commerce_agent.application.ports.turns.store import OpenTurn
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.broadcasts.texts import broadcast_note
 from commerce_agent.domain.services.intents.shop_questions import (

@@ -12,7 +12,7 @@ import structlog
 from sqlalchemy import Integer, Row, Text, bindparam, text
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
-from commerce_agent.application.ports.callbacks import (
+from commerce_agent.application.ports.webhooks.callbacks import (
     GONE,
     Callback,
     CallbackResult,

@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.payment_gateway import AccountRefused, ProviderRefused
+from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.refund_shares import quote_refund, refundable

@@ -6,7 +6,7 @@ from typing import Annotated, Final, Literal
 from fastapi import Depends, Query
 from starlette.responses import Response
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.application.services.payments.manual_payments import can_reverse
 from commerce_agent.domain.services.order_changes import is_changeable

@@ -6,7 +6,7 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import HTMLResponse, Response
 
-from commerce_agent.application.ports.payment_gateway import AccountRefused, ProviderRefused
+from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of

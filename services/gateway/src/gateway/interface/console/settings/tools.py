@@ -9,7 +9,7 @@ import orjson
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.tool_endpoints import ToolFailure
+from commerce_agent.application.ports.turns.tool_endpoints import ToolFailure
 from commerce_agent.domain.services.custom_tools.schema import BadToolArguments, BadToolSchema
 from commerce_agent.domain.value_objects.custom_tool import (
     DEFAULT_TIMEOUT_SECONDS,

@@ -7,7 +7,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.webhook_endpoints import (
+from commerce_agent.application.ports.webhooks.endpoints import (
     BadWebhookUrl,
     EndpointChanges,
     EndpointRow,

@@ -7,7 +7,7 @@ from typing import Annotated, Final, Literal
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.payment_gateway import AccountRefused
+from commerce_agent.application.ports.payments.gateway import AccountRefused
 from commerce_agent.domain.entities.payment_account import BadPaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider

@@ -6,7 +6,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import StreamingResponse
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod

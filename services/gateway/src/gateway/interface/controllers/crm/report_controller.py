@@ -8,7 +8,7 @@ from typing import Annotated, Any, Final
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.reports import bill_figures, figures
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.period import Interval

@@ -6,7 +6,7 @@ from typing import Annotated, TypeAlias
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
 
-from commerce_agent.application.ports.sheets import SheetFormat
+from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping

@@ -6,7 +6,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Response
 
-from commerce_agent.application.ports.webhook_endpoints import (
+from commerce_agent.application.ports.webhooks.endpoints import (
     EndpointChanges,
     EndpointRow,
 )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Protocol, TypeAlias
 
-from commerce_agent.application.ports.knowledge_index import PassageKey
+from commerce_agent.application.ports.knowledge.index import PassageKey
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import TenantId
 

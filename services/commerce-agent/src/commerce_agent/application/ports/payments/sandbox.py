@@ -10,7 +10,7 @@ from enum import StrEnum
 from typing import Protocol
 from uuid import UUID
 
-from commerce_agent.application.ports.payment_gateway import PaymentItem, PaymentPage
+from commerce_agent.application.ports.payments.gateway import PaymentItem, PaymentPage
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.ids import TenantId

@@ -4,7 +4,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Protocol
 
-from commerce_agent.application.ports.payment_gateway import TransactionStatus
+from commerce_agent.application.ports.payments.gateway import TransactionStatus
 from commerce_agent.domain.value_objects.ids import PaymentId
 
 

@@ -4,14 +4,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
-from commerce_agent.application.ports.message_store import PendingMessage
-from commerce_agent.application.ports.shop_agent import (
+from commerce_agent.application.ports.conversations.message_store import PendingMessage
+from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
     CustomerInfo,
     HistoryMessage,
     PendingRecap,
 )
-from commerce_agent.application.ports.turn_store import OpenTurn
+from commerce_agent.application.ports.turns.store import OpenTurn
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.tenant import Tenant
 

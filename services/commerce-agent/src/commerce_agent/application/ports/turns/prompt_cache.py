@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from typing import Protocol
 
-from commerce_agent.application.ports.shop_agent import HistoryMessage
+from commerce_agent.application.ports.turns.shop_agent import HistoryMessage
 from shared.kernel.ids import ConversationId, TenantId
 
 

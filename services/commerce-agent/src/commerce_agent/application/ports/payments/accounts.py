@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from commerce_agent.application.ports.payment_gateway import PaymentGateway
+from commerce_agent.application.ports.payments.gateway import PaymentGateway
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider

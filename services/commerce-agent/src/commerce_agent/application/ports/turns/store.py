@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Protocol
 
-from commerce_agent.application.ports.shop_agent import AnyHandle, JournalStep, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import AnyHandle, JournalStep, ToolResultStep
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
 from shared.kernel.ids import ConversationId

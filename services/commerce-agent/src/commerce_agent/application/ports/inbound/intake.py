@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Protocol
 
-from commerce_agent.application.ports.inbox import ReceivedEvent
+from commerce_agent.application.ports.inbound.inbox import ReceivedEvent
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from shared.kernel.ids import ChannelId, InboxId
