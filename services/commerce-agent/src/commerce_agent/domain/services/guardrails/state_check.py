@@ -6,16 +6,18 @@ unpaid payment or an unplaced order that fits no predicate must still be recogni
 """
 
 import re
-from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from enum import Enum, auto
 from itertools import islice
 
+from commerce_agent.domain.services.guardrails.basket_check import (
+    basket_contradiction,
+    is_about_basket,
+)
 from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.clauses import Clause
 from commerce_agent.domain.services.guardrails.evidence import Evidence
-from commerce_agent.domain.services.guardrails.mentions import full_name
+from commerce_agent.domain.services.guardrails.hand_over_check import hand_over_contradiction
 from commerce_agent.domain.services.guardrails.payment_claims import (
     awaits_confirmation,
     denies_debt,
@@ -26,9 +28,14 @@ from commerce_agent.domain.services.guardrails.payment_claims import (
 from commerce_agent.domain.services.guardrails.payment_words import THANKS
 from commerce_agent.domain.services.guardrails.reading import Range, Reading, within
 from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
-from commerce_agent.domain.services.guardrails.vocabulary import DONE, MONEY, NOT, STAFF, words
+from commerce_agent.domain.services.guardrails.subjects import (
+    NOUNS,
+    Subject,
+    asked_about,
+    subject_of,
+)
+from commerce_agent.domain.services.guardrails.vocabulary import DONE, HAPPENED, NOT, PAST, words
 from commerce_agent.domain.value_objects.facts import (
-    STAFF_NOTIFIED,
     AmountFact,
     AmountRole,
     FactKind,
@@ -36,46 +43,17 @@ from commerce_agent.domain.value_objects.facts import (
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 
-_NOT_HANDED_OVER = "nobody was called; call hand_over_to_human, or only offer it"
 _READS_AS_PAID = (
     "This could be read as a confirmed payment; say plainly that it has not arrived, or how to pay"
 )
 
 
-class _Subject(Enum):
-    MONEY = auto()
-    ORDER = auto()
-    OTHER = auto()
-
-
 _MAX_MATCHES = 8
-_START = Range(0, 0)
-_NOUNS = {
-    _Subject.OTHER: words(
-        r"""(?:bukti|link|tautan|cara|metode|batas|info\w*|kode|halaman)(?:nya)?
-            (?:\s(?:transfer|tf|pembayaran|bayar|pesanan)\w*)?
-        | (?:payment|transfer|order)\s(?:link|page|methods?|proof|receipt|summary|details)
-        | proof\sof\s\w+ | (?:alamat|catatan|nama|foto|gambar|lokasi|ringkasan|pesan|tiket)(?:nya)?
-        | (?:keluhan|komplain|permintaan|laporan|masukan|data|nomor)(?:nya)? | complaint | request
-        | bud?get\w* | bujet\w* | anggaran\w*
-        | screenshot | address | message | note | link | photo | picture | location | ticket"""
-    ),
-    _Subject.MONEY: words(rf"{MONEY.pattern} | ¤+"),
-    _Subject.ORDER: words(
-        r"""pesanan\w* | order\w* | paket\w* | barang\w* | kiriman\w* | kurir\w* | driver\w*
-        | parcel | package | courier | purchase | checkout\w*"""
-    ),
-}
-_HAPPENED = words(
-    rf"""{DONE.pattern} | sedang | lagi | lg | ter(?:konfirmasi|verifikasi|kirim|catat) | status\w*
-    | ha(?:s|ve) | \w+'(?:ve|s|re) | is | are | was | were | been | already | just | I | we"""
-)
 _IN_GENERAL = words(
     r"""lewat | via | melalui | pakai | setiap | tiap | hanya | tunai | dalam\s\d+ | cash
     | otomatis | automatically | by | within | every | daily | only | usually | upfront
     | in\sadvance | on\sdelivery | at\spick\w*"""
 )
-_PAST = words(rf"{DONE.pattern} | ha(?:s|ve) | \w+'ve | was | were | already | got | went | came")
 _SUCCEEDED = r"""(?:\s(?:kakak|anda|sudah|udah|telah|kami|is|was|has|been))*
     \s(?:berhasil|sukses|selesai|beres|disetujui|complete\w*|done|confirmed|successful|approved)"""
 _THANKS_FOR = r"(?:terima\s?kasih|makasih|trims|thanks?(?:\syou)?)(?:\s\w+){0,3}\s"
@@ -85,7 +63,7 @@ _THANKS_FOR = r"(?:terima\s?kasih|makasih|trims|thanks?(?:\syou)?)(?:\s\w+){0,3}
 class _Predicate:
     kind: ClaimKind
     pattern: re.Pattern[str]
-    subject: _Subject | None = None
+    subject: Subject | None = None
     """The subject that it needs, or ``None`` if it is unambiguous."""
     needs_aspect: bool = True
     """True if it is a claim only with "sudah", "sedang", "has been" and the like."""
@@ -111,7 +89,7 @@ _PREDICATES = (
     _Predicate(
         ClaimKind.REFUND,
         words(r"kembali | back(?!\sto\syou\b) | returned | reversed | reimbursed | (?:di)?ganti"),
-        _Subject.MONEY,
+        Subject.MONEY,
     ),
     _Predicate(
         ClaimKind.PAID,
@@ -140,7 +118,7 @@ _PREDICATES = (
             | (?:went|gone|came|come|made\sit)\s(?:through|in) | got(?=\s(?:it|your|the))
             | (?:I|we)\s(?:can\s)?see(?=\s(?:it|your|the|a)\b)"""
         ),
-        _Subject.MONEY,
+        Subject.MONEY,
         needs_aspect=False,
         is_default=True,
     ),
@@ -152,7 +130,7 @@ _PREDICATES = (
             | dapat | (?:ter)?catat | muncul | accepted
             | processed | done | in(?=\W*\Z) | reached"""
         ),
-        _Subject.MONEY,
+        Subject.MONEY,
     ),
     _Predicate(
         ClaimKind.CANCELLED,
@@ -161,12 +139,12 @@ _PREDICATES = (
     _Predicate(
         ClaimKind.CANCELLED,
         words(r"hangus\w* | (?:di)?(?:stop|hentikan) | void\w* | withdrawn | stopped | scrapped"),
-        _Subject.ORDER,
+        Subject.ORDER,
     ),
     _Predicate(
         ClaimKind.DELIVERED,
         words(r"sampai | tiba | diterima\s(?:di|oleh) | delivered | arrived"),
-        _Subject.ORDER,
+        Subject.ORDER,
     ),
     _Predicate(
         ClaimKind.SENT,
@@ -182,7 +160,7 @@ _PREDICATES = (
             r"""(?:di|ter)?kirim(?:kan)? | (?:di)?antar(?:kan)? | berangkat | meluncur | menuju
             | di\stangan\skurir | (?:di)?serahkan | dijemput | sent | dispatched"""
         ),
-        _Subject.ORDER,
+        Subject.ORDER,
     ),
     _Predicate(
         ClaimKind.PREPARED,
@@ -194,12 +172,12 @@ _PREDICATES = (
             | wrapped | baked | dibungkus
             | ready(?!\sto\s(?:be|confirm|order|place))"""
         ),
-        _Subject.ORDER,
+        Subject.ORDER,
     ),
     _Predicate(
         ClaimKind.ORDERED,
         words(r"dikonfirmasi | terkonfirmasi | confirmed | placed"),
-        _Subject.ORDER,
+        Subject.ORDER,
         needs_aspect=False,
     ),
     _Predicate(
@@ -210,7 +188,7 @@ _PREDICATES = (
             | (?:di)?terima(?!\s?kasih) | konfirmasi | created | received
             | (?:went|gone)\sthrough"""
         ),
-        _Subject.ORDER,
+        Subject.ORDER,
     ),
     _Predicate(
         ClaimKind.ORDERED,
@@ -247,39 +225,17 @@ _EDITED = words(
     | ¤+"""
 )
 
-_BASKET = words(r"keranjang\w* | troli | cart | basket")
-_ADDS = words(r"(?:di)?(?:masuk|tambah)(?:kan|in)? | (?:di|ter)?catat | added | put | popped")
-_INCREASES = words(r"(?:di)?tambah\w* | added")
-_NOT_IMPERATIVE = words(r"saya | aku | kami | added | di(?:masuk|tambah)kan")
-_HOLDS = re.compile(r"\b(?:ada|berisi|isinya|in|has|have|contains)\b|:\s*\S", re.IGNORECASE)
-_REMOVES = words(r"(?:di)?(?:hapus|keluarkan|kosongkan) | kosong | removed | empty | taken\sout")
-_CONNECTS = words(
-    r"""(?:di|ter)?(?:sambung|hubung|alih)(?:kan|in) | terhubung | oper
-    | (?:connect|transferr?|hand|putt?)(?:ed|ing)?\s(?:you|this)"""
-)
-_FORWARDS = words(
-    r"""(?:di)?(?:terus|sampai|lapor|info|eskalasi)(?:kan|in) | (?:di)?panggil\w*
-    | diterima | (?:di|ku)?kabari\w* | (?:di)?beri\s?tahu
-    | forwarded | notified | passed | escalated | informed | alerted | told | flagged | contacted"""
-)
-_WILL_CONTACT = words(
-    r"""(?:akan|segera)\s(?:menghubungi|menelepon)
-    | will\s(?:contact|call|reach\sout|be\sin\stouch)"""
-)
-_OFFERS = words(r"bisa | dapat | boleh | mau | can | could | would | happy\sto | like")
-_ASKS_TO_REPLY = words(r"balas | ketik | tulis | reply | type | write")
-
 
 def check_state(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
     """Yield the statements that the state of the basket, the orders or the chat contradicts."""
-    subject = next(filter(None, map(_asked_about, evidence.facts.customer[:-4:-1])), None)
+    subject = next(filter(None, map(asked_about, evidence.facts.customer[:-4:-1])), None)
     if subject is None and any(each.status is _S.CONFIRMED for each in evidence.facts.orders):
-        subject = _Subject.MONEY
+        subject = Subject.MONEY
     for clause in reply.clauses:
-        if reason := _hand_over(reply, clause, evidence):
+        if reason := hand_over_contradiction(reply, clause, evidence):
             topic = Topic.HAND_OVER
-        elif _is_about_basket(reply, clause):
-            topic, reason = Topic.BASKET, _basket(reply, clause, evidence)
+        elif is_about_basket(reply, clause):
+            topic, reason = Topic.BASKET, basket_contradiction(reply, clause, evidence)
         else:
             topic = Topic.ORDER
             reason = (
@@ -289,29 +245,12 @@ def check_state(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
             )
         if reason:
             yield Problem(FactKind.PROMISE, reply.quote(clause), reason, topic)
-        if (named := _subject(clause.text)) is not None:
+        if (named := subject_of(clause.text)) is not None:
             subject = named
 
 
-def _asked_about(message: str) -> _Subject | None:
-    """Return the subject of the customer's message. Money comes first: "ini bukti transfernya"."""
-    return _Subject.MONEY if _NOUNS[_Subject.MONEY].search(message) else _subject(message)
-
-
-def _subject(text: str, predicate: Range = _START) -> _Subject | None:
-    """Return the kind of the noun before a predicate, or else of the first one after it."""
-    nouns: list[tuple[int, _Subject]] = []
-    for kind, pattern in _NOUNS.items():
-        nouns += [(match.start(), kind) for match in pattern.finditer(text)]
-        text = pattern.sub(lambda match: " " * len(match[0]), text)
-    nouns.sort(key=lambda noun: noun[0])
-    before = [kind for at, kind in nouns if at < predicate.start]
-    # the head of "pembayaran pesanan Kakak" is its first noun
-    return next(iter(before or [kind for at, kind in nouns if at >= predicate.end]), None)
-
-
 def _order_state(
-    reply: Reading, clause: Clause, earlier: _Subject | None, evidence: Evidence
+    reply: Reading, clause: Clause, earlier: Subject | None, evidence: Evidence
 ) -> str | None:
     for predicate in _PREDICATES:
         for match in islice(predicate.pattern.finditer(clause.text), _MAX_MATCHES):
@@ -327,7 +266,7 @@ def _order_state(
 
 
 def _unclear_payment(
-    reply: Reading, clause: Clause, earlier: _Subject | None, evidence: Evidence
+    reply: Reading, clause: Clause, earlier: Subject | None, evidence: Evidence
 ) -> str | None:
     """While nothing is paid, refuse whatever could be read as a confirmation."""
     orders = _with_stated_total(reply, clause, evidence.orders_at(reply, clause))
@@ -335,8 +274,8 @@ def _unclear_payment(
     if state is None:
         return None
     is_owed = any(each.status is _S.CONFIRMED for each in orders)
-    is_implied = (_subject(clause.text) or earlier) is _Subject.MONEY and any(
-        map(_NOUNS[_Subject.MONEY].search, evidence.facts.customer[-2:])
+    is_implied = (subject_of(clause.text) or earlier) is Subject.MONEY and any(
+        map(NOUNS[Subject.MONEY].search, evidence.facts.customer[-2:])
     )
     if (
         (is_owed and denies_debt(clause))
@@ -374,30 +313,30 @@ def _is_stated(
     clause: Clause,
     predicate: _Predicate,
     match: re.Match[str],
-    earlier: _Subject | None,
+    earlier: Subject | None,
 ) -> bool:
     text = clause.text
     if not clause.is_factual(match.start() + len(match[0].split()[0])):
         return False
     if predicate.kind is ClaimKind.PAID and THANKS.search(text) and denies_payment(reply):
         return False  # "terima kasih sudah transfer, tapi dananya belum masuk"
-    if _IN_GENERAL.search(text, match.end()) and not _PAST.search(text):
+    if _IN_GENERAL.search(text, match.end()) and not PAST.search(text):
         return False  # "pembayaran diterima lewat QRIS"
-    has_aspect = _HAPPENED.search(text, 0, match.end()) is not None
+    has_aspect = HAPPENED.search(text, 0, match.end()) is not None
     if predicate.needs_aspect and not has_aspect:
         return False
-    subject = _subject(text, Range(*match.span()))
-    if subject is None and predicate.subject is _Subject.MONEY:
-        subject = _subject(match[0])  # the pattern may include its subject
+    subject = subject_of(text, Range(*match.span()))
+    if subject is None and predicate.subject is Subject.MONEY:
+        subject = subject_of(match[0])  # the pattern may include its subject
     if predicate.subject is None:
-        return subject is not _Subject.OTHER or predicate.kind is ClaimKind.PAID
-    if subject is _Subject.ORDER and predicate.subject is _Subject.MONEY:
+        return subject is not Subject.OTHER or predicate.kind is ClaimKind.PAID
+    if subject is Subject.ORDER and predicate.subject is Subject.MONEY:
         # "pesanan dan pembayarannya sudah diterima"
-        rest = _NOUNS[_Subject.OTHER].sub("", text[: match.start()]).replace("¤", "")
-        return _NOUNS[_Subject.MONEY].search(rest) is not None
+        rest = NOUNS[Subject.OTHER].sub("", text[: match.start()]).replace("¤", "")
+        return NOUNS[Subject.MONEY].search(rest) is not None
     if subject is None and has_aspect:
         if within(reply.mentions, clause):
-            subject = _Subject.ORDER
+            subject = Subject.ORDER
         elif predicate.is_default or not reply.subject_words(clause, predicate.pattern, DONE, NOT):
             subject = earlier
     return subject is predicate.subject
@@ -426,99 +365,3 @@ def _describe(orders: Sequence[OrderFact]) -> str:
         for each in orders[:3]
     )
     return "; ".join(states) or "there is no such order and no payment"
-
-
-def _is_about_basket(reply: Reading, clause: Clause) -> bool:
-    if _BASKET.search(clause.text):
-        return True
-    adds = _ADDS.search(clause.text)
-    if adds is None or _subject(clause.text.replace("¤", " ")) in (
-        _Subject.MONEY,
-        _Subject.OTHER,
-    ):
-        return False
-    is_unambiguous = adds[0].lower().endswith(("kan", "in", "added"))
-    return bool(within(reply.mentions, clause)) or (
-        is_unambiguous
-        and bool(within(reply.counts, clause) or not reply.subject_words(clause, _ADDS))
-    )
-
-
-def _basket(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
-    if removes := _REMOVES.search(clause.text):
-        return _removal(reply, clause, evidence) if clause.asserts(removes.start()) else None
-    adds = _ADDS.search(clause.text)
-    names_basket = _BASKET.search(clause.text)
-    match = adds or (names_basket and (_HOLDS.search(clause.text) or DONE.search(clause.text)))
-    if not match or not clause.asserts(match.start()):
-        return None
-    if adds and not (_HAPPENED.search(clause.text) or _NOT_IMPERATIVE.search(clause.text)):
-        return None  # an imperative: "tambahkan ke keranjang"
-    baskets = [each for each in evidence.facts.orders if each.status is _S.DRAFT]
-    orders = baskets or [each for each in evidence.facts.orders if each.status is _S.CONFIRMED]
-    lines = [line for order in orders for line in order.lines]
-    held: Counter[str] = Counter()
-    for line in lines:
-        held[line.name] += line.quantity
-    reason = "the basket holds " + (
-        ", ".join(f"{n} x {name}" for name, n in held.items()) or "nothing"
-    )
-    if not held:
-        return f"{reason}; add the products with a tool first"
-    for mention in within(reply.mentions, _with_joined(reply, clause)):
-        if (
-            not mention.is_full
-            and not mention.is_variant
-            and reply.subject_words(clause, _ADDS, _BASKET)
-        ):
-            continue
-        names = set(map(full_name, mention.products))
-        counts = [held[name] for name in names if name in held]
-        said = reply.quantity(mention) or 0
-        is_part = _INCREASES.search(clause.text) and said < sum(counts)  # 2 added to a line of 1
-        each_line = (line.quantity for line in lines if line.name in names)
-        if not counts or not (is_part or said in (0, *counts, *each_line, sum(counts))):
-            return reason
-    return None
-
-
-def _removal(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
-    """Check "sudah dihapus dari keranjang". With a count, a part of the line may remain."""
-    baskets = (each for each in evidence.facts.orders if each.status is _S.DRAFT)
-    held = {line.name for basket in baskets for line in basket.lines}
-    for mention in within(reply.mentions, clause)[:1]:
-        names = set(map(full_name, mention.products))
-        if names and names <= held and not reply.quantity(mention) and _PAST.search(clause.text):
-            return f"{min(names)} is still in the basket; remove it with a tool first"
-    return None
-
-
-def _with_joined(reply: Reading, clause: Clause) -> Range:
-    """Widen a clause over the bare names next to it: "2 donat, 1 kopi dan teh sudah masuk"."""
-    same = [each for each in reply.clauses if each.sentence == clause.sentence]
-    first = last = same.index(clause)
-
-    def is_bare(other: Clause) -> bool:
-        return not (reply.subject_words(other) or NOT.search(other.text) or other.is_question)
-
-    while first > 0 and is_bare(same[first - 1]):
-        first -= 1
-    while last + 1 < len(same) and is_bare(same[last + 1]):
-        last += 1
-    return Range(same[first].start, same[last].end)
-
-
-def _hand_over(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
-    """A hand-over ends the turn without a draft, so a draft that announces one is wrong."""
-    text = clause.text
-    if not STAFF.search(text) or clause.is_question or clause.has_condition:
-        return None
-    if match := _CONNECTS.search(text):
-        sentence = reply.words_of(reply.sentence(clause))
-        is_offer = _OFFERS.search(text, 0, match.start()) or _ASKS_TO_REPLY.search(sentence)
-        return None if is_offer or clause.denies(match.start()) else _NOT_HANDED_OVER
-    match = _FORWARDS.search(text)
-    is_forwarded = match and _PAST.search(text) and clause.asserts(match.start())
-    if is_forwarded or _WILL_CONTACT.search(text):
-        return None if STAFF_NOTIFIED in evidence.facts.values else _NOT_HANDED_OVER
-    return None

@@ -20,6 +20,12 @@ NOT = words(
 )
 DONE = words(r"sudah | udah | udh | sdh | dah | telah | berhasil | resmi | barusan | baru\ssaja")
 """The Indonesian perfective."""
+HAPPENED = words(
+    rf"""{DONE.pattern} | sedang | lagi | lg | ter(?:konfirmasi|verifikasi|kirim|catat) | status\w*
+    | ha(?:s|ve) | \w+'(?:ve|s|re) | is | are | was | were | been | already | just | I | we"""
+)
+"""Words that make a predicate a statement of fact: "sudah", "sedang", "has been"."""
+PAST = words(rf"{DONE.pattern} | ha(?:s|ve) | \w+'ve | was | were | already | got | went | came")
 MONEY = words(
     r"""pembayaran\w* | bayaran\w* | (?:ku|di)?transfer\w*(?!-proof|\s(?:data|file))
     | tf\w* | trf | uang\w* | dana(?!u)\w*
