@@ -558,9 +558,10 @@ RENAMED: dict[str, dict[str, str]] = {
         "NoticeTemplateService": "NotificationTemplateService",
     },
     "commerce_agent.application.services.orders.order_service": {
+        "TooManyUnpaidOrders": "commerce_agent.application.services.orders.transitions:TooManyUnpaidOrders",
         "OrderService.deliver_by": "set_delivery",
         "Shown": "OrderPreview",
-        "TooManyHolds": "TooManyUnpaidOrders",
+        "TooManyHolds": "commerce_agent.application.services.orders.transitions:TooManyUnpaidOrders",
     },
     "commerce_agent.application.services.orders.reservation_expiry": {
         "HoldExpiry": "ReservationExpiry",

@@ -8,7 +8,7 @@ DISCOUNTS = (
     Mutant(
         name="voucher-not-rechecked",
         breaks="everybody who saw a recap gets a voucher's last use",
-        file=f"{AGENT}/application/services/orders/order_service.py",
+        file=f"{AGENT}/application/services/orders/transitions.py",
         old="    await take_voucher_use(uow, order, at=at)\n",
         new="",
         tests=(

@@ -12,11 +12,9 @@ import pytest
 
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.catalogue.product_service import ProductService
-from commerce_agent.application.services.orders.order_service import (
-    OrderService,
-    TooManyUnpaidOrders,
-)
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
+from commerce_agent.application.services.orders.transitions import TooManyUnpaidOrders
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.entities.order import (

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.application.services.orders.order_service import cancel_order, ship_order
+from commerce_agent.application.services.orders.transitions import cancel_order, ship_order
 from commerce_agent.application.services.payments.manual_payments import (
     AlreadyPaid,
     ManualPaymentService,

@@ -5,11 +5,8 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.services.orders.order_service import (
-    CUSTOMER,
-    cancel_order,
-    open_payment,
-)
+from commerce_agent.application.services.orders.order_service import CUSTOMER
+from commerce_agent.application.services.orders.transitions import cancel_order, open_payment
 from commerce_agent.application.services.payments.escalations import escalate_to_staff
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks.orders import expiry_task, notification_task

@@ -6,8 +6,8 @@ from datetime import datetime
 
 from commerce_agent.application.services.discounts.voucher_uses import apply_voucher
 from commerce_agent.application.services.orders.items import OrderItem, add_to
-from commerce_agent.application.services.orders.order_service import confirm_order
 from commerce_agent.application.services.orders.recaps import show_order
+from commerce_agent.application.services.orders.transitions import confirm_order
 from commerce_agent.application.services.payments.method_choice import require_method
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
