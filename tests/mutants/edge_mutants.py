@@ -258,7 +258,7 @@ DOORS = (
             "tests/unit/shared/security/test_crypto.py"
             "::test_moved_to_another_place_it_does_not_open",
         ),
-        says="DID NOT RAISE Undecipherable",
+        says="DID NOT RAISE DecryptionFailed",
     ),
     Mutant(
         name="draft-not-checked",
