@@ -138,7 +138,7 @@ class QueueHop:
             "What dominates: round trips, that is system calls and wake-ups of the database's "
             "processes. What comes or ends at the same moment shares one statement; 'alone' is "
             "each in a unit of work: twice three round trips and a share of a claim. With RabbitMQ "
-            "only work that finds no free worker passes the broker. 'thinnest' is a row per "
+            "every task is also announced through the broker. 'thinnest' is a row per "
             "message in a transaction of its own, one statement to insert and one to "
             "delete; aio-pika keeps no row and cannot commit work and message together."
         )

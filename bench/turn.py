@@ -42,6 +42,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, TurnI
 from commerce_agent.infrastructure.llm import crm_langgraph_runner
 from commerce_agent.infrastructure.llm.conversation_messages import build_messages
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
+from commerce_agent.infrastructure.llm.draft_check import DraftCheck
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import LLMConfig
@@ -81,17 +82,17 @@ STAGES = (
     (ModelCaller, "call_recorded", "model"),
     (ToolCalls, "_run", "tools"),
     (TurnJournal, "_write", "journal"),
-    (crm_langgraph_runner, "check_draft", "check"),
+    (DraftCheck, "problems", "check"),
     (TurnRun, "_commit", "commit"),
 )
 BESIDE_THE_GRAPH = (
     (crm_langgraph_runner, "build_messages", "prompt"),
     (ModelCaller, "call_recorded", "resilience"),
     (PreparedModel, "ask", REST),
-    (crm_langgraph_runner, "check_draft", "check"),
+    (DraftCheck, "problems", "check"),
     (crm_langgraph_runner, "to_whatsapp", "check"),
 )
-"""What of our agent the usual one has nothing of. The model is asked within the graph, as there."""
+"""The parts of our agent that the usual one lacks. Both call the model inside the graph."""
 ORDER = ("claim", "load", "prompt", "graph", "model", "tools", "journal", "check", "commit", "rest")
 ASKED = "Halo kak, ada kopi susu?"
 

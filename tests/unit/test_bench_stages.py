@@ -1,0 +1,10 @@
+"""The turn benchmark finds its stages by name, which no type checker follows."""
+
+import pytest
+
+from bench.turn import BESIDE_THE_GRAPH, STAGES
+
+
+@pytest.mark.parametrize(("owner", "name", "stage"), [*STAGES, *BESIDE_THE_GRAPH])
+def test_every_timed_function_exists(owner, name, stage):
+    assert callable(vars(owner).get(name))
