@@ -5,6 +5,7 @@ import json
 from datetime import timedelta
 
 import pytest
+from sqlalchemy import text
 
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.retention.kinds import KINDS
@@ -16,6 +17,7 @@ from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebh
 from shared.config.settings import RetentionSettings
 from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.ids import new_id
+from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 from tests.integration.ai_platform.audit.story import ASKED, BODY, SAID
 from tests.integration.ai_platform.data.conftest import a_demo_shop, rows_of, violations
@@ -57,7 +59,7 @@ async def test_expired_data_goes_and_the_books_and_the_audit_stay(database, stor
         *("webhook_deliveries", "webhook_attempts", "removed_job_usage"),
     }
     assert after["jobs"] == after["webhook_deliveries"] == []
-    assert not any(text in str(after["turn_steps"]) for text in (ASKED, *SAID, "kopi"))
+    assert not any(said in str(after["turn_steps"]) for said in (ASKED, *SAID, "kopi"))
     assert await violations(story.db) == []
 
     await story.db.execute("UPDATE llm_usage SET tokens = tokens + 1")
@@ -203,6 +205,27 @@ async def test_two_processes_leave_recomputed_reports_unchanged(database, test_d
     assert await retention.count_expired() == NOTHING
     assert await recomputed_reports() == reports
     assert await violations(test_database) == found
+
+
+async def test_a_shop_that_another_process_has_is_left_to_it_for_the_whole_run(database, story):
+    """Two processes that each skipped single batches could both skip the same one."""
+    retention = SqlRetention(database, EVERYTHING)
+    expired = await retention.count_expired()
+    attempts = 0
+
+    class BusyAtFirst(SqlRetention):
+        async def _remove_batch(self, *batch):
+            nonlocal attempts
+            attempts += 1
+            async with Transaction(database, story.tenant) as other:
+                if attempts == 1:
+                    lock = text("SELECT pg_advisory_xact_lock(hashtextextended(:name, 0))")
+                    await other.connection.execute(lock, {"name": f"retention {story.tenant}"})
+                return await super()._remove_batch(*batch)
+
+    assert await BusyAtFirst(database, EVERYTHING).remove_expired() == 0
+    assert await retention.count_expired() == expired != NOTHING
+    await remove(database)
 
 
 @pytest.mark.usefixtures("command_server")
