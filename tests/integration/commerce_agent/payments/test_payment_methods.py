@@ -187,9 +187,17 @@ async def test_a_late_proof_for_sold_out_items_is_kept_and_staff_get_one_ticket(
 
     assert await shop.standing(order) == ("expired", 10, 9)
     assert await shop.tickets() == ["proof_sold_out"]
+
+    status = "SELECT string_agg(status, ' ') FROM tickets"
+    await shop.proofs.reject(shop.tenant_id, order.id, reason="Belum masuk", actor="Dewi")
+    assert await shop.db.fetchval(status) == "resolved"
+    assert await prove(shop, b"a third")
+    assert await shop.db.fetchval(status) == "open"
+
     await shop.orders.cancel(shop.tenant_id, rival.id, actor="Dewi")
     await shop.proofs.approve(shop.tenant_id, order.id, actor="Dewi")
     assert await shop.standing(order) == ("paid", 8, 0)
+    assert await shop.db.fetchval(status) == "resolved"
 
 
 async def test_late_proofs_reserve_no_more_orders_than_a_customer_may_hold(shop):

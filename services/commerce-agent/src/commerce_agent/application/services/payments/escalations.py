@@ -87,6 +87,11 @@ async def resolve_missing_account(uow: UnitOfWork, order: Order, *, at: datetime
     await _resolve(uow, _missing_account_key(order), at)
 
 
+async def resolve_sold_out_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Resolve the ticket that asks staff to decide on a late proof for sold-out items."""
+    await _resolve(uow, _sold_out_proof_key(order), at)
+
+
 async def resolve_refunded(
     uow: UnitOfWork, payment: Payment, *, by_hand: bool, at: datetime
 ) -> None:
@@ -162,14 +167,24 @@ async def escalate_missing_account(
 
 
 async def escalate_sold_out_proof(uow: UnitOfWork, order: Order) -> None:
-    """Open a ticket for a proof that arrived after its order expired and its stock was sold."""
+    """Open a ticket for a proof that arrived after its order expired and its stock was sold.
+
+    An order has one such ticket, which a further proof reopens.
+    """
     draft = TicketDraft.of_system(
         SystemText("proof_sold_out", {"number": order.number or ""}),
         priority=TicketPriority.HIGH,
         links=TicketLinks(customer_id=order.customer_id, order_id=order.id),
-        source_key=f"order {order.id} proof_sold_out",
+        source_key=_sold_out_proof_key(order),
     )
-    await open_ticket(uow, draft, opened_by=OPENED_BY)
+    ticket = await open_ticket(uow, draft, opened_by=OPENED_BY)
+    if ticket.status is TicketStatus.RESOLVED:
+        tenant = await uow.tenants.get(ticket.tenant_id)
+        ticket.move(TicketStatus.OPEN, actor=OPENED_BY, sla=tenant.sla, at=await uow.now())
+
+
+def _sold_out_proof_key(order: Order) -> str:
+    return f"order {order.id} proof_sold_out"
 
 
 def _missing_account_key(order: Order) -> str:

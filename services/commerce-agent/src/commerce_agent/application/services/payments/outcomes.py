@@ -11,6 +11,7 @@ from commerce_agent.application.ports.payments.gateway import TransactionState, 
 from commerce_agent.application.services.discounts.voucher_uses import retake_voucher_use
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
+    resolve_sold_out_proof,
     resolve_ticket,
 )
 from commerce_agent.application.tasks.payments import check_task
@@ -215,6 +216,7 @@ async def complete_sale(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Mark the order paid, deduct its stock, and queue checks that close its open payment pages."""
     if order.proof_at is not None:
         await uow.payment_proofs.decide(order.id, ProofStatus.CLOSED, at=at)
+        await resolve_sold_out_proof(uow, order, at=at)
     order.pay(at=at)
     if not order.fulfilment_status.is_dispatched:  # a COD order's stock left with the parcel
         await uow.stock.consume(order)

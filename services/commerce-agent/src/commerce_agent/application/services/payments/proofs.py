@@ -6,7 +6,10 @@ from datetime import timedelta
 from typing import Final
 
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
-from commerce_agent.application.services.payments.escalations import escalate_sold_out_proof
+from commerce_agent.application.services.payments.escalations import (
+    escalate_sold_out_proof,
+    resolve_sold_out_proof,
+)
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -120,6 +123,7 @@ class PaymentProofService:
             await uow.payment_proofs.decide(
                 order.id, ProofStatus.REJECTED, at=at, actor=actor, reason=reason
             )
+            await resolve_sold_out_proof(uow, order, at=at)
             if order.holds_stock:
                 await uow.tx.enqueue(expiry_task(order))
             elif held:
