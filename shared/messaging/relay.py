@@ -9,7 +9,7 @@ of relays may run.
 
 import asyncio
 import random
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -185,7 +185,7 @@ class Relay:
             ]
             if not self._after:  # otherwise only overdue tasks are announced
                 loops.append(_every(_DELAYED_SCAN_SECONDS, lambda: self.hint_ahead(channel)))
-            running = [asyncio.create_task(work) for work in loops]
+            running = [_start(work) for work in loops]
             try:
                 ended, _ = await asyncio.wait(running, return_when="FIRST_COMPLETED")
                 await next(iter(ended))
@@ -204,9 +204,7 @@ class Relay:
                     await task
                 reserved = await self._reserve()
                 if reserved.hints:
-                    publishing.append(
-                        asyncio.create_task(self._publish_next(channel, reserved, woken))
-                    )
+                    publishing.append(_start(self._publish_next(channel, reserved, woken)))
                 await sleep_until(woken, reserved.pause)
                 if self._after:  # let idle workers claim the task first
                     await asyncio.sleep(self._after.total_seconds() + _CLOCK_SKEW_SECONDS)
@@ -214,7 +212,6 @@ class Relay:
             if publishing:  # let them withdraw their unconfirmed reservations
                 await asyncio.wait(publishing, timeout=BROKER_TIMEOUT_SECONDS)
             await cancel_and_wait(publishing)
-            await asyncio.gather(*publishing, return_exceptions=True)  # failures are already logged
 
     async def _publish_next(
         self, channel: AbstractChannel, reserved: _Reserved, woken: asyncio.Event
@@ -343,6 +340,16 @@ class Relay:
             mandatory=True,
             timeout=BROKER_TIMEOUT_SECONDS,
         )
+
+
+def _start(work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+    """Start a task whose error asyncio does not log.
+
+    A closed connection fails several tasks at once, and the session reports the first error.
+    """
+    task = asyncio.create_task(work)
+    task.add_done_callback(lambda ended: ended.cancelled() or ended.exception())
+    return task
 
 
 async def _every(seconds: float, work: Callable[[], Awaitable[None]]) -> None:

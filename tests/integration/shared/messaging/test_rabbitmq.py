@@ -1,6 +1,7 @@
 """What RabbitMQ may do to hints, and that the work does not mind."""
 
 import asyncio
+import gc
 import random
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
@@ -181,6 +182,21 @@ async def test_a_sweep_gives_again_only_what_is_missing_and_the_oldest_first(
 
         await relay.sweep(channel)
         assert (await rabbitmq_server.counts(name))[0] == 4, "those of a moment ago are on the way"
+
+
+async def test_loops_that_fail_together_end_the_session_without_a_stray_traceback(
+    rabbitmq_bench, name, monkeypatch, caplog
+):
+    async def closed(*_):
+        raise aio_pika.exceptions.ChannelInvalidStateError
+
+    monkeypatch.setattr(Relay, "keep_relaying", closed)
+    monkeypatch.setattr("shared.messaging.relay._every", closed)
+    with pytest.raises(aio_pika.exceptions.ChannelInvalidStateError):
+        await a_relay(rabbitmq_bench, name)._session()
+    await asyncio.sleep(0)
+    gc.collect()
+    assert "never retrieved" not in caplog.text
 
 
 async def test_a_relay_fills_its_window_and_no_more(
