@@ -261,6 +261,8 @@ async def open_live(
     agent = ScriptedAgent()
     async with AsyncExitStack() as opened:
         log = opened.enter_context(capture_logs())
+        # pytest shows this for a failed test, whose log would otherwise be lost
+        opened.callback(lambda: print(*_problems(log), sep="\n"))  # noqa: T201
         http = await opened.enter_async_context(running(settings))
         await opened.enter_async_context(_commerce_agent(settings, agent))
         await opened.enter_async_context(_messenger(settings))
@@ -276,6 +278,10 @@ async def open_live(
             channel=channel,
             key=await an_api_key(db, tenant),
         )
+
+
+def _problems(log):
+    return [entry for entry in log if entry["log_level"] in ("warning", "error")][:100]
 
 
 _QUEUE = {

@@ -49,7 +49,8 @@ async def test_a_three_node_broker_loses_its_leader(test_database, waha):
             assert [leader_of(third, name) for name in bus.names] == [(first.name, 3)] * 2
             customers = Customers(bus.live)
             async with customers.writing(every=EVERY):
-                await until(lambda: len(waha.sent) > 3)
+                # three brokers beside other fault tests leave this process a tenth of a core
+                await until(lambda: len(waha.sent) > 3, seconds=90)
                 await asyncio.to_thread(first.kill)
                 bus.proxy.redirect(second.url)
                 written = len(customers.answers)
