@@ -74,6 +74,8 @@ async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
         assert errors == []
 
         await page.context.set_offline(True)
+        # Chromium's offline mode lets open requests finish, and any response hides the banner
+        await page.evaluate("window.stop()")
         await expect(page.locator("#offline")).to_be_visible(timeout=PATIENCE)
         await page.context.set_offline(False)
         await expect(page.locator("#offline")).to_be_hidden(timeout=PATIENCE)
