@@ -194,8 +194,8 @@ async def test_loops_that_fail_together_end_the_session_without_a_stray_tracebac
     monkeypatch.setattr("shared.messaging.relay._every", closed)
     with pytest.raises(aio_pika.exceptions.ChannelInvalidStateError):
         await a_relay(rabbitmq_bench, name)._session()
-    await asyncio.sleep(0)
-    gc.collect()
+    await asyncio.sleep(0)  # the loop drops its references to the ended tasks
+    gc.collect()  # asyncio logs an unretrieved error when its task is collected
     assert "never retrieved" not in caplog.text
 
 
