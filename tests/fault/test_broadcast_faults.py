@@ -8,13 +8,13 @@ import pytest
 from tests.support import rows
 from tests.support.fake_meta import FakeMeta
 from tests.support.fake_waha import Hang
-from tests.support.stack import Stack, until
+from tests.support.stack import KILL_LEASES, Stack, until
 from tests.support.subscribers import add_subscribers
 
 SERVICES = ("commerce-agent", "messenger", "gateway")
 SETTINGS = {
     "MASTER_KEY": rows.MASTER_KEY.get_secret_value(),
-    "QUEUE_LEASE_SECONDS": "1",
+    **KILL_LEASES,
     "UNKNOWN_SEND_SECONDS": "2",
 }
 UNDELIVERABLE = 131026

@@ -4,6 +4,7 @@ do their work while one after the other is killed."""
 import asyncio
 import os
 import random
+from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import replace
@@ -16,6 +17,7 @@ import pytest
 
 from commerce_agent.domain.services.customer_texts.system import hand_over_line
 from shared.channels.events import MessageEvent
+from shared.messaging.consume import MAX_ATTEMPTS
 from shared.waha.parsing import parse_event
 from tests.fault.crash_scenarios import posts_once
 from tests.support.fake_llm import FakeLlm, Say
@@ -24,11 +26,11 @@ from tests.support.fork_server import SERVICES, ForkedService, spawn
 from tests.support.ports import free_port
 from tests.support.postgres import PostgresForTests
 from tests.support.rabbitmq import RabbitForTests
-from tests.support.stack import Shop, Stack, until
+from tests.support.stack import KILL_LEASES, Shop, Stack, until
 
 pytestmark = pytest.mark.rabbitmq
 
-PATIENCE = 300.0
+TIMEOUT_SECONDS = 300.0
 ANSWER = "Siap Kak, ada yang bisa dibantu?"
 EACH = 2
 
@@ -41,6 +43,7 @@ class Fleet:
         self._dice = dice
         self._ports = [stack.port, *(free_port() for _ in range(1, EACH))]
         self._processes: dict[tuple[str, int], ForkedService] = {}
+        self.kills: Counter[str] = Counter()
 
     @contextmanager
     def running(self) -> Iterator[None]:
@@ -68,11 +71,12 @@ class Fleet:
         """Kill one of the eight, let it be missing for a moment, start it, and so on. When is drawn
         by how much is ``done``, so that a slow machine sees as many at work as a quick one."""
         for when in sorted(self._dice.sample(range(of), kills)):
-            await until(lambda when=when: done() >= when, seconds=PATIENCE)
+            await until(lambda when=when: done() >= when, seconds=TIMEOUT_SECONDS)
             service, number = self._dice.choice(list(self._processes))
             process = self._processes[service, number]
             assert process.poll() is None, f"{service} ended:\n{self._stack.log(service)[-3000:]}"
             process.kill()
+            self.kills[service] += 1
             await asyncio.sleep(self._dice.random())
             self._start(service, number)
 
@@ -146,8 +150,7 @@ async def _prove(
             _allow_for_the_machine(stack)
             await stack.auditor.assert_clean()
 
-    jobs = await stack.database.fetch("SELECT status, result FROM jobs")
-    assert [tuple(job) for job in jobs] == [("COMPLETED", ANSWER)] * many
+    await _assert_jobs_ended(stack, many, worker_kills=fleet.kills["llm-worker"])
     # What nobody can do better: a messenger that died between its claim and its call has perhaps
     # sent, so nobody sends again; a turn that three died over is given to people, who are told;
     # an event that three died over is parked, to be redriven.
@@ -164,6 +167,20 @@ async def _prove(
             assert waha.texts(chat) == []
         else:
             assert waha.texts(chat) == ([] if chat in unknown else [ANSWER])
+
+
+async def _assert_jobs_ended(stack: Stack, many: int, *, worker_kills: int) -> None:
+    """Every job completed, unless three workers died on it: then it has a dead letter."""
+    jobs = await stack.database.fetch(
+        "SELECT j.status, j.result, j.error_code, d.code FROM jobs j"
+        " LEFT JOIN dead_letters d ON d.kind = 'job.run' AND d.key = j.id::text"
+    )
+    outcomes = Counter(tuple(job) for job in jobs)
+    completed = ("COMPLETED", ANSWER, None, None)
+    given_up = ("FAILED", None, "attempts_spent", "attempts_spent")
+    assert set(outcomes) <= {completed, given_up}
+    assert outcomes.total() == many
+    assert outcomes[given_up] <= (0 if worker_kills < MAX_ATTEMPTS else many / 4)
 
 
 def _allow_for_the_machine(stack: Stack) -> None:
@@ -218,12 +235,7 @@ async def test_two_of_each_lose_nothing_while_they_die(
     waha: FakeWaha,
     fault_random: random.Random,
 ) -> None:
-    quick = {
-        "QUEUE_LEASE_SECONDS": "1",
-        "QUEUE_SWEEP_SECONDS": "1",
-        "CONVERSATION_LEASE_SECONDS": "1",
-        "UNKNOWN_SEND_SECONDS": "2",
-    }
+    quick = {**KILL_LEASES, "QUEUE_SWEEP_SECONDS": "1", "UNKNOWN_SEND_SECONDS": "2"}
     async with open_stack(quick) as stack:
         await _prove(stack, llm, waha, fault_random, many=100, kills=12)
 

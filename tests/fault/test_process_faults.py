@@ -18,7 +18,7 @@ from tests.support.fake_waha import Delay, FakeWaha
 from tests.support.fake_waha import Hang as HangingCall
 from tests.support.fork_server import ForkedService
 from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.stack import Shop, Stack, until
+from tests.support.stack import KILL_LEASES, Shop, Stack, until
 from tests.support.waha_webhooks import CUSTOMER, Webhook
 
 ANSWER = "Siap Kak, ada yang bisa dibantu?"
@@ -36,8 +36,7 @@ async def shared_stack(
         tmp_path_factory.mktemp("stack"),
         settings={
             "MESSAGE_BUFFER_INITIAL_DELAY": "0.1",
-            "QUEUE_LEASE_SECONDS": "5",
-            "CONVERSATION_LEASE_SECONDS": "5",
+            **KILL_LEASES,
             "UNKNOWN_SEND_SECONDS": "2",
             "WORKER_DRAIN_SECONDS": str(DRAIN_SECONDS),
         },

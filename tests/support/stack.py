@@ -67,6 +67,9 @@ QUICK = {
 LONG_LEASES = {"QUEUE_LEASE_SECONDS": "30", "CONVERSATION_LEASE_SECONDS": "30"}
 """For stacks in which nothing is killed: on a busy machine a short lease runs out under a live
 worker, and the work is done twice."""
+KILL_LEASES = {"QUEUE_LEASE_SECONDS": "5", "CONVERSATION_LEASE_SECONDS": "5"}
+"""For stacks whose processes are killed under load. A worker that has just started can stall for
+over a second on a busy machine, and each lease that it loses counts as a crash."""
 PATIENCE = 40.0
 PASSWORD = "kopi susu gula aren"
 """Of everybody who is hired."""
