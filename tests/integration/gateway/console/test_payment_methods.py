@@ -1,5 +1,6 @@
 """Payment methods, proofs and cash orders in the REST API and the console."""
 
+import csv
 from functools import partial
 from uuid import UUID
 
@@ -87,6 +88,25 @@ async def test_staff_cannot_place_a_cod_order_above_the_limit(desk):
     assert is_problem(refused, 409, "payment_method_unavailable")
     assert "over cod limit" in refused.text
     assert await desk.reserved() == 0
+
+
+async def test_the_report_and_the_export_tell_cash_on_delivery_from_other_cash(http, desk, owner):
+    cod = await place(desk, "cod")
+    await desk.must("POST", f"/orders/{cod['id']}/ship", {})
+    await desk.must("POST", f"/orders/{cod['id']}/hand-over", {})
+    for agreed, paid in (("bank_transfer", "cash"), ("cod", "bank_transfer")):
+        order = await place(desk, agreed)
+        payment = {"method": paid, "amount": order["total"]}
+        await desk.must("POST", f"/orders/{order['id']}/record-payment", payment)
+
+    report = await desk.must("GET", "/reports/payment-methods")
+
+    sales = {row["method"]: row["sales"]["amount"] for row in report["data"]}
+    assert sales == {"cod": 145_000, "cash": 143_000, "bank_transfer": 145_000}
+    assert "COD" in await text_of(http, "/console/reports", owner)
+    export = (await desk.ask("GET", "/orders/export")).content.decode("utf-8-sig")
+    rows = csv.DictReader(export.splitlines())
+    assert {row["payment_method"]: int(row["total"]) for row in rows} == sales
 
 
 @pytest.mark.parametrize(

@@ -80,7 +80,7 @@ def _cells(overview: OrderOverview, zone: ZoneInfo) -> Mapping[str, Value]:
         "received": in_major_units(overview.received),
         "refunded": in_major_units(overview.refunded),
         "currency": order.currency,
-        "payment_method": payment.method if payment else order.payment_method,
+        "payment_method": _payment_method(overview),
         "payment_reference": payment.reference if payment else None,
         "recorded_by": payment.recorded_by if payment else None,
         "delivery": order.delivery.method.value if order.delivery else None,
@@ -89,6 +89,14 @@ def _cells(overview: OrderOverview, zone: ZoneInfo) -> Mapping[str, Value]:
         "note": order.note,
         **_charge_cells(order),
     }
+
+
+def _payment_method(overview: OrderOverview) -> str | None:
+    """Return how the order was paid, or else how it is to be paid. A courier's cash is COD."""
+    agreed, payment = overview.order.payment_method, overview.settled_payment
+    if payment is None or (agreed and payment.method == agreed.manual_method):
+        return agreed
+    return payment.method
 
 
 def _charge_cells(order: Order) -> Mapping[str, Value]:

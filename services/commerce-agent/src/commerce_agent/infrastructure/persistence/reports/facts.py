@@ -35,7 +35,9 @@ _BILLS = """
         WHERE c.amount < 0 AND c.label <> ''
         UNION ALL
         SELECT m.metric, coalesce((
-            SELECT coalesce(nullif(lower(p.method), ''), 'link') FROM payments p
+            SELECT CASE WHEN p.method = 'cash' AND o.payment_method = 'cod' THEN 'cod'
+                        ELSE coalesce(nullif(lower(p.method), ''), 'link') END
+            FROM payments p
             WHERE p.tenant_id = :tenant AND p.order_id = o.id AND p.status <> 'reversed'
               AND p.captured > 0 ORDER BY p.allocated DESC, p.id LIMIT 1), 'none'), m.value
         FROM (VALUES ('method_orders', 1), ('method_sales', o.total)) m (metric, value)
@@ -58,7 +60,7 @@ _ORDERS = f"""
                    o.confirmed_at, o.created_at) END AS paid_at
         FROM changed, LATERAL (
             SELECT id, status, currency, total, is_reversed, confirmed_at, created_at, subtotal,
-                   charges, included_charges, refunds FROM orders
+                   charges, included_charges, refunds, payment_method FROM orders
             WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
     ), order_figures AS (
         SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
