@@ -73,7 +73,9 @@ def _defined(scope):
 def parameters(value):
     """Return a signature such as ``a b= * c **``, where ``=`` marks a default."""
     value = getattr(value, "__func__", value)
-    if isinstance(value, enum.EnumType) or not (inspect.isroutine(value) or inspect.isclass(value)):
+    if isinstance(value, enum.EnumType) or not callable(value):
+        return None
+    if not (inspect.isroutine(value) or inspect.isclass(value)):
         return None
     try:
         signature = inspect.signature(value)
