@@ -7,7 +7,6 @@ One body may hold many events, for several numbers. A member that cannot be read
 from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final, NamedTuple
-from uuid import UUID
 
 from shared.channels.addresses import ChatAddress, of_phone, of_user_id
 from shared.channels.events import (
@@ -19,9 +18,7 @@ from shared.channels.events import (
     MessageEvent,
     ReactionEvent,
     RevokedEvent,
-    SessionStatusEvent,
     StatusEvent,
-    TemplatesChangedEvent,
 )
 from shared.channels.json_fields import (
     Unreadable,
@@ -33,12 +30,10 @@ from shared.channels.json_fields import (
     read_timestamp,
     text,
 )
+from shared.whatsapp_cloud.account_events import read_account_change, read_error, read_status
 from shared.whatsapp_cloud.contents import read_content
-from shared.whatsapp_cloud.errors import Failure, Remedy, classify
 
-_LEVELS: Final = {"failed": -1, "sent": 1, "delivered": 2, "read": 3, "played": 4}
 _PREFERENCES: Final = {"stop": False, "resume": True}
-_ACCOUNT_ENDED: Final = ("ACCOUNT_DELETED", "ACCOUNT_OFFBOARDED", "ACCOUNT_RESTRICTION")
 _MAX_ID_LENGTH: Final = 256
 _MAX_PUSH_NAME_LENGTH: Final = 100
 
@@ -87,17 +82,13 @@ class _Change:
                 yield from (self._message(each, own=False) for each in self._all("messages"))
                 for status in self._all("statuses"):
                     yield from self._status(status)
-                yield from (self._error(classify(each)) for each in self._all("errors"))
+                yield from (read_error(self.session, each) for each in self._all("errors"))
             case "smb_message_echoes":
                 yield from (self._message(each, own=True) for each in self._all("message_echoes"))
             case "user_preferences":
                 yield from (self._preference(each) for each in self._all("user_preferences"))
-            case "message_template_status_update" | "template_category_update":
-                yield TemplatesChangedEvent(session=self.session)
-            case "account_update" if _ends_account(self.value):
-                yield self._channel_failed("account_restricted")
             case _:
-                yield self._ignored("not_used")
+                yield read_account_change(self.session, self.field, self.value)
 
     def _message(self, message: dict[str, Any], *, own: bool) -> ChannelEvent:
         side = "to" if own else "from"
@@ -165,32 +156,15 @@ class _Change:
         return AddressChangedEvent(session=self.session, chat=new, alternate=person.chat)
 
     def _status(self, status: dict[str, Any]) -> Iterator[ChannelEvent]:
-        native_id, level = _id(status.get("id")), _LEVELS.get(name(status.get("status")) or "")
-        if native_id is None or level is None or status.get("recipient_type") == "group":
-            yield self._ignored("ack_unknown")
-            return
         person = self._person(status.get("recipient_id"), status.get("recipient_user_id"))
-        failure = classify(next(iter(as_list(status.get("errors"))), None)) if level < 0 else None
-        yield StatusEvent(
-            session=self.session,
-            native_id=native_id,
-            chat=person.chat if person else None,
-            from_me=True,
-            level=level,
-            send_id=_uuid(status.get("biz_opaque_callback_data")),
-            error_code=failure.reason if failure else None,
-            error_detail=failure.detail if failure else None,
-        )
-        if failure and _concerns_account(failure):
-            yield self._channel_failed(failure.reason)
-        if failure and person and failure.reason == "marketing_opt_out":
-            yield self._marketing(person, status, allowed=False)
-
-    def _error(self, failure: Failure) -> ChannelEvent:
-        """Read an error that belongs to no message."""
-        if _concerns_account(failure):
-            return self._channel_failed(failure.reason)
-        return self._ignored(f"meta_error_{failure.meta_code}")
+        for event in read_status(self.session, status, person.chat if person else None):
+            yield event
+            if (
+                person
+                and isinstance(event, StatusEvent)
+                and event.error_code == "marketing_opt_out"
+            ):
+                yield self._marketing(person, status, allowed=False)
 
     def _preference(self, preference: dict[str, Any]) -> ChannelEvent:
         person = self._person(preference.get("wa_id"), preference.get("user_id"))
@@ -226,20 +200,8 @@ class _Change:
     def _all(self, key: str) -> list[dict[str, Any]]:
         return [as_dict(each) for each in as_list(self.value.get(key))]
 
-    def _channel_failed(self, problem: str) -> ChannelEvent:
-        return SessionStatusEvent(session=self.session, status="failed", problem=problem)
-
     def _ignored(self, reason: str) -> ChannelEvent:
         return IgnoredEvent(session=self.session, reason=reason, event=self.field)
-
-
-def _ends_account(update: dict[str, Any]) -> bool:
-    is_banned = dig(update, "ban_info", "waba_ban_state") == "DISABLE"
-    return is_banned or update.get("event") in _ACCOUNT_ENDED
-
-
-def _concerns_account(failure: Failure) -> bool:
-    return failure.remedy in (Remedy.ALERT, Remedy.HOLD)
 
 
 def _address(phone: Any) -> ChatAddress | None:
@@ -248,10 +210,3 @@ def _address(phone: Any) -> ChatAddress | None:
 
 def _id(value: Any) -> str | None:
     return text(value, _MAX_ID_LENGTH)
-
-
-def _uuid(value: Any) -> UUID | None:
-    try:
-        return UUID(value) if isinstance(value, str) else None
-    except ValueError:
-        return None

@@ -91,6 +91,12 @@ class FakeMeta(FakeServer):
         """Recipients who have not written in the last 24 hours."""
         self.subscribed = False
         self.platform_type = "CLOUD_API"
+        self.messaging_limit: str | None = "TIER_250"
+        """How many customers the business may write to first in 24 hours. ``None`` omits it."""
+        self.health_errors: list[tuple[int, str]] = []
+        """The code and description of each reason why the account cannot send."""
+        self.message_status = "accepted"
+        """What the response says of a template message, such as ``held_for_quality_assessment``."""
         self._errors: deque[int] = deque()
         self._media_ids = count(900_000_000_000_001)
 
@@ -137,7 +143,7 @@ class FakeMeta(FakeServer):
                 self.platform_type = "CLOUD_API"
                 return {"success": True}
             case "GET", "number", []:
-                return self._number()
+                return self._number() | self._on_request(call.query.get("fields", "").split(","))
             case "GET", "media", []:
                 return self._media_info(steps[0])
             case "GET", "account", ["phone_numbers"]:
@@ -154,6 +160,34 @@ class FakeMeta(FakeServer):
             "verified_name": "Kopi Senja",
             "quality_rating": "GREEN",
             "platform_type": self.platform_type,
+        }
+
+    def _on_request(self, fields: list[str]) -> Json:
+        """The fields of a number that Meta returns only if they are named."""
+        known = {
+            "health_status": self._health(),
+            "whatsapp_business_manager_messaging_limit": self.messaging_limit,
+        }
+        return {field: known[field] for field in fields if known.get(field)}
+
+    def _health(self) -> Json:
+        verdict = "BLOCKED" if self.health_errors else "AVAILABLE"
+        errors = [
+            {"error_code": code, "error_description": text, "possible_solution": "Ask support."}
+            for code, text in self.health_errors
+        ]
+        # An error about calls does not stop messages.
+        no_calls = {"error_code": 138024, "error_description": "Calling cannot use SIP."}
+        number = {"can_send_message": "AVAILABLE", "can_receive_call_sip": "BLOCKED"}
+        account = {"can_send_message": verdict} | ({"errors": errors} if errors else {})
+        return {
+            "can_send_message": verdict,
+            "entities": [
+                {"entity_type": "PHONE_NUMBER", "id": PHONE_NUMBER_ID, "errors": [no_calls]}
+                | number,
+                {"entity_type": "WABA", "id": BUSINESS_ACCOUNT_ID} | account,
+                {"entity_type": "BUSINESS", "id": "1000001", "can_send_message": "AVAILABLE"},
+            ],
         }
 
     def _media_info(self, media_id: str) -> Json:
@@ -189,10 +223,11 @@ class FakeMeta(FakeServer):
             raise graph_error(self._errors.popleft())
         message = SentMessage(f"wamid.{uuid4().hex}", to, body)
         self.sent.append(message)
+        pacing = {"message_status": self.message_status} if kind == "template" else {}
         return {
             "messaging_product": "whatsapp",
             "contacts": [{"input": to, "wa_id": to}],
-            "messages": [{"id": message.id}],
+            "messages": [{"id": message.id} | pacing],
         }
 
     def _check_content(self, kind: str, content: Json) -> None:
