@@ -1,5 +1,6 @@
 """A broadcast goes out at its number's pace, once per recipient, and stops when it should."""
 
+import time
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -155,6 +156,19 @@ async def test_rising_opt_outs_stop_it(shop):
     assert (await shop.get(broadcast)).pause_reason == "opt_outs"
     report = await shop.report(broadcast)
     assert (report.opted_out, report.progress) == (3, BroadcastProgress(sent=3, waiting=3))
+
+
+async def test_requests_in_ordinary_words_count_as_opt_outs(shop):
+    chats = await shop.subscribers(6)
+    broadcast = await shop.start()
+    await shop.send(3)
+
+    for chat, text in zip(chats, ("Stop ya kak", "jgn kirim promo lg", "unreg"), strict=False):
+        await shop.deliver(shop.hooks.message(text, chat=chat, at=time.time() + shop.ahead))
+    await shop.drain()
+    await shop.later()
+
+    assert (await shop.get(broadcast)).pause_reason == "opt_outs"
 
 
 async def test_a_reply_reaches_the_ai_with_the_broadcast_as_the_shops_words(shop):

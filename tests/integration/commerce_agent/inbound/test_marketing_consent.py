@@ -5,6 +5,7 @@ import time
 import pytest
 
 from commerce_agent.domain.services.intents.marketing_consent import SUBSCRIBED, UNSUBSCRIBED
+from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
 
 
 async def state(desk):
@@ -44,3 +45,36 @@ async def test_consent_written_before_a_stop_does_not_count_when_it_arrives_late
     await desk.drain()
 
     assert await state(desk) == (None, True)
+
+
+@pytest.mark.parametrize("silence", ["staff", "paused"])
+async def test_a_request_among_quick_messages_applies_while_the_ai_is_silent(desk, silence):
+    await desk.hears("langganan promo")
+    await desk.all_sent()
+    if silence == "staff":
+        await desk.people.take_over(desk.tenant, await desk.conversation_id(), actor="Sari")
+    else:
+        await desk.db.execute("UPDATE tenants SET ai_paused_at = platform_now()")
+
+    await desk.hears("halo", "stop kak, jangan chat lagi", "capek")
+    await desk.drain()
+
+    assert await state(desk) == (None, True)
+    told = stop_confirmation_text("id", opted_out=True)
+    send_id = await desk.db.fetchval("SELECT id FROM sends WHERE body = $1", told)
+    assert await desk.claim_send(send_id) == "claimed"
+
+
+async def test_the_rest_of_a_message_is_answered_after_the_confirmation(desk):
+    text = "Please stop the offers. Where is my order?"
+    await desk.hears("langganan promo", text)
+    await desk.drain()
+
+    assert await state(desk) == (None, False)
+    assert (await desk.bubbles())[1:] == [UNSUBSCRIBED["en"], f"Jawaban untuk: {text}"]
+
+
+async def test_a_customer_who_stopped_everything_is_not_promised_order_updates(desk):
+    await desk.hears("stop", "stop promo")
+
+    assert await desk.bubbles() == [stop_confirmation_text("id", opted_out=True)] * 2

@@ -1,11 +1,16 @@
-"""Agent tools that read and update the customer's profile."""
+"""Agent tools that read and update the customer's profile and consent."""
 
 from dataclasses import dataclass
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
+from commerce_agent.domain.services.intents.stop_request import parse_stop_request
+from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.facts import TurnFacts
+from commerce_agent.domain.value_objects.stop_request import StopScope
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,3 +55,24 @@ class CustomerTools:
             effect=context.effect(),
         )
         return ToolOutcome(result=result, committed=True)
+
+    async def stop_messages(self, context: AgentContext, *, scope: str) -> None:
+        """Withdraw the customer's consent and confirm it in a block. No tool can give consent.
+
+        Raises:
+            Fenced: the worker has lost the conversation's lease.
+        """
+
+        def outcome(customer: Customer) -> ToolOutcome:
+            stopped = StopScope.ALL if customer.opted_out else StopScope.MARKETING
+            recognised = (parse_stop_request(each.words) for each in context.heard)
+            if any(each and each.scope is stopped for each in recognised):  # confirmed on arrival
+                return ToolOutcome(result=as_result({"stopped": stopped, "customer_knows": True}))
+            text = stop_confirmation_text(context.language, opted_out=customer.opted_out)
+            block = Block(name="stopped", text=text)
+            result = {"stopped": stopped, "block": block.mark}
+            return ToolOutcome(result=as_result(result), blocks=(block,))
+
+        await self.customers.stop_messages(
+            context.tenant_id, context.customer_id, StopScope(scope), effect=context.change(outcome)
+        )

@@ -153,6 +153,7 @@ class ChatbotOrchestrator:
             "check_payment_status": self._payments.check_payment_status,
             "get_customer_profile": self._customers.get_customer_profile,
             "update_customer_profile": self._customers.update_customer_profile,
+            "stop_messages": self._customers.stop_messages,
             "hand_over_to_human": self._hand_over.hand_over_to_human,
         }
 

@@ -13,6 +13,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.marketing_consent import ConsentSource, MarketingConsent
 from commerce_agent.domain.value_objects.phone import Phone, parse_phone
+from commerce_agent.domain.value_objects.stop_request import StopScope
 from commerce_agent.domain.value_objects.text import optional_line, paragraph, tidy_line
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
@@ -209,6 +210,12 @@ class Customer(Aggregate):
             self._record(
                 CustomerOptedOut(tenant_id=self.tenant_id, occurred_at=at, customer_id=self.id)
             )
+
+    def stop_messages(self, scope: StopScope, *, at: datetime) -> None:
+        """Apply the customer's own request to stop. It counts against a broadcast sent earlier."""
+        self.withdraw_marketing_consent(at=at)
+        if scope is StopScope.ALL:
+            self.opt_out(at=at)
 
     def opt_in(self, *, at: datetime) -> None:
         """Opt back in to unsolicited messages. Idempotent."""

@@ -212,6 +212,10 @@ class MessageStore(Protocol):
         """Mark a message as revoked. It is then no longer pending."""
         ...
 
+    async def dismiss(self, message_id: MessageId) -> None:
+        """Mark a message as leaving nothing to answer."""
+        ...
+
     async def set_ack(self, channel_id: ChannelId, native_id: str, ack: int) -> bool:
         """Record the receipt level of a phone message. Returns ``False`` if there is none."""
         ...

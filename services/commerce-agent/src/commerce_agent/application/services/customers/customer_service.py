@@ -4,12 +4,13 @@ from dataclasses import dataclass
 
 import orjson
 
-from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer, SameCustomer
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.marketing_consent import ConsentSource
+from commerce_agent.domain.value_objects.stop_request import StopScope
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 
@@ -106,6 +107,25 @@ class CustomerService:
                 customer.withdraw_marketing_consent(at=await uow.now())
             await uow.commit()
         return customer
+
+    async def stop_messages(
+        self,
+        tenant_id: TenantId,
+        customer_id: CustomerId,
+        scope: StopScope,
+        *,
+        effect: Effect[Customer],
+    ) -> None:
+        """Apply a request to stop that the model recognised in the chat.
+
+        Raises:
+            EffectAlreadyApplied: this tool call has been committed before.
+            Fenced: the worker has lost the conversation's lease.
+        """
+        async with self.uow(tenant_id, effect) as uow:
+            customer = await uow.customers.get(customer_id)
+            customer.stop_messages(scope, at=await uow.now())
+            await uow.commit(effect.tell(customer))
 
     async def merge(
         self, tenant_id: TenantId, customer_id: CustomerId, other_id: CustomerId

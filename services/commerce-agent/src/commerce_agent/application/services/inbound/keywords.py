@@ -14,11 +14,16 @@ from commerce_agent.application.services.inbound.ratings import (
     find_rating_answer,
     record_rating,
 )
+from commerce_agent.application.services.inbound.stop_requests import (
+    apply_stop_request,
+    read_stop_request,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.intents.marketing_consent import parse_marketing_keyword
 from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
+from commerce_agent.domain.value_objects.stop_request import StopRequest
 from shared.channels.events import MessageEvent
 
 
@@ -29,10 +34,13 @@ class Keywords:
     wants_notifications: bool | None
     wants_marketing: bool | None
     rating: RatingAnswer | None
+    stop: StopRequest | None = None
 
     @property
     def need_no_reply(self) -> bool:
         """Whether the message leaves nothing for the model to answer."""
+        if self.stop is not None:
+            return self.stop.is_whole_message
         is_bare_rating = self.rating is not None and not self.rating.rating.comment
         return is_bare_rating or (self.wants_notifications, self.wants_marketing) != (None, None)
 
@@ -46,10 +54,10 @@ async def read_keywords(
     sent_at: datetime,
 ) -> Keywords:
     """Read the keywords of a message that is not stored yet."""
-    wanted = parse_opt_keyword(event.text, opted_out=customer.opted_out)
     return Keywords(
-        wants_notifications=wanted,
-        wants_marketing=False if wanted is False else parse_marketing_keyword(event.text),
+        wants_notifications=parse_opt_keyword(event.text, opted_out=customer.opted_out),
+        wants_marketing=parse_marketing_keyword(event.text),
+        stop=read_stop_request(event),
         rating=await find_rating_answer(uow, conversation, event, sent_at=sent_at),
     )
 
@@ -63,22 +71,32 @@ async def apply_keywords(
     *,
     now: datetime,
 ) -> None:
-    """Apply the keywords of a stored message, and confirm them unless the model will reply."""
+    """Apply the keywords of a stored message, and confirm them."""
     answered = message.answered_how is MessageResolution.NOTHING_TO_ANSWER
-    wanted = keywords.wants_notifications
-    if keywords.wants_marketing is not None:
+    if keywords.stop is not None:
+        await apply_stop_request(
+            uow,
+            conversation,
+            customer,
+            keywords.stop,
+            message_id=message.id,
+            text=message.body,
+            sent_at=message.sent_at,
+            resolution=message.answered_how,
+        )
+    elif keywords.wants_marketing:
         await apply_marketing_keyword(
             uow,
             conversation,
             customer,
             message.id,
-            wanted=keywords.wants_marketing,
+            wanted=True,
             sent_at=message.sent_at,
-            answered=answered and wanted is None,
+            answered=answered,
         )
-    if wanted is not None:
+    elif keywords.wants_notifications:
         await apply_opt_out_keyword(
-            uow, conversation, customer, message.id, wanted=wanted, answered=answered
+            uow, conversation, customer, message.id, wanted=True, answered=answered
         )
     if keywords.rating is not None:
         await record_rating(

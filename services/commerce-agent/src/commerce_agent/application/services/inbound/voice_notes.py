@@ -21,6 +21,7 @@ from commerce_agent.application.ports.inbound.transcriber import (
     TranscriberUnavailable,
     TranscriptionRefused,
 )
+from commerce_agent.application.services.inbound.stop_requests import apply_spoken_stop_request
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.value_objects.ids import MessageId
@@ -103,6 +104,7 @@ async def _save(uow: UnitOfWork, message_id: MessageId, transcript: dict[str, st
     note = await uow.messages.pending_voice_note(message_id)
     if note is None:
         return
+    await apply_spoken_stop_request(uow, message_id, note, transcript.get("text"))
     await uow.messages.save_transcript(message_id, transcript)
     uow.tx.record(
         MessageChanged(

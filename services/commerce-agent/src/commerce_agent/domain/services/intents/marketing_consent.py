@@ -3,21 +3,13 @@
 import re
 from typing import Final
 
+from commerce_agent.domain.services.intents.stop_request import parse_stop_request
+
 SUBSCRIBE_KEYWORD: Final = {"id": "LANGGANAN PROMO", "en": "SUBSCRIBE OFFERS"}
 """Two words, because a plain yes may answer a recap, and "promo" alone is a question."""
 
 _SUBSCRIBE: Final = frozenset(
     {"langganan promo", "berlangganan promo", "subscribe offers", "subscribe promo"}
-)
-_UNSUBSCRIBE: Final = frozenset(
-    {
-        "stop promo",
-        "stop promosi",
-        "berhenti promo",
-        "hentikan promosi",
-        "stop offers",
-        "stop promotions",
-    }
 )
 
 INVITATION: Final = {
@@ -40,11 +32,12 @@ UNSUBSCRIBED: Final = {
 def parse_marketing_keyword(text: str | None) -> bool | None:
     """Return ``True`` to subscribe, ``False`` to unsubscribe, or ``None`` for any other message.
 
-    The keyword must be the whole message, and a question is not consent.
+    Consent needs the keyword as the whole message, and a question is not consent. Every request
+    to stop ends marketing.
     """
-    words = re.sub(r"[\W_]+", " ", text or "").strip().lower()
-    if words in _UNSUBSCRIBE:
+    if parse_stop_request(text) is not None:
         return False
+    words = re.sub(r"[\W_]+", " ", text or "").strip().lower()
     return True if words in _SUBSCRIBE and "?" not in (text or "") else None
 
 

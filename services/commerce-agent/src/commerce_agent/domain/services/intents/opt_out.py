@@ -3,7 +3,10 @@
 import re
 from typing import Final
 
-_OUT: Final = frozenset({"stop", "berhenti", "unsubscribe"})
+from commerce_agent.domain.services.intents.marketing_consent import UNSUBSCRIBED
+from commerce_agent.domain.services.intents.stop_request import parse_stop_request
+from commerce_agent.domain.value_objects.stop_request import StopScope
+
 _IN: Final = frozenset({"start", "mulai", "subscribe"})
 
 _OUT_LINE: Final = {
@@ -19,17 +22,22 @@ _IN_LINE: Final = {
 
 
 def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:
-    """Return ``False`` for an opt-out keyword, ``True`` for an opt-in one, else ``None``.
+    """Return ``False`` for a request to stop everything, ``True`` for an opt-in, else ``None``.
 
-    The keyword must be the whole message. Opt-in counts only after an opt-out, because "mulai" is
-    also an ordinary word.
+    The opt-in keyword must be the whole message. It counts only after an opt-out, because "mulai"
+    is also an ordinary word.
     """
+    if (request := parse_stop_request(text)) is not None:
+        return False if request.scope is StopScope.ALL else None
     word = re.sub(r"\W+", " ", text or "").strip().lower()
-    if word in _OUT:
-        return False
     return True if opted_out and word in _IN else None
 
 
 def opt_confirmation_text(language: str, *, wanted: bool) -> str:
     """Return the confirmation that is sent in reply to the keyword."""
     return (_IN_LINE if wanted else _OUT_LINE)[language]
+
+
+def stop_confirmation_text(language: str, *, opted_out: bool) -> str:
+    """Return what a customer is told after a request to stop, given their state after it."""
+    return (_OUT_LINE if opted_out else UNSUBSCRIBED)[language]

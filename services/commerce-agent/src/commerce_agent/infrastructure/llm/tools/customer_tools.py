@@ -21,6 +21,10 @@ class UpdateCustomerProfile(ToolArguments):
     note: Annotated[str | None, Field(max_length=500)] = None
 
 
+class StopMessages(ToolArguments):
+    scope: Literal["marketing", "all"]
+
+
 def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the customer tools, bound to their executors."""
 
@@ -44,4 +48,10 @@ def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
             context, name=name, language=language, address=address, note=note
         )
 
-    return [get_customer_profile, update_customer_profile]
+    @tool(args_schema=StopMessages)
+    async def stop_messages(context: AgentContext, scope: str) -> ToolOutcome | None:
+        """Call it when the customer asks, in any words, to get no more messages: "marketing" if
+        they name offers, otherwise "all". Not for a question, an order or a delivery."""
+        return await executors["stop_messages"](context, scope=scope)
+
+    return [get_customer_profile, update_customer_profile, stop_messages]

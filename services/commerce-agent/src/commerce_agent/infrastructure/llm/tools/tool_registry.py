@@ -27,8 +27,8 @@ _CUSTOMER = ("get_customer_profile", "update_customer_profile")
 _TICKETS = ("create_ticket", "get_ticket_status")
 _LABELS = ("label_conversation", "get_available_labels", "remove_label")
 _QUESTIONS = ("search_knowledge", "quote_shipping", "ask_staff")
-_STAFF = (*_QUESTIONS, *_TICKETS, *_LABELS, "hand_over_to_human")
-"""Allowed in every state: a complaint can come at any time."""
+_STAFF = (*_QUESTIONS, *_TICKETS, *_LABELS, "stop_messages", "hand_over_to_human")
+"""Allowed in every state: a complaint or a request to stop can come at any time."""
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     {

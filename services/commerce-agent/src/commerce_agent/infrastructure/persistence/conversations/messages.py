@@ -304,6 +304,9 @@ class SqlMessageStore:
             ),
         )
 
+    async def dismiss(self, message_id: MessageId) -> None:
+        await self._update(message_id, answered_how=MessageResolution.NOTHING_TO_ANSWER.value)
+
     async def set_ack(self, channel_id: ChannelId, native_id: str, ack: int) -> bool:
         level = func.greatest(
             func.coalesce(messages.c.content["ack"].as_integer(), ack), literal(ack)

@@ -1,0 +1,169 @@
+"""A grammar for the usual requests to stop messages, in Indonesian and English.
+
+Each word maps to a class, and a clause is a request if its classes match a pattern. A word without
+a class ("paketnya", "JNE") fails the match, which keeps shop talk out. Other wordings are left to
+the model's ``stop_messages`` tool.
+"""
+
+import re
+import unicodedata
+from typing import Final
+
+from commerce_agent.domain.services.guardrails.visible_text import visible_text
+from commerce_agent.domain.value_objects.stop_request import StopRequest, StopScope
+
+_CLASSES: Final = {
+    "stop": "stop setop stp berhenti brenti brhenti berenti henti quit",
+    "unsubscribe": "unsubscribe unsub unreg optout",
+    "cancel": "batal cancel",
+    "mute": "matikan mute",
+    "remove": "hapus keluar remove delete",
+    "dont": "jangan jgn jngn jng dont never",
+    "not": "tidak tdk tak gak ga gk g nggak ngga enggak ndak no not",
+    "want": "mau mo ingin pengen usah perlu butuh minat tertarik want wish need like interested",
+    "send": "kirim krm ngirim kasih share send",
+    "receive": "terima nerima menerima dapat dapet receive get",
+    "contact": "chat wa whatsapp hubungi kontak ganggu contact message messaging text bother",
+    "messages": "messages notif notifikasi notification broadcast bc blast spam nyepam ginian",
+    # these mean messages only after "send": "pesan" is also "to order"
+    "content": "pesan psn info kabar these update anything",
+    "offers": "promo promosi iklan penawaran offer promotion promotional marketing ads newsletter",
+    "subscription": "langganan berlangganan subscribe subscription",
+    "list": "daftar list",
+    "me": "saya sy aku aq gue gw kami nomor nomer me my us number",
+    "from": "dari dr from",
+    "again": "lagi lg terus mulu again anymore more",
+    "fornow": "dulu dl",
+    "please": "tolong tlg tolg mohon minta harap bisa boleh dong donk aja saja please pls plz",
+    "if": "kalau kalo klo jika if when kenapa kok gimana bagaimana cara why how",
+    "": """
+        ya y yah iya deh sih nih lah ah ok oke kak ka kk kakak min admin gan sis bang mas mbak pak
+        bu bos halo hai maaf makasih thanks thx sudah udah sekarang semua ini ke untuk dan
+        sini woy i id im hi hello sorry you u your this the a all any to in of with and now just
+        """,
+}
+_PHRASES: Final = {
+    r"stop ?[kc]onta[kc]t?(?:nya)?\b(?! (?:saya|aku|me)\b)": "socket",
+    r"opt (?:me )?out": "optout",
+    r"take (?:me|my number) off": "remove me from",
+    r"turn off": "matikan",
+    r"do not": "dont",
+    r"(?:i|we) (?:dont|never)|no longer": "not",  # a statement, not an order
+    r"no more": "dont more",
+    r"s?udah? berhenti": "ended",
+    r"(?:can|could|would|will) (?:you|u)": "please",
+    r"te?rima ?kasih|thank you": "thanks",
+    r"(?:ng)?gak?(?=usah|mau|perlu)": "gak ",
+}
+_AFFIXES: Final = re.compile(r"(?:di|nge|meng)?(\w{2,}?)(?:kan|in|i|ing|s|2)?(?:nya|lah|ku)?")
+_CLAUSE: Final = re.compile(r"([^.,;!?\n]+)([.,;!?\s]*)")
+_MAX_LENGTH: Final = 500
+_MAX_CLAUSE_WORDS: Final = 14
+
+_DECLINE: Final = r"(?:dont|not) want"
+_TOPIC: Final = (
+    r"(?:(?:send|receive|contact|messages|content|offers|subscription|list|me|from|again) )*"
+)
+_SUBJECT: Final = r"(?:content )?(?:(?:offers|messages) )+"
+_CERTAIN: Final = (
+    r"(?:want )?(?:stop )*unsubscribe {topic}",
+    r"(?:want )?(?:stop )+{topic}(?:offers|messages|contact|send (?:me )?content) {topic}",
+    r"(?:dont|{decline}) {topic}send {topic}(?:offers|messages) {topic}",
+    r"(?:dont|{decline}) {topic}(?:contact|send (?:me )?content) {topic}again {topic}",
+    r"(?:dont|{decline}) {topic}(?:offers|messages) {topic}again {topic}",
+    r"{decline} receive {topic}(?:offers|messages|content again) {topic}",
+    r"(?:dont|{decline}) again {topic}(?:offers|messages) {topic}",
+    r"dont (?:messages|contact offers|contact me) {topic}",
+    r"{subject}(?:dont|{decline}) send {topic}",
+    r"(?:me )*remove (?:contact |me )*from {topic}(?:list|offers|messages) {topic}",
+    r"(?:want )?(?:stop|cancel) subscription {subject}",
+    r"mute {subject}",
+)
+"""Clauses that are a request whatever else the message says."""
+_ALONE: Final = (
+    r"(?:want )?(?:stop )+",
+    r"(?:want )?(?:stop|cancel) subscription (?:again )?",
+    r"{decline} subscription {topic}",
+    r"(?:stop|dont) send (?:me )?(?:again |content )+(?:me )?",
+    r"remove (?:me )+",
+)
+"""Clauses that can mean something else in a longer message, as in "stop, salah ukuran"."""
+
+
+def _compile(patterns: tuple[str, ...]) -> re.Pattern[str]:
+    return re.compile("|".join(patterns).format(topic=_TOPIC, decline=_DECLINE, subject=_SUBJECT))
+
+
+def _squeeze(text: str) -> str:
+    """Collapse repeated letters, so that "stoppp" and "yaaa" are known words."""
+    return re.sub(r"(\w)\1+", r"\1", text)
+
+
+_CLASS_OF: Final = {
+    _squeeze(word): name for name, words in _CLASSES.items() for word in words.split()
+}
+_IS_CERTAIN: Final = _compile(_CERTAIN).fullmatch
+_IS_REQUEST: Final = _compile(_CERTAIN + _ALONE).fullmatch
+_HAS_NO_MORE_OFFERS: Final = re.compile(r"dont (?:send |me |content )+(?:offers )+again ").search
+_IS_INVERTED: Final = re.compile(rf"{_SUBJECT}stop ").fullmatch
+
+
+def parse_stop_request(text: str | None) -> StopRequest | None:
+    """Recognise a request to stop. It covers only marketing if it names offers."""
+    plain = unicodedata.normalize("NFKC", visible_text(text or "")).lower()
+    if len(plain) > _MAX_LENGTH:
+        return None
+    plain = re.sub(r"(?<=stop)[.,\s]+(?=promo|offers)", " ", re.sub("['\u2019]", "", plain))
+    clauses = [
+        (classes, "?" in ending)
+        for words, ending in _CLAUSE.findall(plain)
+        if _shape(classes := _classify(words)) not in ("", "not want ")  # "stop, gak minat"
+    ]
+    is_whole = all(_is_request(*clause, alone=True) for clause in clauses)
+    scopes = set()
+    for classes, is_question in clauses:
+        if "if" in classes:  # what follows is a condition or a question
+            break
+        if is_whole or _is_request(classes, is_question, alone=False):
+            if "offers" in classes:
+                scopes.add(StopScope.MARKETING)
+            elif _is_request(classes, is_question, alone=False):
+                scopes.add(StopScope.ALL)
+        elif not is_question and _HAS_NO_MORE_OFFERS(_shape(classes)):
+            scopes.add(StopScope.MARKETING)
+    if scopes == {StopScope.MARKETING}:
+        return StopRequest(StopScope.MARKETING, is_whole)
+    return StopRequest(StopScope.ALL, is_whole) if scopes or (clauses and is_whole) else None
+
+
+def _is_request(classes: list[str], is_question: bool, *, alone: bool) -> bool:
+    if len(classes) > _MAX_CLAUSE_WORDS:  # also bounds the patterns' backtracking
+        return False
+    shape, is_polite = _shape(classes), "please" in classes
+    if "fornow" in classes and not {"offers", "subscription"} & set(classes):
+        return False  # "stop dulu" means "wait"
+    if is_question:  # "bisa stop promonya?" asks for it, "bisa berhenti langganan?" asks about it
+        return is_polite and bool(_IS_CERTAIN(shape))
+    if is_polite and _IS_INVERTED(shape):  # "promonya stop aja", but not "promonya sudah stop"
+        return True
+    return bool((_IS_REQUEST if alone else _IS_CERTAIN)(shape))
+
+
+def _shape(classes: list[str]) -> str:
+    """Join the classes that the patterns read, without a leading "saya"."""
+    shape = "".join(f"{name} " for name in classes if name not in ("please", "fornow"))
+    return shape.removeprefix("me ")
+
+
+def _classify(clause: str) -> list[str]:
+    """Map a clause's words to their classes, leaving out particles and forms of address."""
+    words = " ".join(re.findall(r"[^\W_]+", clause))
+    for phrase, word in _PHRASES.items():
+        words = re.sub(rf"\b(?:{phrase})", word, words)
+    return [name for word in _squeeze(words).split() if (name := _class_of(word))]
+
+
+def _class_of(word: str) -> str:
+    stem = match[1] if (match := _AFFIXES.fullmatch(word)) else word
+    forms = (word, word.removesuffix("nya"), word.removeprefix("di"), stem, f"{stem}i", f"{stem}e")
+    return next((_CLASS_OF[form] for form in forms if form in _CLASS_OF), "other")
