@@ -38,6 +38,8 @@ class Capabilities:
     """No real person receives its messages."""
     send_interval: timedelta | None = None
     """The provider's minimum time between two messages. ``None``: the configured pace applies."""
+    may_reorder: bool = False
+    """It may deliver a message before an earlier one that it has accepted."""
 
     @property
     def manages_templates(self) -> bool:
@@ -54,6 +56,7 @@ _CAPABILITIES: Final[Mapping[str, Capabilities]] = {
         service_window=timedelta(hours=24),
         # Meta allows 80 messages a second, but only 20 on a number that the Business app shares.
         send_interval=timedelta(milliseconds=50),
+        may_reorder=True,
     ),
 }
 

@@ -143,6 +143,8 @@ class StatusEvent(AckEvent):
     error_code: str | None = None
     """The reason for level -1."""
     error_detail: str | None = None
+    is_temporary: bool = False
+    """It failed, and the same message may succeed if it is sent again."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -275,6 +275,7 @@ sends = Table(
     timestamp_column("ended_at"),
     Column("choices", JSONB(none_as_null=True)),
     timestamp_column("quiet_from"),
+    Column("failed_ids", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     UniqueConstraint("tenant_id", "conversation_id", "seq"),
@@ -306,9 +307,10 @@ sends = Table(
 )
 """Outbound messages.
 
-This table and the SQL function ``claim_send`` are the whole contract between the commerce agent,
+This table and the SQL function ``claim_send`` are the contract between the commerce agent,
 which inserts rows, and the messenger, which sends them. ``slot_at`` is the message's time slot
 under its number's rate limit. From ``quiet_from`` on, quiet hours forbid claiming it.
+``failed_ids`` are the WhatsApp ids of earlier attempts, which were accepted and then failed.
 """
 
 simulator_customers = Table(

@@ -49,6 +49,7 @@ def read_status(
         send_id=_uuid(status.get("biz_opaque_callback_data")),
         error_code=failure.reason if failure else None,
         error_detail=failure.detail if failure else None,
+        is_temporary=failure is not None and failure.is_temporary,
     )
     if failure and _concerns_account(failure):
         yield _failed(session, failure.reason)

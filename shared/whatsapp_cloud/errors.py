@@ -71,6 +71,10 @@ class Failure:
     meta_code: int | None = None
     retry_after: timedelta | None = None
 
+    @property
+    def is_temporary(self) -> bool:
+        return self.remedy in (Remedy.RETRY, Remedy.UNKNOWN)
+
 
 def classify(error: Any) -> Failure:
     """Classify one of Meta's error objects by its code. Titles and HTTP statuses are not stable."""
@@ -114,5 +118,4 @@ class MetaUnavailable(Unavailable):
 
 def error_for(failure: Failure) -> MetaRefused | MetaUnavailable:
     """Return the exception that reports a failure."""
-    is_temporary = failure.remedy in (Remedy.RETRY, Remedy.UNKNOWN)
-    return MetaUnavailable(failure) if is_temporary else MetaRefused(failure)
+    return MetaUnavailable(failure) if failure.is_temporary else MetaRefused(failure)

@@ -60,7 +60,7 @@ RULES = (
     Rule(
         name="domain-event-twice",
         promise="A received message, committed reply, finished send or owner change emits one"
-        " event.",
+        " event. A resent message finishes again.",
         query="""
             WITH told AS (
                 SELECT id, tenant_id, name, CASE
@@ -83,7 +83,9 @@ RULES = (
                           WHEN name IN ('conversation.taken_over', 'conversation.paused',
                                         'conversation.returned', 'conversation.handed_over')
                           THEN 'owner' ELSE name END
-            HAVING count(*) > 1
+            HAVING count(*) > 1 AND count(*) > 1 + coalesce((
+                SELECT cardinality(s.failed_ids) FROM sends s
+                WHERE s.tenant_id = told.tenant_id AND s.id::text = told.identity), 0)
             """,
     ),
 )

@@ -1,6 +1,7 @@
 """Audit rules for customer messages: each is stored once and answered once."""
 
 from ai_platform.audit.rules import Rule
+from shared.channels.attention import AWAITED_SEND_SQL
 
 RULES = (
     Rule(
@@ -55,6 +56,51 @@ RULES = (
                   SELECT FROM messages o WHERE o.tenant_id = m.tenant_id
                   AND o.id = m.answered_by AND o.direction = 'out')
             """,
+    ),
+    Rule(
+        name="message-lost",
+        promise="A customer's message ends in a delivered reply, in a chat that needs a person, or"
+        " in a recorded reason why it needs neither.",
+        query=f"""
+            WITH unattended AS (
+                SELECT * FROM conversations
+                WHERE tenant_id = ANY(:tenants) AND attention IS NULL
+            )
+            SELECT m.tenant_id, ARRAY['message:' || m.id, 'send:' || s.id] AS ids,
+                   'its reply failed, and the chat does not need a person' AS detail
+            FROM messages m
+            JOIN unattended c ON c.tenant_id = m.tenant_id AND c.id = m.conversation_id
+            JOIN sends s ON s.tenant_id = m.tenant_id AND s.reply_id = m.answered_by
+            WHERE s.state = 'failed' AND (c.attended_at IS NULL OR c.attended_at < s.ended_at)
+            UNION ALL
+            SELECT c.tenant_id, ARRAY['conversation:' || c.id, 'send:' || s.id],
+                   'a message to the customer failed, and the chat does not need a person'
+            FROM unattended c
+            JOIN sends s ON s.tenant_id = c.tenant_id AND s.conversation_id = c.id
+            WHERE s.state = 'failed' AND (c.attended_at IS NULL OR c.attended_at < s.ended_at)
+              AND {AWAITED_SEND_SQL}
+              AND NOT EXISTS (SELECT FROM messages m WHERE m.tenant_id = s.tenant_id
+                              AND m.answered_by = s.reply_id)
+            UNION ALL
+            SELECT m.tenant_id, ARRAY['message:' || m.id, 'conversation:' || c.id],
+                   'it arrived too late for the AI, and the chat does not need a person'
+            FROM messages m
+            JOIN unattended c ON c.tenant_id = m.tenant_id AND c.id = m.conversation_id
+            WHERE m.direction = 'in' AND m.answered_how = 'recovered' AND m.revoked_at IS NULL
+              AND m.content->>'needs_no_reply' IS NULL
+              AND (c.attended_at IS NULL OR c.attended_at < m.received_at)
+              AND NOT EXISTS (
+                  SELECT FROM messages o WHERE o.tenant_id = m.tenant_id
+                  AND o.conversation_id = c.id AND o.direction = 'out' AND o.sent_at > m.sent_at)
+            UNION ALL
+            SELECT m.tenant_id, ARRAY['message:' || m.id, 'conversation:' || c.id],
+                   'it waits for staff, and the chat does not need a person'
+            FROM messages m
+            JOIN unattended c ON c.tenant_id = m.tenant_id AND c.id = m.conversation_id
+            WHERE m.direction = 'in' AND m.answered_how IS NULL AND c.owner <> 'ai'
+              AND coalesce(c.waiting_since, c.first_unanswered_at) IS NULL
+              AND (c.attended_at IS NULL OR c.attended_at < m.received_at)
+            """,  # noqa: S608 - a constant
     ),
     Rule(
         name="message-place-twice",

@@ -50,6 +50,7 @@ RULES = (
             JOIN sends e ON e.tenant_id = s.tenant_id AND e.conversation_id = s.conversation_id
                  AND e.seq < s.seq AND (e.ended_at IS NULL OR e.ended_at > s.claimed_at)
             WHERE s.tenant_id = ANY(:tenants) AND s.claimed_at IS NOT NULL
+              AND (e.failed_ids = '{}' OR s.state IN ('sending', 'unknown', 'sent'))
               AND NOT EXISTS (
                   SELECT FROM domain_events d WHERE d.tenant_id = s.tenant_id
                   AND d.name = 'conversation.merged' AND d.occurred_at >= s.claimed_at

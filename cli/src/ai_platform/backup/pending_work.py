@@ -17,6 +17,7 @@ from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTIFICATION
 from commerce_agent.application.tasks.payments import CHECK_TASK
 from commerce_agent.application.tasks.turns import TURN_TASK
 from shared.alerts import WHATSAPP_ALERT_TASK
+from shared.channels.attention import AWAITED_SEND_SQL, Attention
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.messaging.port import Queue
 
@@ -37,6 +38,25 @@ _OUTGOING_TASKS: Final = [
     EMAIL_TASK,
 ]
 """The task kinds that send a message or a webhook, apart from notifications."""
+_MARK_CHATS: Final = f"""
+    UPDATE conversations c
+    SET attention = ARRAY(SELECT DISTINCT unnest(c.attention || pending.reasons)),
+        status = 'open', snoozed_until = NULL, next_at = c.ai_returns_at
+    FROM (
+        SELECT tenant_id, conversation_id, array_agg(reason) AS reasons FROM (
+            SELECT s.tenant_id, s.conversation_id, '{Attention.NOT_DELIVERED}' AS reason
+            FROM sends s WHERE s.state IN ('pending', 'sending', 'unknown') AND {AWAITED_SEND_SQL}
+            UNION
+            SELECT m.tenant_id, m.conversation_id, '{Attention.ARRIVED_LATE}'
+            FROM messages m JOIN conversations v
+                ON v.tenant_id = m.tenant_id AND v.id = m.conversation_id
+            WHERE m.direction = 'in' AND m.answered_how IS NULL
+              AND (v.owner = 'ai' OR v.ai_returns_at IS NOT NULL)
+        ) AS ended GROUP BY tenant_id, conversation_id
+    ) AS pending
+    WHERE c.tenant_id = pending.tenant_id AND c.id = pending.conversation_id
+    """  # noqa: S608 - constants
+"""Staff check the chats of the sends and turns that the next two statements end."""
 _FAIL_SENDS: Final = """
     UPDATE sends
     SET state = 'failed', error_code = $1, ended_at = platform_now(),
@@ -136,6 +156,7 @@ async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
     await connection.execute(_RELEASE_LEASES)
     await connection.execute(_SKIP_FOLLOW_UPS, REASON)
     await connection.execute(_PAUSE_BROADCASTS, REASON)
+    await connection.execute(_MARK_CHATS)
     work = PendingWork(
         sends=await count(_FAIL_SENDS, REASON),
         conversations=await count(_END_TURNS),

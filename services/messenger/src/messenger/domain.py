@@ -62,6 +62,8 @@ class OutgoingMessage:
     """Native ids of the customer's last messages, newest first."""
     choices: Choices | None = None
     """Buttons or a list. On a channel without buttons, ``body`` already lists them."""
+    follows_unconfirmed: bool = False
+    """The message before it went out moments ago and has not reached the phone yet."""
 
     @property
     def capabilities(self) -> Capabilities:
@@ -217,6 +219,29 @@ class ChannelStateChanged(DomainEvent):
 
     channel_id: UUID
     state: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AttentionNeeded(DomainEvent):
+    """A conversation needs a person. The commerce agent emits the same event."""
+
+    name: ClassVar[str] = "conversation.attention_needed"
+
+    conversation_id: UUID
+    reason: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class ConversationReopened(DomainEvent):
+    """The commerce agent's event for a change of status, as a failed message causes it."""
+
+    name: ClassVar[str] = "conversation.moved"
+
+    conversation_id: UUID
+    before: str
+    after: str = "open"
+    actor: str = "platform"
+    until: datetime | None = None
 
 
 EVENTS: Mapping[SendState, type[SendEvent]] = {

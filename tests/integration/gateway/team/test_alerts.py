@@ -172,6 +172,30 @@ async def test_a_customer_who_waits_while_the_ai_is_paused_is_announced(platform
     assert owner.titles == ["Pesan baru dari Budi"]
 
 
+async def test_a_message_that_waha_reports_as_failed_alerts_until_it_arrives(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+    await deliver(platform, shop, HOOKS.message("Halo"))
+    await platform.db.execute(
+        "UPDATE sends SET state = 'sent', claim_no = 1, ack = 1, ended_at = platform_now(),"
+        " native_id = 'REPLY' WHERE tenant_id = $1 AND seq = 1",
+        shop.id,
+    )
+    state = """
+        SELECT ARRAY[s.state] || c.attention FROM sends s JOIN conversations c USING (tenant_id)
+        WHERE tenant_id = $1 AND s.seq = 1"""
+
+    await deliver(platform, shop, HOOKS.ack("REPLY", -1), HOOKS.ack("REPLY", 1))
+
+    assert await platform.db.fetchval(state, shop.id) == ["failed", "not_delivered"]
+    [alert] = owner.alerts
+    assert alert["title"] == "Budi perlu dibantu"
+    assert "tidak sampai ke pelanggan" in alert["body"]
+
+    await deliver(platform, shop, HOOKS.ack("REPLY", 2))
+
+    assert await platform.db.fetchval(state, shop.id) == ["sent"]
+
+
 async def test_paid_orders_cash_orders_and_proofs_are_announced(platform, shop):
     owner = await a_browser(platform, shop, "owner")
     await deliver(platform, shop, HOOKS.message("Halo"))

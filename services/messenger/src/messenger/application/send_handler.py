@@ -45,6 +45,8 @@ log = structlog.get_logger()
 _NOW = timedelta(0)
 _BLOCKED_DELAY = timedelta(seconds=1)
 _DATABASE_RETRY_DELAY = timedelta(seconds=1)
+_RECEIPT_INTERVAL = timedelta(milliseconds=500)
+_RECEIPT_CHECKS = 6
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -141,10 +143,21 @@ class SendHandler:
                 await channel.seen(send)
         if not send.is_broadcast or send.capabilities.ban_risk:
             await self._show_typing(send, channel)
+        if send.capabilities.may_reorder:
+            await self._await_previous(send)
         if send.reserved_id is not None:
             return send.reserved_id
         native_id = await channel.reserve_id(send)
         return await self.sends.keep_reserved_id(send, native_id) if native_id else None
+
+    async def _await_previous(self, send: OutgoingMessage) -> None:
+        """Wait briefly for the previous message's receipt, so that this one cannot overtake it."""
+        current: OutgoingMessage | None = send
+        for _ in range(_RECEIPT_CHECKS):
+            if current is None or not current.follows_unconfirmed:
+                return
+            await self.sleep(_RECEIPT_INTERVAL.total_seconds())
+            current = await self.sends.load(send.tenant_id, send.id)
 
     async def _show_typing(self, send: OutgoingMessage, channel: Channel) -> None:
         with suppress(SendRefused, SendUnknown):

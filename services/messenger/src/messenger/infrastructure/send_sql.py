@@ -1,7 +1,8 @@
 """The messenger's SQL statements. Due times and ages use the database clock.
 
 The ``sends`` table and ``claim_send`` are the contract with the commerce agent. From a
-conversation, only the owner, address and message ids are read, never message text.
+conversation, only the owner, address and message ids are read, never message text. A failed
+message also marks its conversation: see `undelivered`.
 """
 
 from sqlalchemy import bindparam, text
@@ -25,7 +26,11 @@ LOAD = text(
            ARRAY(SELECT m.native_id FROM messages m
                  WHERE m.tenant_id = s.tenant_id AND m.conversation_id = s.conversation_id
                  AND m.direction = 'in' AND m.kind = 'message' AND m.revoked_at IS NULL
-                 ORDER BY m.received_at DESC LIMIT 5) AS unread
+                 ORDER BY m.received_at DESC LIMIT 5) AS unread,
+           EXISTS (SELECT FROM sends e WHERE e.tenant_id = s.tenant_id
+                   AND e.conversation_id = s.conversation_id AND e.seq = s.seq - 1
+                   AND e.state = 'sent' AND coalesce(e.ack, 0) < 2
+                   AND e.ended_at > platform_now() - interval '3 seconds') AS follows_unconfirmed
     FROM sends s
     JOIN conversations c ON c.tenant_id = s.tenant_id AND c.id = s.conversation_id
     JOIN channels ch ON ch.tenant_id = s.tenant_id AND ch.id = s.channel_id
@@ -79,6 +84,9 @@ END = text(
     RETURNING ended_at
     """
 )
+
+FINISH_TASK = text("SELECT finish_task(:task, :generation, :lease)")
+"""Does nothing if the task's lease was lost: the message is finished either way."""
 
 MARK_UNKNOWN = text(
     """

@@ -18,6 +18,7 @@ from messenger.domain import (
 )
 from messenger.infrastructure import send_sql as sql
 from messenger.infrastructure.service_window import enforce_window
+from messenger.infrastructure.undelivered import lock_conversation, report_undelivered
 from shared.channels.choices import Choices
 from shared.channels.errors import SendUnknown
 from shared.kernel.clock import utc_now
@@ -104,6 +105,8 @@ class SqlSendRepository:
                 tx.will_wake(Queue.CRM_TASKS)
                 now = await database_now(tx.connection)
                 tx.record(_event(send, SendState(result.outcome), now, result.error_code))
+                if result.outcome == SendState.FAILED:
+                    await report_undelivered(tx, send.id, at=now)
             if result.outcome in _ENDED:
                 await tx.finish(claim)
             await tx.commit()
@@ -132,13 +135,17 @@ class SqlSendRepository:
         error_code: str | None = None,
         error_detail: str | None = None,
     ) -> bool:
-        values = {
+        values: dict[str, Any] = {
             "send": send.id,
             "number": number,
             "state": state.value,
             "native_id": native_id,
             "error_code": error_code,
             "error_detail": error_detail,
+        }
+        if state is SendState.FAILED:
+            return await retry_on_contention(lambda: self._fail(claim, send, values))
+        values |= {
             "conversation": send.conversation_id,
             "events": event_rows([_event(send, state, utc_now(), error_code)]),
             "task": claim.id,
@@ -153,6 +160,20 @@ class SqlSendRepository:
         elif ended:  # one that was queued at this very moment may have found its turn blocked
             self.database.wake_within(claim.queue, _LATE_WAKE_UP)
         return bool(ended)
+
+    async def _fail(self, claim: Claim, send: OutgoingMessage, values: dict[str, Any]) -> bool:
+        async with Transaction(self.database, send.tenant_id) as tx:
+            await lock_conversation(tx, send.id)
+            at = await tx.connection.scalar(sql.END, _key(send) | values)
+            if at is None:
+                return False
+            tx.record(_event(send, SendState.FAILED, at, values["error_code"]))
+            await report_undelivered(tx, send.id, at=at)
+            task = {"task": claim.id, "generation": claim.generation, "lease": claim.lease_id}
+            await tx.connection.execute(sql.FINISH_TASK, task)
+            tx.will_wake(claim.queue)
+            await tx.commit()
+        return True
 
     async def mark_unknown(self, send: OutgoingMessage, number: int, error_detail: str) -> bool:
         values = {"number": number, "detail": error_detail}
@@ -231,6 +252,7 @@ async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
     except ValueError:
         return
     key = {"tenant": claim.tenant_id, "send": send_id}
+    await lock_conversation(tx, send_id)
     row = (await tx.connection.execute(sql.GIVE_UP, key | {"code": code})).one_or_none()
     if row is not None:
         event = EVENTS[SendState.FAILED]
@@ -245,6 +267,7 @@ async def give_up(tx: Transaction, claim: Claim, code: str) -> None:
                 error_code=code,
             )
         )
+        await report_undelivered(tx, send_id, at=row.ended_at)
         return
     state = (await tx.connection.execute(sql.STATE, key)).scalar_one_or_none()
     if state in (SendState.SENDING, SendState.UNKNOWN):
@@ -297,4 +320,5 @@ def _outgoing(row: Mapping[Any, Any]) -> OutgoingMessage:
         doomed=row["doomed"],
         unread=tuple(row["unread"]),
         choices=row["choices"] and Choices.from_json(row["choices"]),
+        follows_unconfirmed=row["follows_unconfirmed"],
     )

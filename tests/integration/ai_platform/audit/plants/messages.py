@@ -86,3 +86,28 @@ async def somebody_else_counts_as_having_answered(story: Story) -> set[str]:
 async def the_turn_never_read_what_it_answered(story: Story) -> set[str]:
     unread = await story.one_more_message(answered_how="ai", answered_by=story.reply)
     return {f"message:{unread}", f"reply:{story.reply}"}
+
+
+@plant("message-lost")
+async def the_reply_failed_and_no_person_is_called(story: Story) -> set[str]:
+    await story.db.execute("UPDATE sends SET state = 'failed' WHERE id = $1", story.bubbles[0])
+    return {f"message:{story.message}", f"send:{story.bubbles[0]}"}
+
+
+@plant("message-lost")
+async def a_notification_failed_and_no_person_is_called(story: Story) -> set[str]:
+    send = await story.one_more_bubble(kind="notice", reply_id=new_id(), state="failed")
+    return {f"conversation:{story.conversation.id}", f"send:{send}"}
+
+
+@plant("message-lost")
+async def a_late_message_is_only_stored(story: Story) -> set[str]:
+    late = await story.one_more_message(answered_how="recovered")
+    return {f"message:{late}", f"conversation:{story.conversation.id}"}
+
+
+@plant("message-lost")
+async def a_message_waits_for_staff_who_cannot_see_it(story: Story) -> set[str]:
+    waiting = await story.one_more_message(answered_how=None)
+    await story.db.execute("UPDATE conversations SET owner = 'person'")
+    return {f"message:{waiting}", f"conversation:{story.conversation.id}"}

@@ -21,6 +21,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, ReplyId, TurnId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from shared.channels.attention import Attention
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
@@ -107,6 +108,7 @@ class ConversationRow:
     customer_blocked: bool = False
     last_attachment: str | None = None
     """The latest message's content type, if ``last_text`` begins with a description of it."""
+    attention: tuple[Attention, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

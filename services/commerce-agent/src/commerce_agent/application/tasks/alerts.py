@@ -6,6 +6,7 @@ from uuid import UUID
 
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.ids import UserId
+from shared.channels.attention import Attention
 from shared.messaging.port import Claim, Queue, Task
 
 DISPATCH_ALERTS_TASK: Final = "alert.dispatch"
@@ -28,6 +29,8 @@ class Alert:
     device_id: UUID | None
     """``None`` for the member's WhatsApp number."""
     actor: str = ""
+    reason: Attention | None = None
+    """Why a chat needs a person, unless it was handed over."""
 
     def task(self, event_id: UUID) -> Task:
         payload = {
@@ -36,6 +39,7 @@ class Alert:
             "member_id": str(self.member_id),
             "device_id": self.device_id and str(self.device_id),
             "actor": self.actor,
+            "reason": self.reason,
         }
         key = f"{event_id} {self.device_id or self.member_id}"
         return Task(queue=Queue.CRM_TASKS, kind=SEND_ALERT_TASK, key=key, payload=payload)
@@ -49,4 +53,5 @@ class Alert:
             member_id=UserId(UUID(payload["member_id"])),
             device_id=UUID(payload["device_id"]) if payload["device_id"] else None,
             actor=payload["actor"],
+            reason=Attention(payload["reason"]) if payload.get("reason") else None,
         )

@@ -4,8 +4,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Final
 
+from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.events.conversation_events import (
     AnswerDelayed,
+    AttentionNeeded,
     ConversationAssigned,
     ConversationHandedOver,
     ConversationMoved,
@@ -22,6 +24,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
 from commerce_agent.domain.value_objects.ids import CustomerId, ReplyId, TurnId, UserId
 from commerce_agent.domain.value_objects.text import optional_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from shared.channels.attention import Attention
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
@@ -31,6 +34,7 @@ CUSTOMER: Final = "customer"
 SHOP_PAUSE: Final = "the AI was paused for the whole shop"
 """The ``owner_reason`` of a conversation that returns to the AI when the shop resumes it."""
 _TYPED_ON_PHONE: Final = "typed on the phone"
+_HANDED_OVER: Final = "handed over: "
 
 
 class ConversationNotFound(NotFound):
@@ -92,6 +96,10 @@ class Conversation(Aggregate):
     snoozed_until: datetime | None = None
     ai_returns_at: datetime | None = None
     """The time at which the AI takes over again unless staff write more."""
+    attention: frozenset[Attention] = frozenset()
+    """The reasons why it needs a person, even if the AI owns it and goes on answering."""
+    attended_at: datetime | None = None
+    """The last time at which staff replied, resolved it or returned it to the AI."""
 
     def record_inbound(self, *, sent_at: datetime, now: datetime) -> int:
         """Register a customer message that needs a reply and return its sequence number."""
@@ -107,6 +115,37 @@ class Conversation(Aggregate):
         """Show staff a message that the AI will not answer."""
         self.unread += 1
         self.move(ConversationStatus.OPEN, actor=CUSTOMER, at=now)
+
+    def need_attention(self, reason: Attention, *, at: datetime) -> None:
+        """Show the conversation as needing a person, and alert staff unless the reason is known."""
+        self.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
+        if reason in self.attention:
+            return
+        self.attention |= {reason}
+        self._record(
+            AttentionNeeded(
+                tenant_id=self.tenant_id,
+                conversation_id=self.id,
+                occurred_at=at,
+                reason=reason.value,
+            )
+        )
+
+    def drop_attention(self, reason: Attention) -> None:
+        """Remove a reason that no longer holds."""
+        self.attention -= {reason}
+
+    def attend(self, *, at: datetime) -> None:
+        """Record that staff have dealt with everything so far."""
+        self.attention = frozenset()
+        self.attended_at = at
+
+    @property
+    def is_hand_over_unanswered(self) -> bool:
+        """Whether the AI handed it over and no member has dealt with it since."""
+        if self.owner_since is None or not (self.owner_reason or "").startswith(_HANDED_OVER):
+            return False
+        return self.attended_at is None or self.attended_at < self.owner_since
 
     def invalidate_drafts(self) -> None:
         """Invalidate drafts in progress because an unanswered message has changed."""
@@ -207,7 +246,9 @@ class Conversation(Aggregate):
 
     def hand_over(self, handover: HandOver, *, at: datetime) -> None:
         """Hand the conversation over to staff. The reason is stored until the next hand-over."""
-        self._set_owner(Owner.PERSON, f"handed over: {handover.reason}", at)
+        self._set_owner(Owner.PERSON, _HANDED_OVER + handover.reason, at)
+        self.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
+        self.waiting_since = self.waiting_since or at
         self.handover = handover
         self.state = ConversationState.SUPPORT
         self.first_unanswered_at = None

@@ -148,6 +148,15 @@ class AnswerDelayed(ConversationEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class AttentionNeeded(ConversationEvent):
+    """The conversation needs a person for a new ``reason``, a value of `Attention`."""
+
+    name: ClassVar[str] = "conversation.attention_needed"
+
+    reason: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class SendProgressed(ConversationEvent):
     """WhatsApp echoed an outbound message or reported its delivery status."""
 

@@ -5,6 +5,7 @@ from typing import Final
 
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.language import Language
+from shared.channels.attention import Attention
 
 _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
     Language.INDONESIAN: {
@@ -44,12 +45,32 @@ _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
         None: ("Test alert", "Alerts from your shop will look like this."),
     },
 }
+_REASONS: Final[Mapping[Language, Mapping[Attention, str]]] = {
+    Language.INDONESIAN: {
+        Attention.NOT_DELIVERED: "Ada pesan toko yang tidak sampai ke pelanggan.",
+        Attention.ARRIVED_LATE: "Pesannya masuk terlambat dan belum dibalas.",
+        Attention.UNREADABLE: "Isi pesannya tidak terbaca.",
+        Attention.NOT_ANSWERED: "Chat yang diserahkan AI ini belum dibalas tim.",
+    },
+    Language.ENGLISH: {
+        Attention.NOT_DELIVERED: "A message from the shop did not reach the customer.",
+        Attention.ARRIVED_LATE: "Their message arrived late and has no reply.",
+        Attention.UNREADABLE: "Their message could not be read.",
+        Attention.NOT_ANSWERED: "The team has not replied since the AI handed this chat over.",
+    },
+}
 TEST_MARK: Final = {Language.INDONESIAN: "[Uji coba]", Language.ENGLISH: "[Test]"}
 _UNNAMED: Final = {Language.INDONESIAN: "Pelanggan", Language.ENGLISH: "A customer"}
 
 
 def alert_text(
-    kind: AlertKind | None, language: Language, *, name: str = "", actor: str = "", amount: str = ""
+    kind: AlertKind | None,
+    language: Language,
+    *,
+    name: str = "",
+    actor: str = "",
+    amount: str = "",
+    reason: Attention | None = None,
 ) -> tuple[str, str]:
     """Return the title and the body. ``name`` names the alert's subject, such as a customer.
 
@@ -57,5 +78,7 @@ def alert_text(
     appear on locked screens.
     """
     title, body = _TEXTS[language][kind]
+    if reason is not None:
+        body = _REASONS[language][reason]
     values = {"name": name or _UNNAMED[language], "actor": actor, "amount": amount}
     return title.format(**values), body.format(**values)

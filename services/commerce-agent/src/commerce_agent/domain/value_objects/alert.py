@@ -21,7 +21,7 @@ class BadPushSubscription(Invalid):
 
 class AlertKind(StrEnum):
     NEEDS_PERSON = "needs_person"
-    """The AI handed a chat over."""
+    """The AI handed a chat over, or a chat needs attention."""
     CUSTOMER_REPLY = "customer_reply"
     """A customer began to wait in a chat that staff answer, or while the shop's AI is paused."""
     ASSIGNED = "assigned"

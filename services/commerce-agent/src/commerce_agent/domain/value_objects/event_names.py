@@ -9,8 +9,8 @@ EVENTS: Final = frozenset(
     for subject, events in {
         "broadcast": "moved",
         "channel": "added secret_rotated state_changed updated",
-        "conversation": "answer_delayed assigned handed_over joined labelled left merged"
-        " message_changed message_received moved note_written paused replied returned"
+        "conversation": "answer_delayed assigned attention_needed handed_over joined labelled left"
+        " merged message_changed message_received moved note_written paused replied returned"
         " follow_up_changed rated send_progressed staff_replied taken_over unlabelled",
         "customer": "created forgotten opted_in opted_out updated",
         "job": "cancelled completed created failed retrying",

@@ -202,7 +202,12 @@ async def _write(
     if name is None:
         return None
     title, body = alert_text(
-        alert.kind, member.language, name=name, actor=alert.actor, amount=amount
+        alert.kind,
+        member.language,
+        name=name,
+        actor=alert.actor,
+        amount=amount,
+        reason=alert.reason,
     )
     if is_test:
         title = f"{TEST_MARK[member.language]} {title}"

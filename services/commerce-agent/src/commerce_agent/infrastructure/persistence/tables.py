@@ -75,10 +75,13 @@ LAST_ACTIVITY_SQL = "coalesce(last_message_at, '1970-01-01 00:00:00+00'::timesta
 """The sort key of the conversation list. Use exactly this expression, or the index is not used."""
 
 NEEDS_PERSON_SQL = (
-    "status = 'open' and coalesce(waiting_since, first_unanswered_at) is not null"
-    " and (owner <> 'ai' or trouble is not null)"
+    "status = 'open' and (attention is not null or coalesce(waiting_since, first_unanswered_at)"
+    " is not null and (owner <> 'ai' or trouble is not null))"
 )
-"""The customer waits, and the AI will not or cannot answer. A partial index has this condition."""
+"""The chat needs attention, or the customer waits and the AI will not or cannot answer.
+
+A partial index has this condition.
+"""
 
 conversations = Table(
     "conversations",
@@ -117,6 +120,8 @@ conversations = Table(
     timestamp_column("snoozed_until"),
     timestamp_column("ai_returns_at"),
     timestamp_column("next_at"),
+    Column("attention", ARRAY(Text)),
+    timestamp_column("attended_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),
@@ -148,7 +153,7 @@ conversations = Table(
 
 ``inbound_seq`` counts the customer's messages, and ``version`` guards only staff edits. ``trouble``
 is the code of the error that stops the AI from replying. ``handover`` holds the last hand-over's
-reason, summary and team.
+reason, summary and team. ``attention`` is null or lists values of `Attention`.
 """
 
 messages = Table(

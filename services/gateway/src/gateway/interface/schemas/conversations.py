@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, NoteId,
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.knowledge import SourceResponse
+from shared.channels.attention import Attention
 from shared.kernel.ids import ChannelId, ConversationId
 
 
@@ -57,7 +58,12 @@ class ConversationResponse(ResponseBody):
     )
     labels: list[ConversationLabelResponse]
     needs_person: bool = Field(
-        default=False, description="The customer waits, and the AI will not or cannot answer."
+        default=False,
+        description="It has an `attention` reason, or the customer waits and the AI will not or"
+        " cannot answer.",
+    )
+    attention: list[Attention] = Field(
+        default=[], description="Why it needs a person even if the AI goes on answering."
     )
     orders_to_fulfil: int = Field(
         default=0, description="The customer's paid orders that have not left the shop yet."

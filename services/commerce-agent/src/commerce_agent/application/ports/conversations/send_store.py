@@ -103,7 +103,10 @@ class SendStore(Protocol):
     async def acknowledge(
         self, channel_id: ChannelId, native_id: str, ack: int
     ) -> list[EchoedSend]:
-        """Record a receipt; the highest level wins. Returns the matching sends, if any."""
+        """Record a receipt on the sends that have not failed, and return them.
+
+        The highest level wins.
+        """
         ...
 
     async def find_reported(self, channel_id: ChannelId, status: StatusEvent) -> EchoedSend | None:
@@ -116,6 +119,20 @@ class SendStore(Protocol):
         Delivered and read outrank failed, which outranks sent. An unfinished send is woken so that
         the messenger completes it, and one that was given up as unknown becomes sent.
         """
+        ...
+
+    async def resend(
+        self, send_id: SendId, failure: StatusEvent, *, delays: Sequence[timedelta]
+    ) -> bool:
+        """Queue a send again that was accepted and then failed, after the next of ``delays``.
+
+        Returns ``False`` and changes nothing if the delays are used up, a later message has gone
+        out, the message is no longer allowed, or the failure is nothing new.
+        """
+        ...
+
+    async def undelivered(self, conversation_id: ConversationId) -> list[SendId]:
+        """List the conversation's failed sends of the kinds whose failure needs a person."""
         ...
 
     async def find_text(self, conversation_id: ConversationId, native_id: str) -> str | None:

@@ -83,7 +83,9 @@ class ConversationService:
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            await return_conversation(uow, conversation, actor=actor, at=await uow.now())
+            at = await uow.now()
+            await return_conversation(uow, conversation, actor=actor, at=at)
+            conversation.attend(at=at)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return conversation
@@ -247,6 +249,7 @@ async def queue_staff_reply(
     conversation.take_over(actor=actor, at=at, member=member_id)
     await schedule_return_to_ai(uow, conversation, at=at)
     conversation.settle(oldest_waiting=None)
+    conversation.attend(at=at)
     conversation.unread = 0
     await uow.messages.settle(
         conversation.id, MessageResolution.PERSON, by=reply_id, with_unclaimed=True

@@ -22,6 +22,7 @@ from commerce_agent.domain.events.conversation_events import ParticipantLeft
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from shared.channels.attention import Attention
 from shared.kernel.errors import Invalid, NotFound
 from shared.kernel.ids import ConversationId, TenantId
 from shared.messaging.port import Claim
@@ -242,7 +243,10 @@ async def _change_status(
     if until is not None and (until <= at or changes.status is not ConversationStatus.SNOOZED):
         raise BadSnooze
     conversation.move(changes.status, actor=actor, at=at, until=until)
-    if changes.status is ConversationStatus.RESOLVED and conversation.owner is not Owner.AI:
+    if changes.status is not ConversationStatus.RESOLVED:
+        return
+    conversation.attend(at=at)
+    if conversation.owner is not Owner.AI:
         await uow.messages.settle(conversation.id, MessageResolution.PERSON, with_unclaimed=True)
         await uow.turns.end_open(conversation.id, TurnOutcome.ANSWERED_BY_PERSON)
         conversation.settle(oldest_waiting=None)
@@ -253,6 +257,8 @@ async def _fire_due_timers(uow: UnitOfWork, conversation: Conversation, *, at: d
     if conversation.snoozed_until is not None and conversation.snoozed_until <= at:
         conversation.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
     if conversation.ai_returns_at is not None and conversation.ai_returns_at <= at:
+        if conversation.is_hand_over_unanswered and conversation.status is ConversationStatus.OPEN:
+            conversation.need_attention(Attention.NOT_ANSWERED, at=at)
         if conversation.owner is not Owner.AI:
             await return_conversation(uow, conversation, actor=PLATFORM, at=at)
         conversation.ai_returns_at = None

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from commerce_agent.application.ports.conversations.message_store import (
     MessageResolution,
@@ -38,8 +38,12 @@ from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
+from shared.channels.attention import Attention
 from shared.channels.events import ContentType, MessageEvent
 from shared.kernel.ids import new_id
+
+_NEEDS_NO_REPLY: Final = "needs_no_reply"
+"""The key in a late message's content that says why it needs neither a reply nor a person."""
 
 
 class _Incoming(NamedTuple):
@@ -136,6 +140,7 @@ class CustomerMessageIngestor:
         if stub is None or not _is_stub(stub):  # replaced while we waited for the lock
             return ignored("duplicate")
         conversation.unread = max(conversation.unread - 1, 0)  # it is counted again below
+        conversation.drop_attention(Attention.UNREADABLE)
         incoming = _Incoming(channel, arrival, event, conversation, customer, await uow.now())
         await self._store(uow, incoming, replaces=stub.id)
         return stored_result(conversation.id)
@@ -189,8 +194,9 @@ class CustomerMessageIngestor:
         conversation.see(message.sent_at)
         if needs_reply:  # it still counts in the customer's message sequence
             conversation.invalidate_drafts()
-        elif not is_revoked and await _needs_staff(uow, conversation, customer, event, message):
+        elif not is_revoked and (reason := await _attention_for(uow, incoming, message)):
             conversation.mark_unread(now=now)
+            conversation.need_attention(reason, at=now)
 
 
 async def _new_message(
@@ -208,6 +214,8 @@ async def _new_message(
         staff_message_id = await uow.messages.typed_since(conversation.id, incoming.sent_at)
     if staff_message_id is not None:
         resolution = MessageResolution.PERSON
+    if resolution is MessageResolution.RECOVERED and (why := _why_no_reply(incoming, keywords)):
+        content = {**content, _NEEDS_NO_REPLY: why}
     return NewMessage(
         id=message_id,
         channel_id=channel.id,
@@ -287,18 +295,29 @@ def _is_stub(message: StoredMessage) -> bool:
     return is_empty and not message.is_revoked
 
 
-async def _needs_staff(
-    uow: UnitOfWork,
-    conversation: Conversation,
-    customer: Customer,
-    event: MessageEvent,
-    message: NewMessage,
-) -> bool:
-    """Check for a message that is too old or unreadable for the AI and that staff have not seen."""
-    is_skipped = message.answered_how is MessageResolution.RECOVERED or not event.answerable
-    if not is_skipped or customer.blocked or is_courtesy(event.text):
-        return False
-    return await uow.messages.typed_since(conversation.id, message.sent_at) is None
+def _why_no_reply(incoming: _Incoming, keywords: Keywords) -> str | None:
+    """Return why a message would have needed no reply even in time, if there is a reason."""
+    if incoming.customer.blocked:
+        return "blocked"
+    if keywords.need_no_reply:
+        return "keyword"
+    return "thanks" if is_courtesy(incoming.event.text) else None
+
+
+async def _attention_for(
+    uow: UnitOfWork, incoming: _Incoming, message: NewMessage
+) -> Attention | None:
+    """Return why a message that the AI skips needs a person, unless staff have typed since."""
+    if incoming.customer.blocked or _NEEDS_NO_REPLY in message.content:
+        return None
+    if message.answered_how is MessageResolution.RECOVERED:
+        reason = Attention.ARRIVED_LATE
+    elif not incoming.event.answerable:
+        reason = Attention.UNREADABLE
+    else:
+        return None
+    typed = await uow.messages.typed_since(incoming.conversation.id, message.sent_at)
+    return reason if typed is None else None
 
 
 def _initial_resolution(incoming: _Incoming, *, is_keyword: bool) -> MessageResolution | None:

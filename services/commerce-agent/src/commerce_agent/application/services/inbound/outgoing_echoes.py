@@ -25,6 +25,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
     apply_out_of_order_events,
 )
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
+from commerce_agent.application.services.inbound.send_statuses import apply_receipt
 from commerce_agent.application.tasks.attachments import schedule_download
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
@@ -93,7 +94,7 @@ class OutgoingMessageIngestor:
     ) -> None:
         for early in await uow.early.take(channel.id, event.native_id):
             if early.kind == "ack":
-                await uow.sends.acknowledge(channel.id, event.native_id, early.body["level"])
+                await apply_receipt(uow, channel, event.native_id, early.body["level"])
         uow.tx.record(
             SendProgressed(
                 tenant_id=channel.tenant_id,
@@ -147,6 +148,9 @@ class OutgoingMessageIngestor:
         await apply_out_of_order_events(
             uow, channel, conversation, message_id, event.native_id, own=True
         )
+        is_latest = sent_at >= (conversation.last_message_at or sent_at)
+        if not marks and (is_latest or not recovered):
+            conversation.attend(at=now)
         conversation.see(sent_at)
         if not marks and not recovered:
             await self._handle_typed_reply(uow, conversation, message_id, sent_at, now)

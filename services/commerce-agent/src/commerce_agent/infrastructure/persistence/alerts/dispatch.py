@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.channel import ChannelState
 from commerce_agent.domain.entities.conversation import SHOP_PAUSE
 from commerce_agent.domain.events.broadcast_events import BroadcastMoved
 from commerce_agent.domain.events.conversation_events import (
+    AttentionNeeded,
     ConversationAssigned,
     ConversationHandedOver,
     ConversationPaused,
@@ -27,6 +28,7 @@ from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders
 from shared.alerts import MAX_ALERT_AGE
+from shared.channels.attention import Attention
 from shared.messaging.port import Claim
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -34,6 +36,7 @@ from shared.persistence.unit_of_work import Transaction
 _BATCH_SIZE: Final = 500
 _KINDS: Final = {
     ConversationHandedOver.name: AlertKind.NEEDS_PERSON,
+    AttentionNeeded.name: AlertKind.NEEDS_PERSON,
     MessageReceived.name: AlertKind.CUSTOMER_REPLY,
     ConversationPaused.name: AlertKind.CUSTOMER_REPLY,
     ConversationAssigned.name: AlertKind.ASSIGNED,
@@ -57,7 +60,7 @@ _NEW_EVENTS: Final = text(
     )
     SELECT e.id, CAST(e.tx AS text) AS tx, e.name, e.body,
            e.occurred_at > platform_now() - CAST(:max_age AS interval) AS is_recent,
-           c.id AS conversation_id, c.assignee,
+           c.id AS conversation_id, c.assignee, c.attention,
            CASE e.name
                WHEN 'conversation.paused' THEN
                    c.owner_reason = :shop_pause AND c.waiting_since IS NOT NULL
@@ -127,6 +130,7 @@ async def _dispatch(tx: Transaction, down: set[UUID]) -> None:
                     member_id=member.id,
                     device_id=target,
                     actor=event.body.get("actor", ""),
+                    reason=_attention(event),
                 )
                 await tx.enqueue(alert.task(event.id))
     cursor = {"tx": events[-1].tx, "event": events[-1].id, "down": sorted(down)}
@@ -149,8 +153,14 @@ def _subject(kind: AlertKind, event: Row[Any], down: set[UUID]) -> UUID | None:
         return event.channel_id if _starts_outage(event, down) else None
     if kind is AlertKind.CUSTOMER_REPLY and not event.starts_wait:
         return None
+    if (reason := _attention(event)) and reason not in (event.attention or ()):
+        return None  # it was settled before the alert was due
     conversation_id: UUID | None = event.conversation_id
     return conversation_id
+
+
+def _attention(event: Row[Any]) -> Attention | None:
+    return Attention(event.body["reason"]) if event.name == AttentionNeeded.name else None
 
 
 def _starts_outage(event: Row[Any], down: set[UUID]) -> bool:

@@ -4,9 +4,11 @@ from sqlalchemy import delete, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.value_objects.conversation_state import Owner
+from commerce_agent.domain.entities.ticket import PLATFORM
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.infrastructure.persistence.tables import conversations
 from shared.kernel.ids import TenantId
+from shared.persistence.database import database_now
 from shared.persistence.tables import queue_messages
 
 # The source's outbound messages are appended after the target's. Only those that were valid under
@@ -183,6 +185,11 @@ async def merge_conversations(
     kept.assignee = kept.assignee or gone.assignee
     waiting = [m for m in (kept.first_unanswered_at, gone.first_unanswered_at) if m is not None]
     kept.first_unanswered_at = min(waiting, default=None)
+    kept.waiting_since = min(filter(None, (kept.waiting_since, gone.waiting_since)), default=None)
+    kept.attention |= gone.attention
+    kept.attended_at = max(filter(None, (kept.attended_at, gone.attended_at)), default=None)
+    if gone.status is ConversationStatus.OPEN and (gone.waiting_since or gone.attention):
+        kept.move(ConversationStatus.OPEN, actor=PLATFORM, at=await database_now(connection))
     if gone.last_message_at is not None:
         kept.see(gone.last_message_at)
     await _remove(connection, tenant_id, kept, gone)

@@ -1,6 +1,7 @@
 """SQL storage for outbound messages. The commerce agent inserts them; the messenger sends them."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -208,6 +209,7 @@ class SqlSendStore:
             .where(
                 sends.c.tenant_id == self._tenant_id,
                 sends.c.channel_id == channel_id,
+                sends.c.state != "failed",
                 or_(
                     sends.c.native_id == native_id,
                     sends.c.reserved_id == native_id,
@@ -243,7 +245,29 @@ class SqlSendStore:
         )
 
     async def record_status(self, send_id: SendId, status: StatusEvent) -> bool:
-        values = {
+        statement = status_sql.RECORD_FAILURE if status.level < 0 else status_sql.RECORD_PROGRESS
+        values = self._status_values(send_id, status)
+        row = (await self._connection.execute(statement, values)).one_or_none()
+        if row is not None and row.may_be_waiting:
+            await self._tx.enqueue(send_task(send_id, row.conversation_id, row.seq))
+        return row is not None
+
+    async def resend(
+        self, send_id: SendId, failure: StatusEvent, *, delays: Sequence[timedelta]
+    ) -> bool:
+        values = self._status_values(send_id, failure) | {"limit": len(delays)}
+        row = (await self._connection.execute(status_sql.RESEND, values)).one_or_none()
+        if row is not None:
+            task = send_task(send_id, row.conversation_id, row.seq)
+            await self._tx.enqueue(replace(task, delay=delays[row.failures - 1]))
+        return row is not None
+
+    async def undelivered(self, conversation_id: ConversationId) -> list[SendId]:
+        values = {"tenant": self._tenant_id, "conversation": conversation_id}
+        return list(await self._connection.scalars(status_sql.UNDELIVERED, values))
+
+    def _status_values(self, send_id: SendId, status: StatusEvent) -> dict[str, Any]:
+        return {
             "tenant": self._tenant_id,
             "send": send_id,
             "native": status.native_id,
@@ -251,11 +275,6 @@ class SqlSendStore:
             "code": status.error_code,
             "detail": status.error_detail,
         }
-        statement = status_sql.RECORD_FAILURE if status.level < 0 else status_sql.RECORD_PROGRESS
-        row = (await self._connection.execute(statement, values)).one_or_none()
-        if row is not None and row.may_be_waiting:
-            await self._tx.enqueue(send_task(send_id, row.conversation_id, row.seq))
-        return row is not None
 
     async def find_text(self, conversation_id: ConversationId, native_id: str) -> str | None:
         found: str | None = await self._connection.scalar(

@@ -49,6 +49,7 @@ from commerce_agent.infrastructure.persistence.conversations.note_repository imp
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, NEEDS_PERSON_SQL
 from commerce_agent.infrastructure.persistence.turns.snapshot import MESSAGE_ORDER_SQL
+from shared.channels.attention import Attention
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import ACTIVITY
@@ -96,7 +97,7 @@ _MESSAGES = text(
 # Paging happens before the joins, so previews are loaded only for the returned rows.
 _CONVERSATIONS = f"""
     SELECT c.id, c.channel_id, c.customer_id, k.name AS customer_name, k.phone AS customer_phone,
-           c.address, c.owner, c.owner_reason, c.state, c.trouble, c.handover,
+           c.address, c.owner, c.owner_reason, c.state, c.trouble, c.handover, c.attention,
            c.first_unanswered_at, c.last_message_at, c.version, c.created_at, c.status, c.priority,
            c.unread, coalesce(c.waiting_since, c.first_unanswered_at) AS waiting_since, c.assignee,
            (SELECT m.name FROM memberships m
@@ -368,6 +369,7 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
             for label_id, name, color in row["labels"] or ()
         ),
         needs_person=row["needs_person"],
+        attention=tuple(map(Attention, row["attention"] or ())),
         orders_to_fulfil=row["orders_to_fulfil"],
         customer_blocked=row["customer_blocked"],
         last_attachment=row["last_type"] if _is_attachment(row) else None,

@@ -43,6 +43,7 @@ from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import conversations
+from shared.channels.attention import Attention
 from shared.channels.capabilities import kinds_with
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
@@ -426,6 +427,8 @@ def _conversation(row: Mapping[Any, Any]) -> Conversation:
         owner_since=row["owner_since"],
         snoozed_until=row["snoozed_until"],
         ai_returns_at=row["ai_returns_at"],
+        attention=frozenset(map(Attention, row["attention"] or ())),
+        attended_at=row["attended_at"],
     )
 
 
@@ -464,4 +467,6 @@ def _columns(conversation: Conversation) -> dict[str, Any]:
         "snoozed_until": conversation.snoozed_until,
         "ai_returns_at": conversation.ai_returns_at,
         "next_at": conversation.next_at,
+        "attention": sorted(reason.value for reason in conversation.attention) or None,
+        "attended_at": conversation.attended_at,
     }
