@@ -121,6 +121,7 @@ async def _assert_events(run: Run, recording: Recording, missing: int) -> None:
     expected = recording.events.copy()
     if missing:
         expected.subtract({"send.sent": missing, "send.failed": -missing})
+        expected["conversation.attention_needed"] = 1
     found = await _events(run)
     unclear = found.pop("send.unknown", 0)
     assert unclear <= (1 if _may_be_unclear(run.hit) else 0)

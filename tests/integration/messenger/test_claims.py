@@ -140,7 +140,7 @@ async def test_after_an_hour_a_bubble_is_too_old(desk: Desk) -> None:
     assert desk.waha.calls == []
     row = await desk.send(send)
     assert (row["state"], row["error_code"]) == ("failed", "too_old")
-    assert await desk.events() == ["send.failed"]
+    assert await desk.events() == ["send.failed", "conversation.attention_needed"]
     assert await desk.queued() == []
 
 
@@ -212,7 +212,7 @@ async def test_a_given_up_bubble_fails_with_the_reason(desk: Desk) -> None:
 
     row = await desk.send(send)
     assert (row["state"], row["error_code"]) == ("failed", "unexpected_error")
-    assert await desk.events() == ["send.failed"]
+    assert await desk.events() == ["send.failed", "conversation.attention_needed"]
 
 
 async def test_an_unclear_bubble_is_never_given_up(desk: Desk) -> None:

@@ -70,7 +70,7 @@ async def test_text_outside_the_window_fails_without_a_call(desk, chat, kind):
     row = await desk.send(send)
     assert (row["state"], row["error_code"]) == ("failed", "window_closed")
     assert (row["claim_no"], row["claimed_at"], desk.waha.sent) == (0, None, [])
-    assert await desk.events() == ["send.failed"]
+    assert await desk.events() == ["send.failed", "conversation.attention_needed"]
 
 
 async def test_inside_the_window_the_text_goes_and_outside_it_the_template(desk, chat):

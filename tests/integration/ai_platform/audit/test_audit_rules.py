@@ -133,6 +133,7 @@ async def test_in_the_end_nothing_may_be_left(story: Story) -> None:
 async def test_what_waits_for_a_person_is_theirs(story: Story) -> None:
     await story.owner_changes("conversation.taken_over", 30, owner_epoch=2)
     await story.one_more_message(answered_how=None, received_at=story.at(LONG_AGO))
+    await story.db.execute("UPDATE conversations SET waiting_since = $1", story.at(LONG_AGO))
     await story.open_turn(started_at=story.at(LONG_AGO))
     assert await audit(story.db, settled=True) == []
 

@@ -176,9 +176,13 @@ async def test_a_message_that_waha_reports_as_failed_alerts_until_it_arrives(pla
     owner = await a_browser(platform, shop, "owner")
     await deliver(platform, shop, HOOKS.message("Halo"))
     await platform.db.execute(
-        "UPDATE sends SET state = 'sent', claim_no = 1, ack = 1, ended_at = platform_now(),"
-        " native_id = 'REPLY' WHERE tenant_id = $1 AND seq = 1",
-        shop.id,
+        """
+        INSERT INTO sends (tenant_id, id, channel_id, conversation_id, seq, kind, reply_id, body,
+                           owner_epoch, state, claim_no, ack, native_id, ended_at)
+        SELECT tenant_id, $2, channel_id, id, 1, 'notice', $2, 'Pesanan siap', 1, 'sent', 1, 1,
+               'REPLY', platform_now()
+        FROM conversations WHERE tenant_id = $1""",
+        *(shop.id, new_id()),
     )
     state = """
         SELECT ARRAY[s.state] || c.attention FROM sends s JOIN conversations c USING (tenant_id)

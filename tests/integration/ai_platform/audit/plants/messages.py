@@ -109,5 +109,5 @@ async def a_late_message_is_only_stored(story: Story) -> set[str]:
 @plant("message-lost")
 async def a_message_waits_for_staff_who_cannot_see_it(story: Story) -> set[str]:
     waiting = await story.one_more_message(answered_how=None)
-    await story.db.execute("UPDATE conversations SET owner = 'person'")
+    await story.owner_changes("conversation.taken_over", 30, owner_epoch=2)
     return {f"message:{waiting}", f"conversation:{story.conversation.id}"}
