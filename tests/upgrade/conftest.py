@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from tests.upgrade.release import install, open_servers
+from tests.upgrade.release import RELEASE_0_1, install, open_servers
 
 
 @pytest.fixture
@@ -17,14 +17,19 @@ def folder():
     shutil.rmtree(path)
 
 
+@pytest.fixture
+def release():
+    return RELEASE_0_1
+
+
 @pytest_asyncio.fixture(loop_scope="session")
-async def servers():
-    async with open_servers() as opened:
+async def servers(release):
+    async with open_servers(release) as opened:
         yield opened
 
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def old_data_dir(folder, servers):
-    """The data directory that release 0.1 left."""
+    """The data directory that the release left."""
     await install(folder / "old", servers)
     return folder / "old"

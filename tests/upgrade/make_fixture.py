@@ -5,6 +5,7 @@ In a checkout of that commit, after ``make setup``:
     PYTHONPATH=. .venv/bin/python <this file> <output folder>
 
 It uses the release's own ``ai-platform up`` and test doubles. All keys are made up for it.
+Later releases build on this file, so it may import only what release 0.1 had.
 """
 
 import asyncio
@@ -16,6 +17,10 @@ import signal
 import subprocess
 import sys
 import tempfile
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -59,12 +64,15 @@ class Shop:
         assert answer.is_success, f"{path}: {answer.text}"
         return answer.json() if answer.content else None
 
-    async def open(self) -> None:
+    async def create(self) -> None:
         self.key = self.command("keys", "create", "--platform", "--name", "operator")
         await self.call("POST", "/v1/crm/tenants", {"slug": self.slug, "name": self.slug.title()})
         self.key = self.command(
             "keys", "create", "--tenant", self.slug, "--name", "all", "--scope", "*"
         )
+
+    async def open(self) -> None:
+        await self.create()
         server = {"base_url": self.waha.url, "api_key": self.waha.api_key}
         body = {"kind": "waha", "name": "main", "session": self.slug, **server}
         channel = await self.call("POST", f"{self.base}/channels", body)
@@ -84,6 +92,14 @@ class Shop:
 
     def facts(self) -> dict[str, str]:
         return {"key": self.key, "webhook_path": self.webhook_path, "secret": self.hooks.secret}
+
+
+@dataclass
+class Installation:
+    shop: Shop
+    facts: dict[str, Any]
+    leave_work: Callable[[], Awaitable[None]]
+    """Stops the workers."""
 
 
 async def sell(shop: Shop, midtrans: FakeMidtrans, receiver: Receiver) -> dict[str, Any]:
@@ -160,7 +176,9 @@ def save(data_dir: Path, facts: dict[str, Any], output: Path) -> None:
     (output / "facts.json").write_text(json.dumps(facts, indent=1) + "\n")
 
 
-async def main(data_dir: Path, output: Path) -> None:
+@asynccontextmanager
+async def installation(output: Path, **settings: str) -> AsyncIterator[Installation]:
+    """Run the platform with two shops that have sold, and save it when the block ends."""
     async with (
         FakeWaha() as waha,
         FakeMidtrans() as midtrans,
@@ -168,19 +186,28 @@ async def main(data_dir: Path, output: Path) -> None:
         Receiver() as receiver,
     ):
         env = QUICK | {"MIDTRANS_SERVER_URL": midtrans.url, "OUTBOUND_ALLOW_HOSTS": "127.0.0.1"}
-        with Up(data_dir, "--no-demo", env=env) as up:
+        with (
+            tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder,
+            Up(Path(folder) / "data", "--no-demo", env=env | settings) as up,
+        ):
             up.ready()
-            async with httpx2.AsyncClient(base_url=up.base_url, trust_env=False) as http:
-                shop, tea = (Shop(up, http, waha, slug) for slug in ("kopi-senja", "teh-sore"))
-                await shop.open()
-                await tea.open()
-                facts = await sell(shop, midtrans, receiver)
-                await leave_work(shop, tea, llm, receiver)
-            shops = {each.slug: each.facts() for each in (shop, tea)}
-            save(data_dir, facts | {"shops": shops, "chats": CHATS, "password": PASSWORD}, output)
-            up.process.kill()  # the kernel ends its children, the stopped worker too
+            try:
+                async with httpx2.AsyncClient(base_url=up.base_url, trust_env=False) as http:
+                    shop, tea = (Shop(up, http, waha, slug) for slug in ("kopi-senja", "teh-sore"))
+                    await shop.open()
+                    await tea.open()
+                    facts = await sell(shop, midtrans, receiver)
+                    facts["shops"] = {each.slug: each.facts() for each in (shop, tea)}
+                    yield Installation(shop, facts, partial(leave_work, shop, tea, llm, receiver))
+                save(up.data_dir, facts | {"chats": CHATS, "password": PASSWORD}, output)
+            finally:
+                up.process.kill()  # the kernel ends its children, the stopped worker too
+
+
+async def main(output: Path) -> None:
+    async with installation(output) as made:
+        await made.leave_work()
 
 
 if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as folder:
-        asyncio.run(main(Path(folder) / "data", Path(sys.argv[1])))
+    asyncio.run(main(Path(sys.argv[1])))

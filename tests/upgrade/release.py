@@ -1,7 +1,8 @@
-"""The installation that release 0.1 wrote (see make_fixture.py), and the servers around it.
+"""The installations that earlier releases wrote (see make_fixture*.py), and their servers.
 
-It has two shops. Besides finished sales it holds work that was waiting: a "ya" in the inbox, a turn
-in the middle of its journal, a staff reply, a shipping notice, a webhook delivery and a job.
+Each has two shops. Besides finished sales it holds work that was waiting: a "ya" in the inbox, a
+turn in the middle of its journal, a staff reply, a shipping notice, a webhook delivery and a job.
+Release 0.2 has a third shop, on the Cloud API.
 """
 
 import asyncio
@@ -10,10 +11,12 @@ import json
 import re
 import subprocess
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
+from copy import deepcopy
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
+from uuid import uuid4
 
 import httpx2
 
@@ -23,29 +26,47 @@ from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.postgres import SUPERUSER
 from ai_platform.embedded.prepare import create_empty_database
 from shared.persistence.connect import connect, connect_arguments
+from tests.support.fake_biteship import FakeBiteship
 from tests.support.fake_llm import FakeLlm
+from tests.support.fake_meta_templates import FakeMetaTemplates
 from tests.support.fake_midtrans import FakeMidtrans, SnapPage
 from tests.support.fake_waha import FakeWaha
 from tests.support.receiver import Receiver
 from tests.support.stack import QUICK, until
 from tests.support.up import Up
 from tests.support.waha_webhooks import Webhooks
+from tests.upgrade.make_fixture import PICTURE
 
-FOLDER = Path(__file__).parent / "release_0_1"
-FACTS = json.loads((FOLDER / "facts.json").read_text())
-FILES = {name: base64.b64decode(content) for name, content in FACTS["files"].items()}
+
+class Release:
+    """What a release left in its data directory, and the keys and names that go with it."""
+
+    def __init__(self, name: str, schema: str) -> None:
+        self.name, self.schema = name, schema
+        self.folder = Path(__file__).parent / name
+        self.facts = json.loads((self.folder / "facts.json").read_text())
+        self.files = {path: base64.b64decode(data) for path, data in self.facts["files"].items()}
+        self.shops = self.facts["shops"]
+        self.hooks = Webhooks(session="kopi-senja", secret=self.shops["kopi-senja"]["secret"])
+        self.unpaid = self.facts["pages"]["unpaid"]["order_id"]
+
+
+RELEASE_0_1 = Release("release_0_1", schema="0033")
+RELEASE_0_2 = Release("release_0_2", schema="0074")
+
+# The tests of backups use the oldest release.
+FACTS, FILES = RELEASE_0_1.facts, RELEASE_0_1.files
+HOOKS, UNPAID = RELEASE_0_1.hooks, RELEASE_0_1.unpaid
 KEYS = {name.upper(): key for name, key in json.loads(FILES["credentials.json"]).items()}
 CHATS = FACTS["chats"]
-SHOP = FACTS["shops"]["kopi-senja"]
-HOOKS = Webhooks(session="kopi-senja", secret=SHOP["secret"])
-UNPAID = FACTS["pages"]["unpaid"]["order_id"]
 
 _TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(\.\d+)?\+00")
 _AS_IT_WAS = r"""
     SET search_path = public;
+    SET session_replication_role = replica;  -- no trigger takes these for changes by the shop
     -- the event in the inbox carries WhatsApp's own time
     UPDATE inbox_events SET body = convert_to(regexp_replace(convert_from(body, 'UTF8'),
-        '("timestamp": ?)\d{10}\M', '\1' || extract(epoch FROM received_at)::bigint, 'g'), 'UTF8')
+        '("timestamp": ?"?)\d{10}\M', '\1' || extract(epoch FROM received_at)::bigint, 'g'), 'UTF8')
     WHERE state = 'received';
     -- the server has counted as many transactions as the one that wrote the events
     DO $$ BEGIN
@@ -56,17 +77,22 @@ _AS_IT_WAS = r"""
 
 @dataclass
 class Servers:
-    """WhatsApp, the payment provider, the shop's own model, and an integrator."""
+    """What the shops of a release talk to. ``outside`` is a push service and a custom tool."""
 
+    release: Release
     waha: FakeWaha
     midtrans: FakeMidtrans
     llm: FakeLlm
     receiver: Receiver
+    meta: FakeMetaTemplates
+    biteship: FakeBiteship
+    outside: Receiver
 
     @property
     def environment(self):
         return QUICK | {
             "MIDTRANS_SERVER_URL": self.midtrans.url,
+            "BITESHIP_SERVER_URL": self.biteship.url,
             "OUTBOUND_ALLOW_HOSTS": "127.0.0.1",
         }
 
@@ -75,15 +101,21 @@ class Servers:
 
 
 @asynccontextmanager
-async def open_servers() -> AsyncIterator[Servers]:
-    async with FakeWaha() as waha, FakeMidtrans() as pay, FakeLlm() as llm, Receiver() as receiver:
-        pay.pages |= {page["order_id"]: SnapPage(**page) for page in FACTS["pages"].values()}
-        yield Servers(waha, pay, llm, receiver)
+async def open_servers(release: Release = RELEASE_0_1) -> AsyncIterator[Servers]:
+    kinds = (FakeWaha, FakeMidtrans, FakeLlm, Receiver, FakeMetaTemplates, FakeBiteship, Receiver)
+    async with AsyncExitStack() as stack:
+        servers = Servers(release, *[await stack.enter_async_context(kind()) for kind in kinds])
+        for page in release.facts["pages"].values():
+            servers.midtrans.pages[page["order_id"]] = SnapPage(**page)
+        if cloud := release.shops.get("batik-sari"):
+            servers.meta.templates = deepcopy(cloud["templates"])
+            servers.meta.media[cloud["photo"]] = (PICTURE, "image/png")
+        yield servers
 
 
 async def install(data_dir: Path, servers: Servers) -> None:
     """Lay the installation out as if it had been stopped a moment ago, beside these servers."""
-    for name, content in FILES.items():
+    for name, content in servers.release.files.items():
         (data_dir / name).parent.mkdir(parents=True, exist_ok=True)
         (data_dir / name).write_bytes(content)
     addresses = f"""
@@ -92,18 +124,26 @@ async def install(data_dir: Path, servers: Servers) -> None:
         UPDATE webhook_endpoints SET url = '{servers.receiver.url}';
         UPDATE webhook_deliveries SET url = '{servers.receiver.url}';
         """
+    if "batik-sari" in servers.release.shops:
+        addresses += f"""
+            UPDATE channels SET base_url = '{servers.meta.url}' WHERE kind = 'whatsapp_cloud';
+            UPDATE push_subscriptions SET endpoint = '{servers.outside.url}';
+            UPDATE tenants SET custom_tools = CAST(regexp_replace(CAST(custom_tools AS text),
+                'http://[^"]+', '{servers.outside.url}') AS jsonb);
+            """
     async with temporary_server(DataDir(data_dir)) as postgres:
         await create_empty_database(postgres)
         dsn = connect_arguments(postgres.url(SUPERUSER, "ai_platform"))["dsn"]
         psql = [postgres_bin_dir() / "psql", "-Xq", "--set", "ON_ERROR_STOP=1", dsn]
-        script = "SET synchronous_commit = off;\n" + _dump_of_just_now() + _AS_IT_WAS + addresses
+        dump = _dump_of_just_now(servers.release)
+        script = "SET synchronous_commit = off;\n" + dump + _AS_IT_WAS + addresses
         loaded = subprocess.run(psql, input=script.encode(), capture_output=True, check=False)
         assert loaded.returncode == 0, loaded.stderr
 
 
-def _dump_of_just_now() -> str:
+def _dump_of_just_now(release: Release) -> str:
     """Move all times alike: waiting work would otherwise be dropped for its age."""
-    dump = (FOLDER / "database.sql").read_text(encoding="utf-8")
+    dump = (release.folder / "database.sql").read_text(encoding="utf-8")
     last_job = re.search(r"Apa kabar\?.*", dump)[0]
     age = datetime.now(UTC) - min(
         datetime.fromisoformat(found[0]) for found in _TIMESTAMP.finditer(last_job)
@@ -125,20 +165,25 @@ async def read_rows(url: str) -> dict[str, list[dict]]:
 
 
 class Running:
-    """The platform on a data directory, as its first shop sees it."""
+    """The platform on a data directory, as one of its shops sees it."""
 
-    def __init__(self, up: Up, http: httpx2.AsyncClient) -> None:
-        self.up, self.http = up, http
+    def __init__(self, up: Up, http: httpx2.AsyncClient, release: Release, slug: str) -> None:
+        self.up, self.http, self.slug, self.facts = up, http, slug, release.shops[slug]
         self.owner_url = DataDir(up.data_dir).running().database_migration_url
 
+    async def call(self, method, path, body=None):
+        url = path if path.startswith("/v1") else f"/v1/crm/tenants/{self.slug}{path}"
+        headers = {"Authorization": f"Bearer {self.facts['key']}"}
+        headers["Idempotency-Key"] = uuid4().hex
+        answer = await self.http.request(method, url, json=body, headers=headers)
+        assert answer.is_success, answer.text
+        return answer
+
     async def get(self, path):
-        url = path if path.startswith("/v1") else f"/v1/crm/tenants/kopi-senja{path}"
-        answer = await self.http.get(url, headers={"Authorization": f"Bearer {SHOP['key']}"})
-        assert answer.status_code == 200, answer.text
-        return answer.json()["data"]
+        return (await self.call("GET", path)).json()["data"]
 
     async def receives(self, webhook):
-        path = SHOP["webhook_path"]
+        path = self.facts["webhook_path"]
         answer = await self.http.post(path, content=webhook.body, headers=webhook.headers)
         assert answer.status_code == 200, answer.text
 
@@ -174,6 +219,6 @@ async def running(data_dir: Path, servers: Servers) -> AsyncIterator[Running]:
     try:
         await asyncio.to_thread(up.ready)
         async with httpx2.AsyncClient(base_url=up.base_url, timeout=30, trust_env=False) as http:
-            yield Running(up, http)
+            yield Running(up, http, servers.release, "kopi-senja")
     finally:
         await asyncio.to_thread(up.__exit__)
