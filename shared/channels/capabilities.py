@@ -9,6 +9,9 @@ from datetime import timedelta
 from enum import StrEnum
 from typing import Final
 
+UNLIMITED: Final = 1_000_000_000
+"""The messaging limit of a business that Meta does not limit."""
+
 
 class ChannelKind(StrEnum):
     WAHA = "waha"

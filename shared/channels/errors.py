@@ -40,6 +40,17 @@ class SendUnknown(Unavailable):
     message = "It is unknown whether the message was sent."
 
 
+class SendHeld(SendUnknown):
+    """The provider took the message and holds it back. A status will say whether it went out."""
+
+    code = "held_for_review"
+    message = "Meta holds the message back while it assesses the template."
+
+    def __init__(self, native_id: str) -> None:
+        super().__init__()
+        self.native_id = native_id
+
+
 def reason_of(error: DomainError) -> str:
     """Return the channel's reason for an error if it gave one, otherwise the error's code."""
     return str(error.data.get("reason", error.code))

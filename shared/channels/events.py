@@ -182,6 +182,21 @@ class SessionStatusEvent(ChannelEvent):
     """The shop's own number in E.164, where it is known."""
     problem: str | None = None
     """The reason for ``failed``, as a stable code."""
+    detail: str | None = None
+    """The provider's explanation of the problem."""
+    until: datetime | None = None
+    """When the problem ends by itself."""
+    cause: StatusEvent | None = None
+    """The failed send that showed the problem."""
+    ends: tuple[str, ...] = ()
+    """The problems of a Cloud API number that ``working`` ends. Any other one remains."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class MessagingLimitEvent(ChannelEvent):
+    """The provider changed how many customers the business may write to first in 24 hours."""
+
+    limit: int
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -14,6 +14,7 @@ from shared.channels.choices import Choice, Choices
 from shared.channels.errors import (
     AccountProblem,
     NotSent,
+    SendHeld,
     SendRefused,
     SendUnknown,
     SessionNotReady,
@@ -24,6 +25,7 @@ from shared.whatsapp_cloud.errors import Failure, MetaRefused, MetaUnavailable, 
 from shared.whatsapp_cloud.graph import GraphClient
 
 _PRODUCT = {"messaging_product": "whatsapp"}
+_HELD = ("held_for_quality_assessment", "paused")
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +55,8 @@ class CloudSender:
         response = await self._post("messages", json=body)
         for message in as_list(response.get("messages")):
             if message_id := name(dig(message, "id")):
+                if dig(message, "message_status") in _HELD:
+                    raise SendHeld(message_id)
                 return message_id
         raise SendUnknown("Meta's response has no message id")
 

@@ -127,6 +127,7 @@ async def test_an_account_problem_fails_the_message_and_a_bad_token_holds_it(sho
     shop.meta.key = token
     await later(shop, 1)
     assert shop.meta.texts() == ["tertahan"]
+    await report(shop, held, "sent")
     assert await shop.channel_state() == ("working", None)
 
     await report(shop, held, "failed", error=131031)

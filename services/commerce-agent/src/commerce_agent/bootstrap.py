@@ -23,6 +23,7 @@ from commerce_agent.application.ports.payments.accounts import PaymentGateways
 from commerce_agent.application.ports.turns.shop_agent import ShopAgent
 from commerce_agent.application.ports.webhooks.callbacks import CallbackSender
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
+from commerce_agent.application.services.channels.number_monitor import NumberMonitor
 from commerce_agent.application.services.chatbot_orchestrator import (
     AgentRunner,
     ChatbotOrchestrator,
@@ -68,6 +69,7 @@ from commerce_agent.application.services.webhooks.callback_service import (
 from commerce_agent.application.services.whatsapp_templates.template_service import (
     WhatsAppTemplateService,
 )
+from commerce_agent.application.tasks.number_checks import NUMBER_CHECK_TASK
 from commerce_agent.application.tasks.whatsapp_templates import TEMPLATE_SYNC_TASK
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
@@ -100,6 +102,7 @@ from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServer
 from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
 from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
 from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
+from commerce_agent.infrastructure.whatsapp_cloud.numbers import GraphCloudNumbers
 from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTemplateCatalog
 from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
@@ -261,6 +264,7 @@ def assemble(
         routes=to_staff
         | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
         | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
+        | {NUMBER_CHECK_TASK: Route(handle=NumberMonitor(uow, GraphCloudNumbers(graph)).handle)}
         | task_routes(
             messages=messages,
             files=AttachmentDownloader(

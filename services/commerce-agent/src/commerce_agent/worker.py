@@ -93,6 +93,9 @@ async def run(container: Container, settings: PlatformSettings, stop: asyncio.Ev
             _repeat(sweeper.dispatch_alerts, EVENT_SWEEP_INTERVAL, stop, routine=True)
         )
         group.create_task(_repeat(sweeper.look_after_channels, CHANNEL_SWEEP_INTERVAL, stop))
+        group.create_task(
+            _repeat(sweeper.check_numbers, CHANNEL_SWEEP_INTERVAL, stop, routine=True)
+        )
         group.create_task(_repeat(sweeper.reconcile_payments, RECONCILIATION_SWEEP_INTERVAL, stop))
         group.create_task(
             _repeat(sweeper.sync_templates, TEMPLATE_SWEEP_INTERVAL, stop, routine=True)

@@ -75,6 +75,10 @@ class OutgoingMessage:
         return None if self.media is None or self.media.get("type") == "template" else self.media
 
     @property
+    def is_template(self) -> bool:
+        return self.media is not None and self.attachment is None
+
+    @property
     def is_broadcast(self) -> bool:
         return self.kind == "broadcast"
 

@@ -128,7 +128,13 @@ class SendRepository(Protocol):
         ...
 
     async def report_state(
-        self, send: OutgoingMessage, state: str, problem: str | None = None
+        self,
+        send: OutgoingMessage,
+        state: str,
+        problem: str | None = None,
+        *,
+        detail: str | None = None,
+        only_templates: bool = False,
     ) -> bool:
         """Store the channel's connection state, and return ``False`` if it is unchanged.
 

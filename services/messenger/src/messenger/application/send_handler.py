@@ -30,6 +30,7 @@ from shared.cache.port import Cache
 from shared.channels.errors import (
     AccountProblem,
     NotSent,
+    SendHeld,
     SendRefused,
     SendUnknown,
     SessionNotReady,
@@ -181,15 +182,17 @@ class SendHandler:
         except SendRefused as error:
             await self._end(claim, send, number, SendState.FAILED, error=error)
             if isinstance(error, AccountProblem):
-                await self._report_state(send, "failed", reason_of(error))
+                await self._report_state(send, "failed", error)
+        except SendHeld as held:
+            await self._end(
+                claim, send, number, SendState.SENT, native_id=held.native_id, error=held
+            )
         except NotSent as error:
             await self._not_sent(send, number, error, resend_delay(send.age, self.random))
         except SendUnknown as error:
             await self._mark_unknown(send, number, error.detail)
         else:
             await self._end(claim, send, number, SendState.SENT, native_id=native_id)
-            if not send.capabilities.pairing and channel.state != "working":
-                await self._report_state(send, "working")
 
     async def _not_claimed(self, send: OutgoingMessage, outcome: str) -> None:
         """Handle a claim that ended the message or found it held by another worker."""
@@ -290,12 +293,19 @@ class SendHandler:
     async def _note_session(self, send: OutgoingMessage, error: NotSent) -> None:
         if isinstance(error, SessionNotReady):
             state = str(error.data.get("status", "unknown"))
-            await self._report_state(send, state, error.data.get("reason"))
+            await self._report_state(send, state, error)
 
     async def _report_state(
-        self, send: OutgoingMessage, state: str, problem: str | None = None
+        self, send: OutgoingMessage, state: str, error: DomainError | None = None
     ) -> None:
-        if await self.sends.report_state(send, state, problem):
+        problem = error.data.get("reason") if error else None
+        if await self.sends.report_state(
+            send,
+            state,
+            problem,
+            detail=error.detail if error and problem else None,
+            only_templates=send.is_template and isinstance(error, AccountProblem),
+        ):
             self.channels.forget(send.channel_id)
             log.warning("channel_state", channel_id=send.channel_id, state=state)
 

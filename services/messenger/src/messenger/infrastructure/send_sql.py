@@ -75,8 +75,9 @@ CLAIM = text("SELECT outcome, claim FROM claim_send(:send)")
 
 END = text(
     """
-    UPDATE sends SET state = :state, ended_at = platform_now(), error_code = :error_code,
-                     error_detail = :error_detail,
+    UPDATE sends SET state = :state, ended_at = platform_now(),
+                     error_code = CASE WHEN :state <> 'sent' OR ack IS NULL THEN :error_code END,
+                     error_detail = CASE WHEN :state <> 'sent' THEN :error_detail END,
                      native_id = CASE WHEN :state = 'sent'
                                  THEN coalesce(:native_id, echoed_id, reserved_id) END
     WHERE tenant_id = :tenant AND id = :send AND claim_no = :number
@@ -133,12 +134,16 @@ OTHER_IDS = text(
 
 REPORT = text(
     """
-    UPDATE channels SET state = :state, problem = :problem
-    WHERE tenant_id = :tenant AND id = :channel
-      AND (state, problem) IS DISTINCT FROM (:state, CAST(:problem AS text))
-    RETURNING id
+    UPDATE channels c SET
+        state = :state, problem = :problem, problem_detail = :detail, state_as_of = platform_now(),
+        only_templates_fail = :only_templates AND (c.state <> 'failed' OR c.only_templates_fail)
+    FROM (SELECT state, problem FROM channels
+          WHERE tenant_id = :tenant AND id = :channel FOR NO KEY UPDATE) AS was
+    WHERE c.tenant_id = :tenant AND c.id = :channel
+    RETURNING (was.state, was.problem) IS DISTINCT FROM (c.state, c.problem) AS is_changed
     """
 )
+"""Each failure is dated, so that the receipt of an earlier message cannot end the outage."""
 
 GIVE_UP = text(
     """

@@ -212,7 +212,13 @@ class SqlSendRepository:
             return {row.id for row in result if row.id is not None}
 
     async def report_state(
-        self, send: OutgoingMessage, state: str, problem: str | None = None
+        self,
+        send: OutgoingMessage,
+        state: str,
+        problem: str | None = None,
+        *,
+        detail: str | None = None,
+        only_templates: bool = False,
     ) -> bool:
         stored_state = state if state in _STATES else "failed"
         values = {
@@ -220,10 +226,13 @@ class SqlSendRepository:
             "channel": send.channel_id,
             "state": stored_state,
             "problem": problem,
+            "detail": detail,
+            "only_templates": only_templates,
         }
         async with Transaction(self.database, send.tenant_id) as tx:
             changed = (await tx.connection.execute(sql.REPORT, values)).scalar_one_or_none()
-            if changed is None:
+            if not changed:
+                await tx.commit()
                 return False
             tx.record(
                 ChannelStateChanged(

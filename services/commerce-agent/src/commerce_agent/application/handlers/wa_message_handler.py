@@ -26,6 +26,11 @@ from commerce_agent.application.services.inbound.marketing_preferences import (
     apply_marketing_preference,
 )
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
+from commerce_agent.application.services.inbound.number_state import (
+    follow_account,
+    follow_delivery,
+    follow_messaging_limit,
+)
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
 from commerce_agent.application.services.inbound.result import (
     IngestResult,
@@ -51,6 +56,7 @@ from shared.channels.events import (
     IgnoredEvent,
     MarketingPreferenceEvent,
     MessageEvent,
+    MessagingLimitEvent,
     ReactionEvent,
     RevokedEvent,
     SessionStatusEvent,
@@ -240,6 +246,8 @@ class WAMessageHandler:
         is_real_chat = addresses and not channel.capabilities.simulated
         if is_real_chat and await uow.alert_phones.includes(addresses):
             return ignored("alert_phone")
+        if isinstance(event, StatusEvent):
+            await follow_delivery(uow, channel, event)
         match event:
             case MessageEvent():
                 return await self.own.take(uow, channel, arrival, event, addresses)
@@ -253,8 +261,12 @@ class WAMessageHandler:
                 return result
             case AckEvent():
                 return await self.changes.acknowledge(uow, channel, event)
+            case SessionStatusEvent() if channel.business_account_id:
+                return await follow_account(uow, channel, event)
             case SessionStatusEvent():
                 return await _session_status(uow, channel, event)
+            case MessagingLimitEvent():
+                return await follow_messaging_limit(uow, event)
             case AddressChangedEvent():
                 return await follow_address_change(uow, channel, event)
             case MarketingPreferenceEvent():

@@ -30,6 +30,8 @@ class ChannelRow:
     business_account_id: str | None = None
     webhook_verified_at: datetime | None = None
     problem: str | None = None
+    problem_detail: str | None = None
+    problem_until: datetime | None = None
 
     @property
     def capabilities(self) -> Capabilities:

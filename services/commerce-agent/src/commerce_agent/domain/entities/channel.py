@@ -90,6 +90,16 @@ class Channel(Aggregate):
     """When Meta first confirmed the webhook with the current verify token."""
     problem: str | None = None
     """The reason for the state ``failed``, if the provider gave one."""
+    problem_detail: str | None = None
+    """The provider's explanation."""
+    problem_until: datetime | None = None
+    """When a restriction expires."""
+    only_templates_fail: bool = False
+    """True if no reply has shown the problem. Meta can block templates while replies go out."""
+    state_as_of: datetime | None = None
+    """The time of the last failure or recovery. Older evidence does not change the state."""
+    messaging_limit: int | None = None
+    """How many customers Meta lets the business write to first in 24 hours, once it is read."""
 
     @classmethod
     def create(
@@ -231,6 +241,41 @@ class Channel(Aggregate):
     def end_rotation(self) -> None:
         """Stop accepting the previous webhook secret."""
         self.previous_webhook_secret_ciphertext = None
+
+    def fail(
+        self,
+        problem: str,
+        *,
+        as_of: datetime,
+        at: datetime,
+        detail: str | None = None,
+        until: datetime | None = None,
+        only_templates: bool = False,
+    ) -> None:
+        """Start an outage, or add to what is known about the current one."""
+        is_new = self.state is not ChannelState.FAILED
+        self.only_templates_fail = only_templates and (is_new or self.only_templates_fail)
+        self.problem_until = until or (None if is_new else self.problem_until)
+        self.problem_detail = detail
+        self.state_as_of = max(as_of, self.state_as_of or as_of)
+        self.report_state(ChannelState.FAILED, at=at, problem=problem)
+
+    def recover(self, *, as_of: datetime, at: datetime) -> None:
+        """Record that the number worked at ``as_of``, unless it has failed since."""
+        if self.state is ChannelState.FAILED:
+            if self.state_as_of is not None and as_of < self.state_as_of:
+                return
+            self.state_as_of = as_of
+        self.problem_detail, self.problem_until, self.only_templates_fail = None, None, False
+        self.report_state(ChannelState.WORKING, at=at)
+
+    def is_restricted(self, at: datetime) -> bool:
+        """Check whether the outage is a restriction that has not expired."""
+        return self.problem_until is not None and at < self.problem_until
+
+    def has_recovered_since(self, moment: datetime) -> bool:
+        is_later = self.state_as_of is not None and self.state_as_of > moment
+        return is_later and self.state is ChannelState.WORKING
 
     def report_state(
         self,

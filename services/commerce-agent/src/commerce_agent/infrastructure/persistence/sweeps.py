@@ -15,6 +15,7 @@ from commerce_agent.application.tasks.backfill import repair_task
 from commerce_agent.application.tasks.broadcasts import broadcast_task
 from commerce_agent.application.tasks.conversations import timer_task
 from commerce_agent.application.tasks.follow_ups import due_follow_up_task
+from commerce_agent.application.tasks.number_checks import number_check_task
 from commerce_agent.application.tasks.orders import expiry_task
 from commerce_agent.application.tasks.payments import check_task, reconcile_task
 from commerce_agent.application.tasks.tickets import clock_task
@@ -278,6 +279,12 @@ class SqlSweeper:
         """Enqueue a template sync for every Cloud API number, in case a webhook was lost."""
         rows = await self._find(_CHANNELS_WITH_TEMPLATES)
         await self._enqueue_all([(row.tenant_id, template_sync_task(row.id)) for row in rows])
+        return len(rows)
+
+    async def check_numbers(self) -> int:
+        """Enqueue a check of every Cloud API number's health and messaging limit."""
+        rows = await self._find(_CHANNELS_WITH_TEMPLATES)
+        await self._enqueue_all([(row.tenant_id, number_check_task(row.id)) for row in rows])
         return len(rows)
 
     async def tell_of_news(self) -> int:

@@ -106,6 +106,8 @@ class ChannelResponse(ResponseBody):
         default=None, description="When Meta completed the webhook handshake."
     )
     problem: str | None = Field(default=None, description="Why a Cloud API number has `failed`.")
+    problem_detail: str | None = Field(default=None, description="Meta's explanation.")
+    problem_until: datetime | None = Field(default=None, description="When a restriction expires.")
     capabilities: CapabilitiesResponse | None = None
 
 

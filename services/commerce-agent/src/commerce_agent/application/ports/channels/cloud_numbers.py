@@ -17,6 +17,9 @@ class NumberCheck:
     """A stable code, or ``None`` if the number can send and receive."""
     detail: str | None = None
     """Meta's explanation of the problem."""
+    is_limited: bool = False
+    """Meta lets the number send, but not without restrictions."""
+    messaging_limit: int | None = None
 
 
 class CloudNumbers(Protocol):
@@ -24,6 +27,10 @@ class CloudNumbers(Protocol):
 
     async def connect(self, tenant: Tenant, channel: Channel) -> NumberCheck:
         """Test the token, both ids and the app secret, and subscribe the app to the account."""
+        ...
+
+    async def read_health(self, tenant: Tenant, channel: Channel) -> NumberCheck:
+        """Ask only whether the number can send, and for its limit. `connect` includes this."""
         ...
 
     async def register(self, tenant: Tenant, channel: Channel, pin: str) -> None:

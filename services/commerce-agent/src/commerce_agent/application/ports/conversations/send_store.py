@@ -44,6 +44,9 @@ class EchoedSend:
 
     id: SendId
     conversation_id: ConversationId
+    claimed_at: datetime | None = None
+    is_template: bool = False
+    """This and ``claimed_at`` are set only by `SendStore.find_reported`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

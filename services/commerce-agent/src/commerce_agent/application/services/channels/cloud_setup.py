@@ -2,13 +2,13 @@
 
 import hmac
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from commerce_agent.application.ports.channels.cloud_numbers import CloudNumbers, NumberCheck
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.channel import Channel, ChannelState
+from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
 from shared.kernel.errors import Conflict, Forbidden, Invalid
@@ -60,19 +60,29 @@ class CloudSetup:
             await uow.commit()
 
     async def check(self, tenant_id: TenantId, channel_id: ChannelId) -> NumberCheck:
-        """Test the settings at Meta, subscribe to the account's events and store the result.
+        """Test the settings and health at Meta, subscribe to the account and store the result.
 
         Raises:
             NotCloudNumber: the channel is of another kind.
             MetaUnavailable: nothing is stored.
         """
         result = await self.meta.connect(*await self._load(tenant_id, channel_id))
-        state = ChannelState.FAILED if result.problem else ChannelState.WORKING
         async with self.uow(tenant_id) as uow:
-            channel = await uow.channels.get(channel_id)
-            channel.report_state(
-                state, at=await uow.now(), phone=_phone(result.phone), problem=result.problem
-            )
+            channel, now = await uow.channels.get(channel_id), await uow.now()
+            channel.phone = _phone(result.phone) or channel.phone
+            channel.messaging_limit = result.messaging_limit or channel.messaging_limit
+            if result.problem is None and result.is_limited and channel.is_restricted(now):
+                result = replace(result, problem=channel.problem, detail=channel.problem_detail)
+            if result.problem is None:
+                channel.recover(as_of=now, at=now)
+            else:
+                channel.fail(
+                    result.problem,
+                    detail=result.detail,
+                    only_templates=channel.only_templates_fail,
+                    as_of=now,
+                    at=now,
+                )
             await uow.commit()
         return result
 

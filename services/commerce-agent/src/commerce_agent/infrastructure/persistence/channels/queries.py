@@ -101,4 +101,6 @@ def _to_row(row: Mapping[Any, Any]) -> ChannelRow:
         business_account_id=row["business_account_id"],
         webhook_verified_at=row["webhook_verified_at"],
         problem=row["problem"],
+        problem_detail=row["problem_detail"],
+        problem_until=row["problem_until"],
     )

@@ -107,6 +107,11 @@ def _to_row(channel: Channel) -> Row:
         "verify_token_ciphertext": channel.verify_token_ciphertext,
         "webhook_verified_at": channel.webhook_verified_at,
         "problem": channel.problem,
+        "problem_detail": channel.problem_detail,
+        "problem_until": channel.problem_until,
+        "only_templates_fail": channel.only_templates_fail,
+        "state_as_of": channel.state_as_of,
+        "messaging_limit": channel.messaging_limit,
     }
 
 
@@ -134,4 +139,9 @@ def _to_channel(row: Mapping[Any, Any]) -> Channel:
         verify_token_ciphertext=None if verify_token is None else bytes(verify_token),
         webhook_verified_at=row["webhook_verified_at"],
         problem=row["problem"],
+        problem_detail=row["problem_detail"],
+        problem_until=row["problem_until"],
+        only_templates_fail=row["only_templates_fail"],
+        state_as_of=row["state_as_of"],
+        messaging_limit=row["messaging_limit"],
     )

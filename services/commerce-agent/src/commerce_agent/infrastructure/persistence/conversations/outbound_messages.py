@@ -328,10 +328,7 @@ class SqlSendStore:
         row = (
             await self._connection.execute(statement, {"tenant": self._tenant_id, **values})
         ).one_or_none()
-        if row is None:
-            return None
-
-        return EchoedSend(id=row.id, conversation_id=row.conversation_id)
+        return None if row is None else EchoedSend(**row._mapping)
 
 
 def send_task(

@@ -8,7 +8,9 @@ from shared.channels.attention import AWAITED_SEND_SQL
 
 FIND: Final = text(
     """
-    SELECT id, conversation_id FROM sends
+    SELECT id, conversation_id, claimed_at,
+           media->>'type' IS NOT DISTINCT FROM 'template' AS is_template
+    FROM sends
     WHERE tenant_id = :tenant AND channel_id = :channel AND claim_no > 0
       AND (id = :send OR :native IN (native_id, reserved_id, echoed_id))
     ORDER BY seq LIMIT 1
