@@ -16,7 +16,11 @@ from tests.support import rows
 
 @pytest.mark.parametrize(
     ("approved", "expected"),
-    [(("en", "id"), "id: Sari, Rp130.000 ok"), (("en",), "en: Sari, Rp130.000 ok"), ((), None)],
+    [
+        (("en", "id"), "id: Sari, Rp130.000 is paid, thank you"),
+        (("en",), "en: Sari, Rp130.000 is paid, thank you"),
+        ((), None),
+    ],
 )
 async def test_the_fallback_is_an_approved_template_if_possible_in_the_customers_language(
     till: Till, approved, expected
@@ -31,7 +35,7 @@ async def test_the_fallback_is_an_approved_template_if_possible_in_the_customers
                 name="paid",
                 language=language,
                 category=TemplateCategory.UTILITY,
-                content=TemplateContent(body=language + ": {{name}}, {{total}} ok"),
+                content=TemplateContent(body=language + ": {{name}}, {{total}} is paid, thank you"),
             )
             template.use_for(NotificationKind.PAID)
             if language in approved:

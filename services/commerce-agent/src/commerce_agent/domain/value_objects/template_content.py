@@ -14,6 +14,16 @@ HEADER_PREFIX: Final = "header_"
 """Starts the slot of a header placeholder: header and body are numbered separately."""
 
 _PLACEHOLDER = re.compile(r"\{\{\s*([a-z0-9_]+)\s*\}\}")
+_MARKUP = re.compile(r"[*_~`]")
+_PICTOGRAPH = r"[\u231a\u231b\u23e9-\u23fa\u2600-\u27bf\u2b1b-\u2b55\U0001f000-\U0001faff]"
+# a flag, a pictograph with its skin tone and joined parts, or a character styled as an emoji
+_EMOJI = re.compile(
+    r"[\U0001f1e6-\U0001f1ff]{2}"
+    rf"|{_PICTOGRAPH}(?:[\ufe0f\U0001f3fb-\U0001f3ff]|\u200d{_PICTOGRAPH})*|.\ufe0f"
+)
+_MAX_EMOJIS: Final = 10
+# Thai, Japanese and Chinese have no spaces between words, so each character counts as one.
+_WORD = re.compile(r"[\u0e00-\u0e7f\u3040-\u9fff]|[^\W_]\S*")
 
 
 class BadTemplateVariable(Invalid):
@@ -24,6 +34,36 @@ class BadTemplateVariable(Invalid):
 class VariableAtEdge(Invalid):
     code = "template_variable_at_edge"
     message = "WhatsApp refuses a template that starts or ends with a variable. Add some words."
+
+
+class VariablesAdjacent(Invalid):
+    code = "template_variables_adjacent"
+    message = "WhatsApp refuses two variables side by side. Put a word between them."
+
+
+class TooManyVariables(Invalid):
+    code = "too_many_template_variables"
+    message = "WhatsApp refuses so many variables in so short a message. Add some words."
+
+
+class TooManyEmojis(Invalid):
+    code = "too_many_template_emojis"
+    message = "WhatsApp refuses a template with more than ten emojis."
+
+
+class HeaderNotPlain(Invalid):
+    code = "template_header_not_plain"
+    message = "WhatsApp refuses emojis and the characters * _ ~ ` in a heading."
+
+
+class FooterNotPlain(Invalid):
+    code = "template_footer_not_plain"
+    message = "WhatsApp refuses emojis in a footer."
+
+
+class ButtonNotPlain(Invalid):
+    code = "template_button_not_plain"
+    message = "WhatsApp refuses emojis and the characters * _ ~ ` on a button."
 
 
 class TooManyButtons(Invalid):
@@ -69,7 +109,7 @@ class TemplateContent:
         """Check and normalize a text that staff wrote.
 
         Raises:
-            BadText, BadTemplateVariable, VariableAtEdge, TooManyButtons: Meta would refuse it.
+            Invalid: Meta would refuse it. The error is `BadText` or one of this module.
         """
         body = paragraph(self.body, field="body", longest=MAX_BODY_LENGTH)
         line(body.replace("\n", " "), field="body", longest=MAX_BODY_LENGTH)
@@ -79,12 +119,15 @@ class TemplateContent:
         fixed_text = " ".join((_PLACEHOLDER.sub("", body), header, footer, *buttons))
         if "{{" in fixed_text or "}}" in fixed_text:
             raise BadTemplateVariable
-        # Meta does not count punctuation as text before or after a variable.
-        pieces = _PLACEHOLDER.split(body)
-        if len(pieces) > 1 and not all(
-            re.search(r"[^\W_]", each) for each in (pieces[0], pieces[-1])
-        ):
-            raise VariableAtEdge
+        _check_variables(body)
+        if len(_EMOJI.findall(body)) > _MAX_EMOJIS:
+            raise TooManyEmojis
+        if not _is_plain(header):
+            raise HeaderNotPlain
+        if _EMOJI.search(footer):
+            raise FooterNotPlain
+        if not all(map(_is_plain, buttons)):
+            raise ButtonNotPlain
         if len(buttons) > MAX_BUTTONS or len(set(buttons)) < len(buttons):
             raise TooManyButtons
         body = re.sub(r"\n{3,}", "\n\n", body)
@@ -100,6 +143,26 @@ class TemplateContent:
             return f"{{{{{key}}}}}"
 
         return replace(self, body=self.render_body(number)), names
+
+
+def _check_variables(body: str) -> None:
+    texts = _PLACEHOLDER.split(body)[::2]
+    if len(texts) == 1:
+        return
+    # Meta does not count punctuation as text before or after a variable.
+    if not (_WORD.search(texts[0]) and _WORD.search(texts[-1])):
+        raise VariableAtEdge
+    if not all(each.strip() for each in texts):
+        raise VariablesAdjacent
+    # Meta publishes no ratio for its error 2388293. Its resellers have measured this one, so
+    # doubtful cases, such as a single or a repeated variable, are left to Meta.
+    variables = len(_keys(body))
+    if variables > 1 and len(_WORD.findall(" ".join(texts))) <= 2 * variables:
+        raise TooManyVariables
+
+
+def _is_plain(text: str) -> bool:
+    return not (_MARKUP.search(text) or _EMOJI.search(text))
 
 
 def _keys(text: str) -> tuple[str, ...]:

@@ -17,9 +17,15 @@ from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.template_content import (
     BadTemplateVariable,
+    ButtonNotPlain,
+    FooterNotPlain,
+    HeaderNotPlain,
     TemplateContent,
     TooManyButtons,
+    TooManyEmojis,
+    TooManyVariables,
     VariableAtEdge,
+    VariablesAdjacent,
 )
 from gateway.crm.dependencies import ChannelList
 from gateway.crm.template_dependencies import WhatsAppTemplates
@@ -131,8 +137,17 @@ async def create_template(
 ) -> Response:
     with (
         errors_on("name", BadTemplateName, WhatsAppTemplateExists),
-        errors_on("text", BadTemplateVariable, VariableAtEdge),
-        errors_on("buttons", TooManyButtons),
+        errors_on(
+            "text",
+            BadTemplateVariable,
+            VariableAtEdge,
+            VariablesAdjacent,
+            TooManyVariables,
+            TooManyEmojis,
+        ),
+        errors_on("header", HeaderNotPlain),
+        errors_on("footer", FooterNotPlain),
+        errors_on("buttons", TooManyButtons, ButtonNotPlain),
         errors_on("notification", UnfitForNotification),
     ):
         await templates.create(
