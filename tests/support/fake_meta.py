@@ -95,6 +95,8 @@ class FakeMeta(FakeServer):
         """How many customers the business may write to first in 24 hours. ``None`` omits it."""
         self.health_errors: list[tuple[int, str]] = []
         """The code and description of each reason why the account cannot send."""
+        self.is_limited = False
+        """Meta lets the account send with restrictions, as it does for an unverified business."""
         self.message_status = "accepted"
         """What the response says of a template message, such as ``held_for_quality_assessment``."""
         self._errors: deque[int] = deque()
@@ -171,7 +173,7 @@ class FakeMeta(FakeServer):
         return {field: known[field] for field in fields if known.get(field)}
 
     def _health(self) -> Json:
-        verdict = "BLOCKED" if self.health_errors else "AVAILABLE"
+        verdict = "BLOCKED" if self.health_errors else "LIMITED" if self.is_limited else "AVAILABLE"
         errors = [
             {"error_code": code, "error_description": text, "possible_solution": "Ask support."}
             for code, text in self.health_errors

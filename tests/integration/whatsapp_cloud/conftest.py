@@ -3,17 +3,22 @@
 import asyncio
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
 import httpx2
 import pytest_asyncio
 
+from commerce_agent.application.services.channels.number_monitor import NumberMonitor
+from commerce_agent.application.tasks.number_checks import NUMBER_CHECK_TASK
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
 from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
+from commerce_agent.infrastructure.whatsapp_cloud.numbers import GraphCloudNumbers
 from messenger.bootstrap import make_routes
 from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings, WahaSettings
-from shared.messaging.port import Postpone, Queue
+from shared.messaging.port import Postpone, Queue, Route
 from shared.security.crypto import KeyRing
 from shared.security.outbound import safe_transport
 from tests.integration.commerce_agent.agent.conftest import (  # noqa: F401
@@ -93,6 +98,12 @@ class CloudShop:
         [row] = await self.db.fetch("SELECT * FROM sends WHERE id = $1", send_id)
         return tuple(row[column] for column in columns)
 
+    async def sweep_numbers(self):
+        """Run the periodic check, and return the number's state."""
+        await self.desk.container.sweeper.check_numbers()
+        await self.desk.drain()
+        return await self.channel_state()
+
     async def channel_state(self):
         channel = (await self.api("GET", f"/{self.channel['id']}")).json()
         return channel["state"], channel["problem"]
@@ -115,7 +126,8 @@ async def shop(test_database, open_shop, meta, tmp_path):  # noqa: F811
         http=HttpSettings(media_dir=tmp_path, simulator_enabled=True),
         waha=WahaSettings(send_pace_seconds=0),
     )
-    files = CloudChannelFiles(GraphClients(KeyRing(rows.MASTER_KEY), hosts, timedelta(seconds=5)))
+    graph = GraphClients(KeyRing(rows.MASTER_KEY), hosts, timedelta(seconds=5))
+    files = CloudChannelFiles(graph)
     async with (
         open_shop(media_dir=tmp_path, resources={"files": files}) as desk,
         running(settings) as http,
@@ -124,6 +136,10 @@ async def shop(test_database, open_shop, meta, tmp_path):  # noqa: F811
         messenger = make_routes(
             settings, desk.work.database, desk.cache, transport, sleep=lambda _: asyncio.sleep(0)
         )
+        monitor = NumberMonitor(
+            partial(SqlUnitOfWork, desk.work.database), GraphCloudNumbers(graph)
+        )
+        desk.container.routes[NUMBER_CHECK_TASK] = Route(handle=monitor.handle)
         key = await a_key(test_database, SimpleNamespace(id=desk.tenant))
         opened = CloudShop(desk, meta, http, key, messenger)
         created = await opened.add_number()
