@@ -98,8 +98,18 @@ class SendingLimitsResponse(ResponseBody):
 
     per_minute: int
     max_per_minute: int
-    daily_limit: int | None
+    daily_limit: int | None = Field(
+        description="On the Cloud API, Meta's messaging limit. Null if there is none."
+    )
     max_daily_limit: int
+
+
+class AllowanceResponse(ResponseBody):
+    """Meta's messaging limit: different customers outside their window, in any 24 hours."""
+
+    limit: int
+    for_broadcasts: int = Field(description="The rest is left for order notifications.")
+    left: int = Field(description="How many more of them broadcasts may reach now.")
 
 
 class BroadcastPreviewResponse(ResponseBody):
@@ -108,6 +118,7 @@ class BroadcastPreviewResponse(ResponseBody):
     audience: AudienceCountResponse
     limits: SendingLimitsResponse
     ban_risk: bool = Field(description="WhatsApp may ban this number for sending broadcasts.")
+    allowance: AllowanceResponse | None = None
 
 
 class BroadcastProgressResponse(ResponseBody):

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.broadcast import Broadcast
+from commerce_agent.domain.services.broadcasts.allowance import Allowance
 from commerce_agent.domain.services.broadcasts.limits import Health, Reach
 from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.ids import BroadcastId, CustomerId
@@ -60,8 +61,17 @@ class BroadcastRecipients(Protocol):
         """Store the customers that `count` calls recipients as the broadcast's recipients."""
         ...
 
-    async def waiting(self, broadcast: Broadcast, *, limit: int) -> Sequence[WaitingRecipient]:
-        """List recipients who have been neither released nor skipped."""
+    async def waiting(
+        self, broadcast: Broadcast, *, limit: int, only_free: bool = False
+    ) -> Sequence[WaitingRecipient]:
+        """List recipients who have been neither released nor skipped.
+
+        With ``only_free``, list those whose message would use none of the messaging limit.
+        """
+        ...
+
+    async def count_use(self, allowance: Allowance) -> Allowance:
+        """Return the allowance with what the shop's Cloud API numbers have used of it."""
         ...
 
     async def release(

@@ -1,6 +1,6 @@
 """Staff actions on broadcasts: write, preview, test, schedule, pause, resume and cancel."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.ports.broadcasts.recipients import AudienceCount
@@ -18,8 +18,10 @@ from commerce_agent.domain.entities.broadcast import (
     NoRecipients,
     PauseReason,
 )
+from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
 from commerce_agent.domain.services.alias_rules import phone_address
+from commerce_agent.domain.services.broadcasts.allowance import Allowance
 from commerce_agent.domain.services.broadcasts.limits import Reach, SendingLimits, sending_limits
 from commerce_agent.domain.services.broadcasts.texts import validate_text
 from commerce_agent.domain.services.optimistic_lock import expect_version
@@ -38,7 +40,9 @@ class BroadcastPreview:
     """A path in the media store."""
     audience: AudienceCount
     limits: SendingLimits
+    """On the Cloud API, its ``daily_limit`` is Meta's messaging limit."""
     ban_risk: bool
+    allowance: Allowance | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,13 +109,18 @@ class BroadcastService:
                 draft.channel_id, draft.audience, await reach_of(uow, draft)
             )
             customer = await uow.customers.find(sample) if sample else None
-            capabilities = (await uow.channels.get(draft.channel_id)).capabilities
+            channel = await uow.channels.get(draft.channel_id)
+            limits, allowance = (
+                sending_limits(channel.capabilities),
+                await allowance_of(uow, channel),
+            )
             return BroadcastPreview(
                 text=message.preview(customer),
                 photo=message.photo,
                 audience=await _count(uow, draft),
-                limits=sending_limits(capabilities),
-                ban_risk=capabilities.ban_risk,
+                limits=replace(limits, daily_limit=allowance.limit) if allowance else limits,
+                ban_risk=channel.capabilities.ban_risk,
+                allowance=allowance,
             )
 
     async def send_test(
@@ -207,6 +216,12 @@ async def reach_of(uow: UnitOfWork, draft: BroadcastDraft) -> Reach:
     """Return whom a draft's message can reach. Raises `ChannelNotFound`."""
     channel = await uow.channels.get(draft.channel_id)
     return Reach.of(channel.capabilities, is_template=draft.template_id is not None)
+
+
+async def allowance_of(uow: UnitOfWork, channel: Channel) -> Allowance | None:
+    """Return the number's messaging limit and its use, or ``None`` if it has no such limit."""
+    allowance = Allowance.of(channel)
+    return await uow.broadcast_recipients.count_use(allowance) if allowance else None
 
 
 async def _count(uow: UnitOfWork, draft: BroadcastDraft) -> AudienceCount:

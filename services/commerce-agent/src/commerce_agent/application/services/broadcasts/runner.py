@@ -14,6 +14,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.broadcasts.recipients import WaitingRecipient
 from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.broadcasts.broadcast_service import (
+    allowance_of,
     pause_broadcast,
     reach_of,
 )
@@ -118,7 +119,7 @@ class BroadcastRunner:
         channel: Channel,
         now: datetime,
     ) -> None:
-        """Release as many recipients as the pace allows. ``now`` is in the shop's time zone."""
+        """Release as many recipients as the limits allow. ``now`` is in the shop's time zone."""
         recipients = uow.broadcast_recipients
         pace = sending_limits(channel.capabilities).pace(broadcast.draft)
         today = datetime.combine(now.date(), time.min, now.tzinfo)
@@ -130,7 +131,14 @@ class BroadcastRunner:
             broadcast.continue_at(now.astimezone(UTC) + _OUTCOME_POLL)
             return
         size = pace.batch_size(in_flight=load.in_flight, sent_today=load.sent_today)
-        for recipient in await recipients.waiting(broadcast, limit=size):
+        allowance = await allowance_of(uow, channel) if size and message.template else None
+        if allowance is None or allowance.left:
+            size = min(size, allowance.left) if allowance else size
+            batch = await recipients.waiting(broadcast, limit=size)
+        elif not (batch := await recipients.waiting(broadcast, limit=size, only_free=True)):
+            broadcast.wait(WaitReason.DAILY_LIMIT, at=now, until=allowance.frees_at)
+            return
+        for recipient in batch:
             try:
                 await _release(uow, broadcast, message, recipient, now)
             except _Skipped as skipped:

@@ -13,6 +13,7 @@ STATUS: Final = """
     CASE WHEN r.skip_reason IS NOT NULL OR s.state = 'cancelled' THEN 'skipped'
          WHEN r.send_id IS NULL THEN 'waiting'
          WHEN s.state IN ('pending', 'sending') THEN 'sending'
+         WHEN s.state = 'sent' AND s.error_code = 'held_for_review' THEN 'sending'
          WHEN s.state = 'sent' THEN CASE WHEN s.ack < 0 THEN 'failed' ELSE 'sent' END
          WHEN s.state = 'unknown' OR s.error_code IN ('unknown_outcome', 'restored')
               OR (s.error_code = 'attempts_spent' AND s.claim_no > 0)

@@ -1,6 +1,7 @@
 """SQL storage for the recipients of broadcasts."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Any, Final
 
@@ -12,9 +13,15 @@ from commerce_agent.application.ports.broadcasts.recipients import (
     WaitingRecipient,
 )
 from commerce_agent.domain.entities.broadcast import Broadcast
+from commerce_agent.domain.services.broadcasts.allowance import Allowance
 from commerce_agent.domain.services.broadcasts.limits import FAILURE_SAMPLE, Health, Reach
 from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.ids import BroadcastId, CustomerId
+from commerce_agent.infrastructure.persistence.broadcasts.allowance import (
+    IS_FREE,
+    LIMITED_KINDS,
+    USE,
+)
 from commerce_agent.infrastructure.persistence.broadcasts.audience import HAS_CONSENT, audience_sql
 from commerce_agent.infrastructure.persistence.broadcasts.outcomes import (
     OPTED_OUT,
@@ -36,17 +43,15 @@ _ADD: Final = f"""
     SELECT :tenant, :broadcast, id FROM ({_RECIPIENTS} FOR KEY SHARE OF k) AS chosen
 """  # noqa: S608 - constants
 # The lock keeps a merge from moving a recipient while their message is queued.
-_WAITING: Final = text(
-    """
+_WAITING: Final = """
     SELECT r.customer_id,
            (SELECT id FROM conversations c WHERE c.tenant_id = :tenant
             AND c.channel_id = :channel AND c.customer_id = r.customer_id) AS conversation_id
     FROM broadcast_recipients r
     WHERE r.tenant_id = :tenant AND r.broadcast_id = :broadcast
-      AND r.send_id IS NULL AND r.skip_reason IS NULL
+      AND r.send_id IS NULL AND r.skip_reason IS NULL AND {condition}
     ORDER BY r.customer_id LIMIT :limit FOR UPDATE OF r
-    """
-)
+"""
 _RELEASE: Final = text(
     """
     UPDATE broadcast_recipients SET send_id = :send, released_at = platform_now()
@@ -178,10 +183,17 @@ class SqlBroadcastRecipients:
         draft = broadcast.draft
         await self._select(_ADD, draft.channel_id, draft.audience, reach, broadcast=broadcast.id)
 
-    async def waiting(self, broadcast: Broadcast, *, limit: int) -> Sequence[WaitingRecipient]:
-        channel = broadcast.draft.channel_id
-        rows = await self._run(_WAITING, broadcast=broadcast.id, channel=channel, limit=limit)
+    async def waiting(
+        self, broadcast: Broadcast, *, limit: int, only_free: bool = False
+    ) -> Sequence[WaitingRecipient]:
+        query = text(_WAITING.format(condition=IS_FREE if only_free else "true"))
+        values = {"broadcast": broadcast.id, "channel": broadcast.draft.channel_id, "limit": limit}
+        rows = await self._run(query, kinds=LIMITED_KINDS, **values)
         return [WaitingRecipient(**row) for row in rows.mappings()]
+
+    async def count_use(self, allowance: Allowance) -> Allowance:
+        row = (await self._run(USE, kinds=LIMITED_KINDS, share=allowance.for_broadcasts)).one()
+        return replace(allowance, used=row.used, frees_at=row.frees_at)
 
     async def release(
         self, broadcast_id: BroadcastId, customer_id: CustomerId, send_id: SendId
