@@ -84,7 +84,9 @@ async def test_the_check_shows_metas_reason_until_meta_calls_the_number_healthy(
     assert result["detail"] == f"Meta: {NO_CARD[1]} Ask support."
     _, owner = await console_member(shop.db, SimpleNamespace(id=shop.desk.tenant))
     page = f"/console/settings/numbers/cloud/{shop.channel['id']}"
-    assert NO_CARD[1] in (await shop.http.get(page, headers=owner)).text
+    shown = (await shop.http.get(page, headers=owner)).text
+    assert NO_CARD[1] in shown
+    assert "data-disconnected" in shown
 
     shop.meta.health_errors = [(141014, "The account is banned.")]
     assert (await check(shop))["problem"] == "account_restricted"

@@ -151,6 +151,10 @@ async def test_a_held_message_is_not_sent_until_a_status_says_so(shop, promo):
 
     assert (progress["sent"], progress["sending"]) == (0, 2)
     assert "Meta holds some messages back" in await promo.page(path)
+    chat = await shop.db.fetchval("SELECT conversation_id FROM sends LIMIT 1")
+    url = f"/v1/crm/tenants/{shop.desk.tenant}/conversations/{chat}/messages"
+    shown = (await shop.api("GET", url)).json()["data"]
+    assert [each["state"] for each in shown if each["direction"] == "out"] == ["sending"]
     released, dropped = shop.meta.sent
     statuses = [status(released.id, "sent"), status(dropped.id, "failed", error=132015)]
     await shop.post(change(statuses=statuses))

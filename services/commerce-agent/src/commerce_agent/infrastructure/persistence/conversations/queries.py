@@ -76,7 +76,9 @@ _THREAD = f"""
            coalesce(s.media, CASE WHEN s.choices->>'numbered' = 'true'
                              THEN jsonb_build_object('choices', s.choices->'options') END,
                     '{{{{}}}}'),
-           s.state, s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
+           CASE WHEN s.state = 'sent' AND s.error_code = 'held_for_review' THEN 'sending'
+                ELSE s.state END,
+           s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
            s.error_code, CASE s.state WHEN 'failed' THEN s.error_detail END,
            false, s.created_at, NULL, NULL, s.created_at
     FROM sends s WHERE s.tenant_id = :tenant AND s.conversation_id = {{conversation}}
