@@ -1,18 +1,21 @@
 """Every route is closed unless it is declared public."""
 
 import re
+from uuid import UUID
 
 import pytest
 from fastapi import APIRouter, FastAPI, Request
 from fastapi.routing import APIRoute, iter_route_contexts
-from starlette.responses import PlainTextResponse
+from starlette.responses import JSONResponse, PlainTextResponse
 
 from gateway.crm.dependencies import CurrentCaller
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.routing import console_router
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.http.route_access import PUBLIC, require_key_by_default
 from gateway.interface.routes import api
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_key, is_problem, running, settings_for
+from tests.integration.gateway.conftest import a_key, a_shop, is_problem, running, settings_for
 
 STRANGER = ("203.0.113.9", 5000)
 PUBLIC_ROUTES = {
@@ -113,3 +116,47 @@ async def test_a_new_route_needs_a_key_whatever_its_router(
     assert stamped is (route_class is StampedRoute)
     assert "security" in paths["/new/nested/bare"]["get"]
     assert "security" not in paths["/new/public"]["get"]
+
+
+@pytest.mark.parametrize("route_class", [APIRoute, StampedRoute])
+async def test_a_tenant_in_a_new_routes_path_must_be_the_callers(
+    route_class, gateway_db, shop, monkeypatch
+):
+    router, nested = APIRouter(route_class=route_class), APIRouter(route_class=route_class)
+
+    @router.get("/new/{tenant_id}/text")
+    @nested.get("/nested")
+    async def as_text(tenant_id: str) -> str:
+        return tenant_id
+
+    @router.get("/new/{tenant_id}/uuid")
+    async def as_uuid(tenant_id: UUID) -> str:
+        return str(tenant_id)
+
+    async def plain(request: Request):
+        return JSONResponse(request.path_params["tenant_id"])
+
+    router.include_router(nested, prefix="/new/{tenant_id}")
+    router.add_route("/new/{tenant_id}/starlette", plain)
+    monkeypatch.setattr(api, "CRM_ROUTERS", (router,))
+    key = await a_key(gateway_db, shop)
+    strangers = (
+        await a_key(gateway_db, await a_shop(gateway_db)),
+        await a_key(gateway_db, None, "platform"),
+    )
+
+    async with running(settings_for(gateway_db)) as http:
+        for kind in ("text", "nested", "uuid", "starlette"):
+            for url in (f"/new/{shop.id}/{kind}", f"/new/{shop.slug}/{kind}"):
+                assert (await http.get(url, headers=key)).json() == str(shop.id)
+                for stranger in strangers:
+                    is_problem(await http.get(url, headers=stranger), 404, "tenant_not_found")
+
+
+def test_the_gateway_does_not_start_with_a_tenant_in_a_console_path():
+    app, router = FastAPI(), console_router("/console/{tenant_id}", Scope.DESK_READ)
+    router.get("/notes")(lambda tenant_id: tenant_id)
+    app.include_router(router)
+
+    with pytest.raises(TypeError, match="cannot check the tenant"):
+        require_key_by_default(app, public_paths=())

@@ -1,4 +1,4 @@
-"""The route class of the REST API: authentication, query parameter checks and idempotency keys."""
+"""The route class of the REST API: authentication, tenant and query checks, idempotency keys."""
 
 import hashlib
 import re
@@ -25,6 +25,7 @@ from gateway.domain.entities.api_key import Caller
 from gateway.interface import errors
 from gateway.interface.http.query_parameters import QueryParameters
 from gateway.interface.http.stream_guard import set_caller
+from gateway.interface.http.tenant_check import check_path_tenant
 from shared.kernel.errors import DomainError, Unavailable
 from shared.persistence.database import CommitUnclear
 
@@ -68,6 +69,7 @@ class ApiRoute(APIRoute):
         async def enter(request: Request) -> Response:
             container = get_container(request)
             caller = await authenticate(request)
+            check_path_tenant(request, caller, self.dependant)
             if "refusal" in request.scope["state"]:  # the fast path already failed with this error
                 raise request.scope["state"]["refusal"]
             header = request.headers.get("idempotency-key")

@@ -11,10 +11,11 @@ from typing import Any, Final, TypeVar
 from fastapi import Depends, FastAPI, Request
 from fastapi.dependencies.models import Dependant
 from fastapi.routing import APIRoute, RouteContext, iter_route_contexts
-from starlette.routing import BaseRoute, Mount, Route
+from starlette.routing import BaseRoute, Mount, Route, compile_path
 from starlette.types import ASGIApp, Receive, Scope, Send
 
 from gateway.interface.http.api_route import ApiRoute, authenticate
+from gateway.interface.http.tenant_check import TENANT_PARAMETER, check_path_tenant
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -43,7 +44,8 @@ def require_key_by_default(app: FastAPI, *, public_paths: Collection[str]) -> No
     ``public_paths`` names the public mounts and Starlette routes, which have no dependencies.
 
     Raises:
-        TypeError: a route is of a kind that cannot be protected.
+        TypeError: a route is of a kind that cannot be protected, or its own access control would
+            leave a ``{tenant_id}`` unchecked.
     """
     app.router.routes[:] = [
         _protected(context, public_paths) for context in iter_route_contexts(app.routes)
@@ -53,7 +55,10 @@ def require_key_by_default(app: FastAPI, *, public_paths: Collection[str]) -> No
 def _protected(context: RouteContext, public_paths: Collection[str]) -> BaseRoute:
     route = context.original_route
     if isinstance(route, APIRoute):
-        kind = _route_class(type(route), needs_key=not _has_access_control(context.dependant))
+        controls = _access_controls(context.dependant)
+        if controls - {allow_anonymous} and TENANT_PARAMETER in compile_path(context.path or "")[2]:
+            raise TypeError(f"cannot check the tenant of {context.path}: take it from the session")
+        kind = _route_class(type(route), needs_key=not controls)
         if kind is type(route) and context.dependant is route.dependant:
             return route
         # the context adds the prefix and the dependencies of the routers that include the route
@@ -76,11 +81,9 @@ def _route_class(declared: type[APIRoute], *, needs_key: bool) -> type[APIRoute]
     return declared
 
 
-def _has_access_control(dependant: Dependant) -> bool:
-    return any(
-        each.call in _ACCESS_CONTROLS or _has_access_control(each)
-        for each in dependant.dependencies
-    )
+def _access_controls(dependant: Dependant) -> set[Callable[..., Any]]:
+    own = {control for control in _ACCESS_CONTROLS if control == dependant.call}
+    return own.union(*map(_access_controls, dependant.dependencies))
 
 
 class _KeyRequired:
@@ -90,5 +93,6 @@ class _KeyRequired:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        await authenticate(Request(scope))
+        request = Request(scope)
+        check_path_tenant(request, await authenticate(request))
         await self._app(scope, receive, send)
