@@ -43,6 +43,8 @@ class Capabilities:
     """The provider's minimum time between two messages. ``None``: the configured pace applies."""
     may_reorder: bool = False
     """It may deliver a message before an earlier one that it has accepted."""
+    converts_recordings: bool = True
+    """It takes any audio and video. Otherwise they must be in one of WhatsApp's own formats."""
 
     @property
     def manages_templates(self) -> bool:
@@ -60,6 +62,7 @@ _CAPABILITIES: Final[Mapping[str, Capabilities]] = {
         # Meta allows 80 messages a second, but only 20 on a number that the Business app shares.
         send_interval=timedelta(milliseconds=50),
         may_reorder=True,
+        converts_recordings=False,
     ),
 }
 

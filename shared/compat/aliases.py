@@ -238,6 +238,7 @@ MOVED_MODULES: dict[str, str] = {
     "llm_worker.infrastructure.persistence.neglected_jobs": "llm_worker.infrastructure.persistence.overdue_jobs",
     "llm_worker.infrastructure.persistence.setups": "llm_worker.infrastructure.persistence.llm_settings",
     "messenger.application.rooms": "messenger.application.bulkhead",
+    "messenger.infrastructure.jpeg": "messenger.infrastructure.images",
     "shared.cache.heard": "shared.cache.subscription",
     "shared.kernel.gathered": "shared.kernel.batcher",
     "shared.messaging.ending": "shared.messaging.cancellation",

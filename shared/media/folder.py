@@ -22,7 +22,10 @@ class MediaNotWritten(Unavailable):
 
 
 class MediaStore(Protocol):
-    """Storage for immutable files: the content under a path never changes."""
+    """Storage for immutable files: the content under a path never changes.
+
+    It knows nothing of shops. A service wraps it in `ShopMedia`, and a test rejects direct calls.
+    """
 
     async def put(self, path: str, data: bytes) -> None:
         """Store a file. Raises `Unavailable` if it cannot be written."""

@@ -1,5 +1,6 @@
 """Detect file types from their content, and build media paths and URLs."""
 
+from pathlib import PurePosixPath
 from typing import Final
 from urllib.parse import quote
 from uuid import UUID
@@ -12,6 +13,8 @@ _EXTENSIONS: Final = {
     "image/png": "png",
     "image/webp": "webp",
     "image/gif": "gif",
+    "image/heic": "heic",
+    "image/avif": "avif",
     "audio/ogg": "ogg",
     "audio/mpeg": "mp3",
     "audio/mp4": "m4a",
@@ -20,6 +23,7 @@ _EXTENSIONS: Final = {
     "audio/wav": "wav",
     "video/mp4": "mp4",
     "video/3gpp": "3gp",
+    "video/quicktime": "mov",
     "application/pdf": "pdf",
     "application/vnd.openxmlformats-officedocument.wordprocessingml.document": "docx",
     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": "xlsx",
@@ -37,6 +41,17 @@ _MAGIC_BYTES: Final = (
     (b"#!AMR", "audio/amr"),
     (b"%PDF-", "application/pdf"),
 )
+_BRANDS: Final = {
+    "image/heic": (b"hei", b"hev", b"mif1", b"msf1"),
+    "image/avif": (b"avi",),
+    "audio/mp4": (b"M4A", b"M4B"),
+    "video/3gpp": (b"3gp",),
+    "video/quicktime": (b"qt  ",),
+    "video/mp4": (b"iso", b"mp4", b"mmp4", b"avc1", b"M4V", b"dash", b"MSNV", b"XAVC", b"FACE"),
+}
+"""Formats that share MP4's container, by the start of the major brand in their ``ftyp`` box."""
+UNDISPLAYABLE_IMAGES: Final = ("image/heic", "image/avif")
+"""WhatsApp does not show these, and the platform does not convert them."""
 _OFFICE: Final = ((b"word/", "docx"), (b"xl/", "xlsx"), (b"ppt/", "pptx"))
 _CONTROLS: Final = bytes(sorted(set(range(32)) - set(b"\t\n\r\f\x1b")))
 
@@ -67,15 +82,21 @@ def file_type(data: bytes) -> str | None:
     if data[:4] == b"RIFF" and data[8:12] == b"WAVE":
         return "audio/wav"
     if data[4:8] == b"ftyp":
-        brand = data[8:11]
-        return "audio/mp4" if brand == b"M4A" else "video/3gpp" if brand == b"3gp" else "video/mp4"
+        return next((t for t, brands in _BRANDS.items() if data.startswith(brands, 8)), None)
     if data.startswith(b"PK\x03\x04"):
         return _office_type(data)
     return "text/plain" if _is_text(data) else None
 
 
+def is_opus(data: bytes) -> bool:
+    """Return whether the data is Ogg Opus, the format of voice notes."""
+    return data.startswith(b"OggS") and b"OpusHead" in data[:100]
+
+
 def kind_of(mimetype: str) -> str:
     """Map a MIME type to ``image``, ``voice``, ``video`` or ``document``."""
+    if mimetype in UNDISPLAYABLE_IMAGES:
+        return "document"
     return {"image": "image", "audio": "voice", "video": "video"}.get(
         mimetype.partition("/")[0], "document"
     )
@@ -86,9 +107,17 @@ def private_path(tenant_id: UUID, file_id: UUID, mimetype: str) -> str:
     return f"{tenant_id}/{_CHATS}/{file_id}.{extension_of(mimetype)}"
 
 
+def file_id_of(path: str) -> UUID | None:
+    """Return the id that `private_path` put into a path."""
+    try:
+        return UUID(PurePosixPath(path).stem)
+    except ValueError:
+        return None
+
+
 def is_private(path: str) -> bool:
     """Check whether a path is a chat attachment rather than a public image."""
-    return _CHATS in path.split("/")
+    return _CHATS in path.casefold().split("/")  # some file systems ignore case
 
 
 def extension_of(mimetype: str) -> str:

@@ -19,6 +19,7 @@ from typing import Any
 from uuid import uuid4
 
 from tests.support.fake_provider import FakeServer, Json, ProviderCall, Refusal
+from tests.support.images import is_8_bit_rgb
 
 ACCESS_TOKEN = "EAAG-test-token"
 APP_SECRET = "0123456789abcdef0123456789abcdef"
@@ -250,9 +251,10 @@ class FakeMeta(FakeServer):
         require(len(media.get("caption", "")) <= 1024, "The caption is too long.")
         if "id" in media:
             require(media["id"] in self.media, "Not a valid media attachment ID.")
-            mimetype = self.media[media["id"]][1]
+            data, mimetype = self.media[media["id"]]
             fits = kind == "document" or (mimetype.startswith(kind) and mimetype != "image/webp")
             require(fits, f"Unsupported {kind} mime type {mimetype}.", 131053)
+            require(kind != "image" or is_8_bit_rgb(data), "Image is not 8-bit RGB(A).", 131053)
 
     def check_template(self, template: Json) -> None:
         require(template.get("name"), "The parameter template['name'] is required.")

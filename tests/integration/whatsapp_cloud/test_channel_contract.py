@@ -1,5 +1,7 @@
 """The promises of the messenger's channel port, kept by WAHA, the Cloud API and the simulator."""
 
+from ast import literal_eval
+from base64 import b64decode
 from dataclasses import replace
 from datetime import timedelta
 from io import BytesIO
@@ -15,12 +17,15 @@ from shared.cache.memory import MemoryCache
 from shared.channels.capabilities import ChannelKind
 from shared.channels.choices import Choice, Choices
 from shared.channels.errors import NotSent, SendRefused, SendUnknown
+from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
+from shared.media.kinds import image_type
 from shared.persistence.database import open_database
 from shared.security.crypto import KeyRing
 from shared.security.outbound import safe_transport
 from tests.support import rows
 from tests.support.fake_waha import FakeWaha, Reset, Status
+from tests.support.images import MODULES, QR_FILES, is_8_bit_rgb, modules_of, qr_file
 
 TEMPLATE = {"type": "template", "name": "ready", "language": "id", "components": []}
 WITH_SERVER = pytest.mark.parametrize("line", ["waha", "whatsapp_cloud"], indirect=True)
@@ -99,6 +104,37 @@ async def test_only_a_send_reaches_the_customer_and_it_returns_the_messages_id(l
     sent = replace(line.send, reserved_id=reserved)
     found = await line.channel.find(sent, await line.db.fetchval("SELECT platform_now()"), ())
     assert found == (native_id if sent.capabilities.read_back else None)
+
+
+@pytest.mark.parametrize("path", ["{other}/chats/a.png", "{other}/a.png", "{own}/../{other}/a.png"])
+async def test_another_shops_file_is_neither_sent_nor_linked(line, path):
+    path = path.format(own=line.send.tenant_id, other=new_id())
+    await line.media.put(path, qr_file("RGB PNG"))
+
+    for kind in ("image", "document"):
+        with pytest.raises(SendRefused, match="does not belong"):
+            await deliver(line, media={"type": kind, "path": path})
+
+    assert await line.received() == []
+
+
+@WITH_SERVER
+async def test_a_qr_code_of_any_mode_and_depth_arrives_in_rgb_with_every_module(line, meta):
+    for name in QR_FILES:
+        path = f"{line.send.tenant_id}/{name}.{name.split()[-1].lower()}"
+        await line.media.put(path, qr_file(name))
+
+        await deliver(line, media={"type": "image", "path": path})
+
+        if meta.sent:
+            data, mimetype = meta.media[meta.sent[-1].json["image"]["id"]]
+            assert mimetype == image_type(data), name
+            assert (data == qr_file(name)) is (name in ("RGB PNG", "RGB JPEG")), name
+        else:
+            file = literal_eval((await line.received())[-1][1])["file"]
+            data = qr_file(name) if "url" in file else b64decode(file["data"])
+        assert is_8_bit_rgb(data), name
+        assert modules_of(data) == MODULES, name
 
 
 async def test_every_kind_of_content_arrives_as_far_as_the_capabilities_say(line):

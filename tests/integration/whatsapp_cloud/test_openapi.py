@@ -16,6 +16,7 @@ from jsonschema import Draft202012Validator, ValidationError
 
 from tests.support import fake_meta
 from tests.support.fake_meta_templates import FakeMetaTemplates
+from tests.support.images import qr_file
 from tests.support.meta_webhooks import message, text
 
 DOCUMENT = os.environ.get("TEST_META_OPENAPI")
@@ -25,7 +26,7 @@ NEWER_FIELDS = {"biz_opaque_callback_data", "typing_indicator"}
 """Meta documents these, but the schemas of v23.0 omit them."""
 FILE = {"data": b64encode(b"bytes").decode()}
 ATTACHMENTS = (
-    FILE | {"type": "image", "mimetype": "image/png"},
+    {"type": "image", "mimetype": "image/png", "data": b64encode(qr_file("RGB PNG")).decode()},
     {"type": "image", "path": "shop/products/not-on-this-machine.jpg"},
     FILE | {"type": "voice", "mimetype": "audio/ogg"},
     FILE | {"type": "video", "mimetype": "video/mp4"},

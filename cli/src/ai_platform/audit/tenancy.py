@@ -69,6 +69,21 @@ RULES = (
             """,
     ),
     Rule(
+        name="image-of-another-owner",
+        promise="No product or quick reply has a chat's file or another tenant's as its image.",
+        query="""
+            SELECT DISTINCT tenant_id, ARRAY[owner] AS ids,
+                   'its image is a chat''s file or another tenant''s, and is not sent' AS detail
+            FROM (SELECT tenant_id, 'product:' || id AS owner,
+                         jsonb_array_elements_text(images) AS path FROM products
+                  UNION ALL
+                  SELECT tenant_id, 'quick_reply:' || id, image FROM quick_replies) i
+            WHERE tenant_id = ANY(:tenants)
+              AND (path ~* '(^|/)chats/' OR path ~* '^[0-9a-f]{8}(-[0-9a-f]{4}){4}'
+                                            AND NOT starts_with(path, tenant_id || '/'))
+            """,
+    ),
+    Rule(
         name="table-without-wall",
         promise="Every table with tenant_id has forced row-level security. Its policies limit the"
         " services to one tenant's rows, and to reading the platform's.",

@@ -51,13 +51,14 @@ from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.media.folder import MediaFolder
+from shared.media.ownership import DEMO_FOLDER
 from shared.persistence.database import Database
 from shared.security import api_keys
 from shared.security.crypto import KeyRing
 
 CHANNEL_NAME = "Simulator"
 SESSION = "simulator"
-IMAGE_FOLDER = "demo"
+IMAGE_FOLDER = DEMO_FOLDER
 """The folder of the demo's images within the media store."""
 
 _KEY_NAME = "demo"

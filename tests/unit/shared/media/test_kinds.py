@@ -25,6 +25,9 @@ TYPES = {
     "recording": (b"RIFF\0\0\0\0WAVEfmt ", "audio/wav", "voice"),
     "iPhone's": (b"\0\0\0\x1cftypM4A \0", "audio/mp4", "voice"),
     "film": (b"\0\0\0\x18ftypmp42\0", "video/mp4", "video"),
+    "iPhone's video": (b"\0\0\0\x14ftypqt  \0", "video/quicktime", "video"),
+    "iPhone's photo": (b"\0\0\0\x18ftypheic\0", "image/heic", "document"),
+    "web photo": (b"\0\0\0\x1cftypavif\0", "image/avif", "document"),
     "invoice": (b"%PDF-1.7\n\xe2\xe3", "application/pdf", "document"),
     "letter": (an_archive("[Content_Types].xml", "word/document.xml"), WORD, "document"),
     "list": (b"nama;jumlah\nKopi;2\n", "text/plain", "document"),
@@ -36,6 +39,7 @@ REFUSED = {
     "blank": b" \n",
     "program": b"MZ\x90\0\x03",
     "another": b"\x7fELF\x02\x01",
+    "raw photo": b"\0\0\0\x18ftypcrx \0\0\0\1crx isom",
     "archive": an_archive("a.txt"),
     "package": an_archive("AndroidManifest.xml", "classes.dex"),
     "bytes": bytes(range(256)),
@@ -54,7 +58,9 @@ def test_what_runs_or_hides_something_is_no_file_of_a_chat(called: str) -> None:
     assert file_type(REFUSED[called]) is None
 
 
-@pytest.mark.parametrize("path", ["t/chats/a.jpg", "t/./chats/a.jpg", "t/x/../chats/a.jpg"])
+@pytest.mark.parametrize(
+    "path", ["t/chats/a.jpg", "t/./chats/a.jpg", "t/x/../chats/a.jpg", "t/Chats/a.jpg"]
+)
 def test_files_of_chats_are_known_by_their_path(path: str) -> None:
     assert is_private(path)
     assert not is_private("t/3fa8.jpg")

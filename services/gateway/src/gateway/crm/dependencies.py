@@ -121,7 +121,7 @@ SignedInMember = Annotated[UserId, Depends(signed_in_member)]
 
 
 class PathTenant:
-    """Dependency for the tenant in the path. It must be the caller's, who must have the scope."""
+    """Dependency that requires a scope and returns the path's tenant, which `ApiRoute` checked."""
 
     def __init__(self, scope: Scope) -> None:
         self._scope = scope
@@ -129,7 +129,7 @@ class PathTenant:
 
     async def __call__(self, tenant_id: str, request: Request) -> TenantId:
         caller = await current_caller(request)
-        if caller.tenant_id is None or not caller.belongs_to(tenant_id):
+        if caller.tenant_id is None:
             raise TenantHidden
         caller.require(self._scope)
         return caller.tenant_id
@@ -317,7 +317,9 @@ async def get_chat_files(
     conversations: Annotated[ConversationService, Depends(get_conversation_service)],
 ) -> ChatFiles:
     container = get_container(request)
-    return ChatFiles(container.media, container.message_files, rows, conversations)
+    return ChatFiles(
+        container.media, container.message_files, rows, conversations, container.channels
+    )
 
 
 async def get_reply_traces(request: Request) -> ReplyTraceService:
@@ -494,10 +496,7 @@ class TenantForOperator:
     opens = (Scope.PLATFORM,)
 
     async def __call__(self, tenant_id: str, request: Request, tenants: TenantList) -> TenantId:
-        caller = await current_caller(request)
-        if not caller.is_operator and not caller.belongs_to(tenant_id):
-            raise TenantHidden
-        caller.require(Scope.PLATFORM)
+        (await current_caller(request)).require(Scope.PLATFORM)
         return (await tenants.named(tenant_id)).id
 
 

@@ -4,8 +4,10 @@ from collections.abc import Mapping
 from mimetypes import guess_type
 from typing import Any, Final
 
+from messenger.domain import OutgoingMessage
 from shared.channels.errors import SendRefused
 from shared.channels.json_fields import number
+from shared.media.ownership import may_read
 
 JPEG: Final = "image/jpeg"
 
@@ -13,6 +15,14 @@ JPEG: Final = "image/jpeg"
 class MediaNotSupported(SendRefused):
     code = "media_not_supported"
     message = "This kind of attachment cannot be sent."
+
+
+def path_of(send: OutgoingMessage) -> str:
+    """Return the attachment's path, or ``""``. Raises `MediaNotSupported` if it is foreign."""
+    path = str((send.attachment or {}).get("path") or "")
+    if path and not may_read(send.tenant_id, path):
+        raise MediaNotSupported("the file does not belong to this shop")
+    return path
 
 
 def mimetype_of(media: Mapping[str, Any]) -> str:

@@ -8,11 +8,18 @@ from pathlib import PurePosixPath
 from typing import Any, Final
 
 from messenger.domain import OutgoingMessage
-from messenger.infrastructure.attachments import JPEG, MediaNotSupported, mimetype_of, point_of
-from messenger.infrastructure.jpeg import to_jpeg
+from messenger.infrastructure.attachments import (
+    JPEG,
+    MediaNotSupported,
+    mimetype_of,
+    path_of,
+    point_of,
+)
+from messenger.infrastructure.images import needs_rgb, to_jpeg, to_png
 from shared.channels.choices import MAX_BODY_LENGTH
 from shared.media.folder import MediaStore
-from shared.media.kinds import is_private, product_image_url
+from shared.media.kinds import extension_of, image_type, is_private, product_image_url
+from shared.media.shop import ShopMedia
 from shared.whatsapp_cloud.send import (
     CloudSender,
     choices_content,
@@ -23,6 +30,7 @@ from shared.whatsapp_cloud.send import (
 )
 
 _MEDIA_KINDS: Final = {"image": "image", "voice": "audio", "video": "video", "document": "document"}
+_PNG: Final = "image/png"
 _MAX_IMAGE_BYTES: Final = 5_000_000
 _MAX_CAPTION_LENGTH: Final = 1024
 
@@ -75,7 +83,7 @@ class CloudChannel:
 
     async def _content(self, send: OutgoingMessage) -> dict[str, Any]:
         if send.attachment is not None:
-            return await self._attachment(send.attachment, send.body)
+            return await self._attachment(send, send.attachment)
         if (template := send.media) is not None:
             return template_content(template["name"], template["language"], template["components"])
         if send.choices is None:
@@ -84,7 +92,8 @@ class CloudChannel:
             return text_content(send.choices.as_text(send.body))
         return choices_content(send.body, send.choices)
 
-    async def _attachment(self, media: Mapping[str, Any], caption: str) -> dict[str, Any]:
+    async def _attachment(self, send: OutgoingMessage, media: Mapping[str, Any]) -> dict[str, Any]:
+        caption = send.body
         if media.get("type") == "location":
             return location_content(*point_of(media), str(media.get("title") or caption))
         kind = _MEDIA_KINDS.get(str(media.get("type")))
@@ -93,17 +102,22 @@ class CloudChannel:
         if len(caption) > _MAX_CAPTION_LENGTH:
             raise MediaNotSupported(f"a caption may have {_MAX_CAPTION_LENGTH} characters")
         filename = PurePosixPath(str(media.get("filename") or media.get("path") or kind)).name
-        source = await self._source(kind, media, filename)
+        source = await self._source(send, kind, media, filename)
         return media_content(kind, source, caption=caption, filename=filename)
 
-    async def _source(self, kind: str, media: Mapping[str, Any], filename: str) -> dict[str, str]:
+    async def _source(
+        self, send: OutgoingMessage, kind: str, media: Mapping[str, Any], filename: str
+    ) -> dict[str, str]:
         """Upload the file if its bytes are at hand, otherwise return its public link."""
-        path = str(media.get("path") or "")
-        data = await self._media.find(path) if path else b64decode(media.get("data") or "")
+        path, files = path_of(send), ShopMedia(self._media, send.tenant_id)
+        data = await files.find(path) if path else b64decode(media.get("data") or "")
         if data:
             mimetype = mimetype_of(media)
             if kind == "image":
-                data, mimetype = await _accepted_image(data, mimetype)
+                data = await _accepted_image(data)
+                if detected := image_type(data):
+                    mimetype = detected
+                    filename = f"{PurePosixPath(filename).stem}.{extension_of(detected)}"
             return {"id": await self._sender.upload(data, mimetype, filename)}
         if media.get("url"):
             return {"link": str(media["url"])}
@@ -112,11 +126,15 @@ class CloudChannel:
         raise MediaNotSupported("the file is not in this machine's MEDIA_DIR")
 
 
-async def _accepted_image(data: bytes, mimetype: str) -> tuple[bytes, str]:
-    """Convert an image unless it is a JPEG or PNG of at most 5 MB, which is all that Meta takes."""
-    if mimetype in (JPEG, "image/png") and len(data) <= _MAX_IMAGE_BYTES:
-        return data, mimetype
-    converted = await asyncio.to_thread(to_jpeg, data)
-    if converted is None:
-        raise MediaNotSupported("the image is damaged or too large")
-    return converted, JPEG
+async def _accepted_image(data: bytes) -> bytes:
+    """Convert an image unless Meta takes it: a JPEG or PNG in 8-bit RGB(A) of at most 5 MB."""
+    mimetype = image_type(data)
+    is_accepted = mimetype in (JPEG, _PNG) and len(data) <= _MAX_IMAGE_BYTES
+    if is_accepted and not await asyncio.to_thread(needs_rgb, data):
+        return data
+    # a PNG stays lossless if it fits, since it may be a QR code
+    for convert in (to_png, to_jpeg) if is_accepted and mimetype == _PNG else (to_jpeg,):
+        converted = await asyncio.to_thread(convert, data)
+        if converted is not None and len(converted) <= _MAX_IMAGE_BYTES:
+            return converted
+    raise MediaNotSupported("the image is damaged or too large")

@@ -9,6 +9,7 @@ from sqlalchemy import text
 from sqlalchemy.dialects.postgresql import insert
 
 from messenger.domain import OutgoingMessage
+from messenger.infrastructure.attachments import path_of
 from shared.cache.port import Cache
 from shared.channels.errors import SendUnknown
 from shared.kernel.errors import Unavailable
@@ -70,6 +71,7 @@ class SimulatorChannel:
         return f"SIM{new_id().hex.upper()}"
 
     async def send(self, send: OutgoingMessage, reserved_id: str | None) -> str | None:
+        path_of(send)  # rejects a foreign file, as the real channels do
         native_id = reserved_id or f"SIM{send.id.hex.upper()}"
         row = {
             "tenant_id": self._tenant_id,

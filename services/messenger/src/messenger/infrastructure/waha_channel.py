@@ -10,14 +10,21 @@ from typing import Any
 import httpx2
 
 from messenger.domain import OutgoingMessage
-from messenger.infrastructure.attachments import JPEG, MediaNotSupported, mimetype_of, point_of
-from messenger.infrastructure.jpeg import to_jpeg
+from messenger.infrastructure.attachments import (
+    JPEG,
+    MediaNotSupported,
+    mimetype_of,
+    path_of,
+    point_of,
+)
+from messenger.infrastructure.images import needs_rgb, to_jpeg
 from shared.channels.errors import NotSent, SessionNotReady
 from shared.channels.events import MessageEvent
 from shared.channels.json_fields import Unreadable
 from shared.kernel.errors import Forbidden, Unavailable
 from shared.media.folder import MediaStore
-from shared.media.kinds import is_private, product_image_url
+from shared.media.kinds import image_type, is_opus, is_private, product_image_url
+from shared.media.shop import ShopMedia
 from shared.waha.client import WahaClient
 from shared.waha.errors import WahaUnauthorized
 from shared.waha.parsing import parse_message
@@ -83,12 +90,14 @@ class WahaChannel:
             )
         match send.attachment.get("type"):
             case "image":
-                file = await self._as_jpeg(send.attachment) or await self._file(send.attachment)
+                file = await self._as_jpeg(send, send.attachment) or await self._file(
+                    send, send.attachment
+                )
                 return await self._sender.send_image(
                     send.chat, file, caption=send.body, reply_to=send.reply_to
                 )
             case "voice" | "video" | "document" as kind:
-                file = await self._file(send.attachment)
+                file = await self._file(send, send.attachment)
                 return await self._sender.send_file(
                     kind, send.chat, file, caption=send.body, reply_to=send.reply_to
                 )
@@ -126,29 +135,33 @@ class WahaChannel:
                 return message.native_id
         return None
 
-    async def _as_jpeg(self, media: Mapping[str, Any]) -> dict[str, str] | None:
-        """Convert a stored image to JPEG. Return ``None`` to send it unchanged."""
-        path = str(media.get("path") or "")
-        if not path or mimetype_of(media) == JPEG:
+    async def _as_jpeg(
+        self, send: OutgoingMessage, media: Mapping[str, Any]
+    ) -> dict[str, str] | None:
+        """Convert a stored image to an RGB JPEG. Return ``None`` to send it unchanged."""
+        path = path_of(send)
+        original = await ShopMedia(self._media, send.tenant_id).find(path)
+        if original is None:
             return None
-        original = await self._media.find(path)
-        jpeg = await asyncio.to_thread(to_jpeg, original) if original else None
+        if image_type(original) == JPEG and not await asyncio.to_thread(needs_rgb, original):
+            return None
+        jpeg = await asyncio.to_thread(to_jpeg, original)
         if jpeg is None:
             return None
         stem = PurePosixPath(str(media.get("filename") or path)).stem
         return {"mimetype": JPEG, "filename": f"{stem}.jpg", "data": b64encode(jpeg).decode()}
 
-    async def _file(self, media: Mapping[str, Any]) -> dict[str, str]:
+    async def _file(self, send: OutgoingMessage, media: Mapping[str, Any]) -> dict[str, str]:
         """Build WAHA's file object, with either a URL or base64 data."""
         source = {key: str(media[key]) for key in ("url", "data") if media.get(key)}
         mimetype = mimetype_of(media)
-        path = str(media.get("path") or "")
+        path = path_of(send)
         if is_private(path):
-            data = await self._media.find(path)
+            data = await ShopMedia(self._media, send.tenant_id).find(path)
             if data is None:
                 raise MediaNotSupported("the file is not in this machine's MEDIA_DIR")
             source["data"] = b64encode(data).decode()
-            if _is_opus(data):
+            if is_opus(data):
                 mimetype = VOICE_NOTE
         elif path:
             source["url"] = product_image_url(self._media_from, path)
@@ -169,8 +182,3 @@ def _same_text(message: MessageEvent, send: OutgoingMessage) -> bool:
     return (message.text or "").strip() == send.body.strip() and (
         send.attachment is None or "media" in message.content or "latitude" in message.content
     )
-
-
-def _is_opus(data: bytes) -> bool:
-    """Return whether the data is Ogg Opus, the format of voice notes."""
-    return data.startswith(b"OggS") and b"OpusHead" in data[:100]

@@ -1,5 +1,21 @@
+from shared.kernel.ids import new_id
 from tests.integration.ai_platform.audit.plants.planting import plant
 from tests.integration.ai_platform.audit.story import Story, tell
+
+
+@plant("image-of-another-owner")
+async def a_product_shows_another_tenants_image(story: Story) -> set[str]:
+    product = new_id()
+    await story.insert("products", id=product, name="Kaos", images=[f"{new_id()}/a.jpg"])
+    await story.insert("products", id=new_id(), name="Rok", images=[f"{story.tenant}/a.jpg"])
+    return {f"product:{product}"}
+
+
+@plant("image-of-another-owner")
+async def a_quick_reply_shows_a_chats_file(story: Story) -> set[str]:
+    reply, image = new_id(), f"{story.tenant}/chats/a.jpg"
+    await story.insert("quick_replies", id=reply, shortcut="/a", content="A", image=image)
+    return {f"quick_reply:{reply}"}
 
 
 @plant("row-of-another-tenant")

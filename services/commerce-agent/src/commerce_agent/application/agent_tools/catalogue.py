@@ -23,6 +23,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.facts import ProductFact, TurnFacts
 from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict
+from shared.media.ownership import first_image
 
 MAX_PRODUCTS = 8
 """More products in one reply read like a price list; the customer can ask for the rest."""
@@ -129,8 +130,9 @@ class CatalogueTools:
         """
         row = await self._row(context, product)
         code, _ = _codes(context, row)
-        data = {"product": code, "name": row.name, "sent_with_reply": bool(row.images)}
-        return replace(_outcome(context, data, [row]), images=row.images[:1])
+        image = first_image(context.tenant_id, row.images)
+        data = {"product": code, "name": row.name, "sent_with_reply": image is not None}
+        return replace(_outcome(context, data, [row]), images=(image,) if image else ())
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)

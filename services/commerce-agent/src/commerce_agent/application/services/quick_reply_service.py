@@ -22,6 +22,7 @@ from commerce_agent.domain.services.text.template_variables import fill
 from commerce_agent.domain.value_objects.ids import QuickReplyId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
+from shared.media.ownership import may_show
 
 
 class ReplyIncomplete(Conflict):
@@ -42,7 +43,8 @@ class ExpandedReply:
 
     @property
     def image(self) -> str:
-        return "" if self.reply is None else self.reply.draft.image
+        reply = self.reply
+        return reply.draft.image if reply and may_show(reply.tenant_id, reply.draft.image) else ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +77,7 @@ class QuickReplyService:
         async with self.uow(tenant_id) as uow:
             reply = await uow.quick_replies.get(reply_id)
             expect_version(reply.version, expected_version)
-            reply.draft = replace(reply.draft, **changes)
+            reply.revise(replace(reply.draft, **changes))
             reply.active = reply.active if active is None else active
             await uow.commit()
         return reply

@@ -23,6 +23,7 @@ from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import CurrencyMismatch, Money
+from shared.media.ownership import may_choose
 
 
 class ProductNotFound(NotFound):
@@ -151,7 +152,7 @@ class Product(Aggregate):
             variants=(),
             category=optional_line(draft.category, field="category", longest=100),
             description=paragraph(draft.description, field="description"),
-            images=_images(draft.images),
+            images=_images(draft.images, tenant_id),
             active=draft.active,
             option_groups=validate_option_groups(draft.option_groups, currency),
         )
@@ -183,8 +184,8 @@ class Product(Aggregate):
         self._change(at, **changes)
 
     def show(self, images: Iterable[str], *, at: datetime) -> None:
-        """Replace the images. Raises `BadProduct` for a path outside the media store."""
-        self._change(at, images=_images(images))
+        """Replace the images. Raises `BadProduct` for a new path that the shop may not use."""
+        self._change(at, images=_images(images, self.tenant_id, current=self.images))
 
     def set_option_groups(self, groups: Sequence[OptionGroup], *, at: datetime) -> None:
         """Replace the option groups. Raises as `validate_option_groups` does."""
@@ -399,10 +400,10 @@ def _attributes(given: Mapping[str, str]) -> dict[str, str]:
     }
 
 
-def _images(paths: Iterable[str]) -> tuple[str, ...]:
+def _images(
+    paths: Iterable[str], tenant_id: TenantId, current: Sequence[str] = ()
+) -> tuple[str, ...]:
     cleaned = lines(paths, field="images", most=10, longest=300)
-    for path in cleaned:
-        parts = path.split("/")
-        if "\\" in path or ":" in path or any(part in ("", ".", "..") for part in parts):
-            raise BadProduct("an image must be a relative path inside the media store")
+    if not all(path in current or may_choose(tenant_id, path) for path in cleaned):
+        raise BadProduct("an image must be one that this shop has uploaded", field="images")
     return cleaned

@@ -10,6 +10,7 @@ from commerce_agent.domain.value_objects.text import BadText, lines, optional_li
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
+from shared.media.ownership import may_choose
 
 _SHORTCUT: Final = re.compile(r"/[a-z0-9][a-z0-9_-]{0,31}")
 _SHORTCUT_AND_TEXT: Final = re.compile(
@@ -79,7 +80,20 @@ class QuickReply(Aggregate):
 
     @classmethod
     def create(cls, tenant_id: TenantId, draft: ReplyDraft) -> "QuickReply":
+        """Raises `BadText` for an image that the shop may not use."""
+        _check_image(tenant_id, draft.image)
         return cls(id=QuickReplyId(new_id()), tenant_id=tenant_id, draft=draft)
+
+    def revise(self, draft: ReplyDraft) -> None:
+        """Replace the fields. Raises `BadText` for a new image that the shop may not use."""
+        if draft.image != self.draft.image:
+            _check_image(self.tenant_id, draft.image)
+        self.draft = draft
+
+
+def _check_image(tenant_id: TenantId, path: str) -> None:
+    if path and not may_choose(tenant_id, path):
+        raise BadText("an image must be one that this shop has uploaded", field="image")
 
 
 def normalize_shortcut(text: str) -> str:

@@ -74,6 +74,7 @@ from llm_worker.infrastructure.llm.response_validator import (
 from shared.kernel.errors import DomainError
 from shared.media.folder import MediaStore
 from shared.media.kinds import image_type
+from shared.media.shop import ShopMedia
 
 MAX_MODEL_CALLS = 8
 MAX_TOOL_CALLS = 30
@@ -182,7 +183,7 @@ class _TurnLoop:
         monotonic: Monotonic,
         media: MediaStore | None,
     ) -> None:
-        self._media = media
+        self._files = None if media is None else ShopMedia(media, turn.tenant_id)
         self._image_urls: dict[str, str | None] = {}
         self._turn, self._journal, self._llm_settings = turn, journal, setup
         self._caller = caller
@@ -423,7 +424,7 @@ class _TurnLoop:
         ]
         for path in paths[-_MAX_INPUT_IMAGES:]:
             if path not in self._image_urls:
-                data = await self._media.find(path) if self._media else None
+                data = await self._files.find(path) if self._files else None
                 shown = data is not None and len(data) <= _MAX_IMAGE_BYTES
                 self._image_urls[path] = _data_url(data) if data and shown else None
         return {path: shown for path, shown in self._image_urls.items() if shown}

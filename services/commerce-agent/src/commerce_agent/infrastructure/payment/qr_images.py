@@ -11,6 +11,7 @@ from commerce_agent.application.ports.payments.qr_images import qr_image_path
 from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from shared.kernel.ids import TenantId
 from shared.media.folder import MediaStore
+from shared.media.shop import ShopMedia
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,7 +22,7 @@ class StoredQrImages:
 
     async def save(self, tenant_id: TenantId, code: PaymentCode) -> None:
         image = await asyncio.to_thread(draw_qr, code.value)
-        await self.media.put(qr_image_path(tenant_id, code), image)
+        await ShopMedia(self.media, tenant_id).put(qr_image_path(tenant_id, code), image)
 
 
 def draw_qr(content: str) -> bytes:

@@ -10,7 +10,8 @@ from shared.kernel.errors import Invalid, NotFound
 from shared.kernel.ids import TenantId
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
-from shared.media.kinds import extension_of, image_type, is_private
+from shared.media.kinds import extension_of, image_type
+from shared.media.shop import ShopMedia, find_public_image
 
 MAX_IMAGE_BYTES = 5_000_000
 """WhatsApp does not display larger images."""
@@ -64,12 +65,12 @@ class ProductImageService:
         if reason := oversize_reason(data):
             raise InvalidProductImage(reason)
         path = f"{tenant_id}/{hashlib.sha256(data).hexdigest()[:40]}.{extension_of(mimetype)}"
-        await self.store.put(path, data)
+        await ShopMedia(self.store, tenant_id).put(path, data)
         return path
 
     async def get(self, path: str) -> ProductImage:
         """Load an image. Raises `ImageNotFound`, also for private files and other file types."""
-        data = None if is_private(path) else await self.store.find(path)
+        data = await find_public_image(self.store, path)
         mimetype = image_type(data) if data else None
         if data is None or mimetype not in IMAGE_TYPES:
             raise ImageNotFound

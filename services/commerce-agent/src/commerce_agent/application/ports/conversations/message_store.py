@@ -224,6 +224,10 @@ class MessageStore(Protocol):
         """Return a message's attachment, or ``None`` if it has none left to download."""
         ...
 
+    async def has_file(self, message_id: MessageId, path: str) -> bool:
+        """Check whether the message exists and still has this file."""
+        ...
+
     async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
         """Save the download's result on the message: the file's path, or a ``problem``."""
         ...

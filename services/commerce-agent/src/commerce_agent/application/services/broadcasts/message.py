@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
 from commerce_agent.domain.services.broadcasts.texts import recipient_values, render_text
 from commerce_agent.domain.services.customer_texts.system import language_of
+from shared.media.ownership import first_image
 
 _MAX_CAPTION_LENGTH: Final = 1024
 
@@ -39,7 +40,8 @@ class BroadcastMessage:
             if template.channel_id != draft.channel_id:
                 raise BadBroadcastMessage("the template belongs to another number")
         if draft.photo_product_id is not None:
-            photo = next(iter((await uow.products.get(draft.photo_product_id)).images), None)
+            product = await uow.products.get(draft.photo_product_id)
+            photo = first_image(product.tenant_id, product.images)
         shop = await uow.tenants.get(uow.tx.tenant_id)
         return cls(shop=shop, draft=draft, template=template, photo=photo)
 

@@ -35,6 +35,7 @@ from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict, DomainError
 from shared.kernel.ids import TenantId
+from shared.media.ownership import may_choose
 
 COLUMNS: Final = Columns.of(PRODUCTS, *PRODUCTS.aliases)
 _PRODUCT_FIELDS: Final = frozenset({"name", "category", "description", "images"})
@@ -120,6 +121,7 @@ class CatalogueWriter:
             what = "name" if values[GENERATED_SKU] else "SKU"
             raise RepeatedRow(f"this {what} already appears in row {first}", field=what.lower())
         product = index.by_sku.get(values["sku"])
+        values = self._without_foreign_images(values, product, number)
         if product is None:
             self._add(uow, index, number, values)
             if "on_hand" not in values:
@@ -130,6 +132,18 @@ class CatalogueWriter:
         self._change(product, number, values)
         index.put(product)
         return RowOutcome.UNCHANGED if _snapshot(product) == before else RowOutcome.UPDATED
+
+    def _without_foreign_images(
+        self, values: Mapping[str, Any], product: Product | None, number: int
+    ) -> Mapping[str, Any]:
+        """Skip an images cell that repeats the product's or names a file the shop may not use."""
+        images = values.get("images", ())
+        if all(may_choose(self.tenant_id, path) for path in images):
+            return values
+        if product is None or images != product.images:
+            detail = "pictures that this shop has not uploaded were not imported"
+            self.warnings.add("pictures_not_imported", detail, number)
+        return {name: value for name, value in values.items() if name != "images"}
 
     def _add(
         self, uow: UnitOfWork, index: "_ProductIndex", number: int, values: Mapping[str, Any]
@@ -234,7 +248,6 @@ def _merged(product: Product, variant: Variant, values: Mapping[str, Any]) -> Ma
         "name": product.name,
         "category": product.category,
         "description": product.description,
-        "images": product.images,
         "variant": variant.name,
         "price": variant.price,
         "on_hand": variant.on_hand,

@@ -17,7 +17,8 @@ from shared.kernel.errors import Invalid, Unavailable
 from shared.kernel.ids import TenantId
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore, NoMediaFolder
-from shared.media.kinds import file_type, kind_of, private_path
+from shared.media.kinds import file_id_of, file_type, kind_of, private_path
+from shared.media.shop import ShopMedia
 from shared.messaging.port import Claim
 
 MAX_ATTACHMENT_BYTES: Final = 16_000_000
@@ -53,7 +54,7 @@ async def store_attachment(
     if reason := oversize_reason(data):
         raise BadFile(reason)
     path = private_path(tenant_id, file_id, mimetype)
-    await store.put(path, data)
+    await ShopMedia(store, tenant_id).put(path, data)
     metadata = {"type": kind_of(mimetype), "path": path, "mimetype": mimetype, "size": len(data)}
     clean_name = " ".join("".join(c if c.isprintable() else " " for c in name or "").split())
     return metadata | ({"filename": clean_name[-_MAX_FILENAME_LENGTH:]} if clean_name else {})
@@ -111,12 +112,18 @@ class AttachmentDownloader:
         await self.announcements.conversation_changed(claim.tenant_id, found.conversation_id)
 
     async def remove(self, claim: Claim) -> None:
-        """Delete the file whose path is the task's key.
+        """Delete the file whose path is the task's key, unless it is not the task's to delete.
+
+        Earlier releases let a send name the file of another shop or of another customer's message.
 
         Raises:
             Unavailable: the media store is unavailable; the task is retried.
         """
-        await self.store.remove(claim.key)
+        source = file_id_of(claim.key)  # a received file is named after its message
+        async with self.uow(claim.tenant_id) as uow:
+            is_in_use = source and await uow.messages.has_file(MessageId(source), claim.key)
+        if not is_in_use:
+            await ShopMedia(self.store, claim.tenant_id).remove(claim.key)
         async with self.uow(claim.tenant_id) as uow:
             uow.tx.finish_with_commit(claim)
             await uow.commit()

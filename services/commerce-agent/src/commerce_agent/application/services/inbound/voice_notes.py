@@ -26,6 +26,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.media.folder import MediaStore
+from shared.media.shop import ShopMedia
 from shared.messaging.port import Claim
 
 log = structlog.get_logger()
@@ -61,7 +62,7 @@ class VoiceNoteTranscription:
                 await uow.commit()
                 return
         try:
-            transcript = await self._transcribe(note)
+            transcript = await self._transcribe(ShopMedia(self.store, claim.tenant_id), note)
         except (TranscriberUnavailable, TranscriptionRefused) as error:
             log.warning("transcription_failed", message_id=claim.key, cause=str(error))
             if isinstance(error, TranscriberUnavailable) and claim.age < _RETRY_WINDOW:
@@ -77,10 +78,10 @@ class VoiceNoteTranscription:
         """Mark the transcription as failed, so that the turn stops waiting. The caller commits."""
         await _save(uow, MessageId(UUID(claim.key)), {"problem": code})
 
-    async def _transcribe(self, note: PendingVoiceNote) -> dict[str, str]:
+    async def _transcribe(self, files: ShopMedia, note: PendingVoiceNote) -> dict[str, str]:
         if self.transcriber is None:
             raise TranscriptionRefused("TRANSCRIPTION_MODEL is no longer set")
-        audio = await self.store.find(note.path)
+        audio = await files.find(note.path)
         if audio is None:
             return {"problem": "file_gone"}
         if len(audio) > MAX_AUDIO_BYTES:

@@ -5,8 +5,9 @@ from dataclasses import dataclass, replace
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from commerce_agent.domain.value_objects.payment_settings import BadPaymentSettings, PaymentSettings
 from shared.kernel.ids import TenantId
+from shared.media.ownership import may_show
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,8 +23,11 @@ class PaymentSettingsService:
     async def save(self, tenant_id: TenantId, settings: PaymentSettings) -> PaymentSettings:
         """Replace the settings. They also apply to open baskets.
 
-        Raises `UnknownPlace`, `AmbiguousPlace` for the COD area.
+        Raises `UnknownPlace`, `AmbiguousPlace` for the COD area, and `BadPaymentSettings` for a
+        QRIS image that is a chat's file or another shop's.
         """
+        if settings.qris_image and not may_show(tenant_id, settings.qris_image):
+            raise BadPaymentSettings("QRIS needs the image of your code.", field="qris_image")
         settings.cod.area.validate()
         holds = dict(settings.holds)
         async with self.uow(tenant_id) as uow:

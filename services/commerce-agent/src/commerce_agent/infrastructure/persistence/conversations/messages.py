@@ -357,6 +357,14 @@ class SqlMessageStore:
             caption=row.body or "",
         )
 
+    async def has_file(self, message_id: MessageId, path: str) -> bool:
+        query = select(messages.c.id).where(
+            messages.c.tenant_id == self._tenant_id,
+            messages.c.id == message_id,
+            messages.c.content[_FILE]["path"].astext == path,
+        )
+        return await self._connection.scalar(query) is not None
+
     async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
         noted = messages.c.content.op("||")(literal({_FILE: dict(kept)}, JSONB))
         await self._update(message_id, content=noted)

@@ -6,15 +6,18 @@ from typing import Any, Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
+from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
 from commerce_agent.application.services.inbound.attachments import store_attachment
 from commerce_agent.domain.value_objects.ids import UserId
+from shared.channels.file_formats import check_format
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ConversationId, SendId, TenantId, new_id
 from shared.media.folder import MediaStore
 from shared.media.kinds import file_type
+from shared.media.shop import ShopMedia
 
 
 class NoSuchFile(NotFound):
@@ -49,6 +52,8 @@ class ChatFiles:
     messages: MessageFileReader
     conversations: ConversationQueries
     speaking: ConversationService
+    channels: ChannelService | None = None
+    """Without it, a file in a format that the channel rejects fails only when it is sent."""
 
     async def send(
         self,
@@ -65,10 +70,12 @@ class ChatFiles:
         """Send a file as a staff reply; ``member_id`` is the member whose draft the text was.
 
         Raises:
-            ConversationNotFound, BadFile, ReplyIncomplete: nothing was sent.
+            ConversationNotFound, BadFile, FormatNotSupported, ReplyIncomplete: nothing was sent.
             Unavailable: the file could not be stored.
         """
-        await self.conversations.get(tenant_id, conversation_id)  # check access before the file
+        chat = await self.conversations.get(tenant_id, conversation_id)  # access before the file
+        if self.channels is not None:
+            check_format(data, (await self.channels.get(tenant_id, chat.channel_id)).capabilities)
         file = await store_attachment(self.store, tenant_id, new_id(), data, name=name)
         return await self.speaking.send_as_staff(
             tenant_id,
@@ -106,7 +113,7 @@ class ChatFiles:
         await self.conversations.get(tenant_id, conversation_id)
         metadata = await self._find(tenant_id, conversation_id, message)
         path = metadata.get("path") if metadata else None
-        data = await self.store.find(path) if path else None
+        data = await ShopMedia(self.store, tenant_id).find(path) if path else None
         mimetype = file_type(data) if data else None
         if metadata is None or data is None or mimetype is None:
             raise NoSuchFile

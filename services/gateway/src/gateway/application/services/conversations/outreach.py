@@ -31,6 +31,7 @@ from gateway.domain.entities.api_key import Caller
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
+from shared.media.ownership import first_image
 
 
 class ChatOfColleague(Conflict):
@@ -107,7 +108,7 @@ class Outreach:
             raise ProductNotForSale
         language, _ = await self._language_and_timezone(tenant_id, chat)
         text = product_text(product.name, product.description, variants, language)
-        image = product.images[0] if product.images else None
+        image = first_image(tenant_id, product.images)
         return await self._send(tenant_id, chat.id, text, sender, image=image)
 
     async def send_payment_link(

@@ -24,6 +24,7 @@ from shared.kernel.errors import Invalid, NotFound
 from shared.media.dimensions import oversize_reason
 from shared.media.folder import MediaStore
 from shared.media.kinds import file_type, image_type, kind_of
+from shared.media.shop import ShopMedia
 
 MAX_IMAGE_BYTES = 2_000_000
 MAX_FILE_BYTES = 5_000_000
@@ -200,7 +201,7 @@ class SimulatorService:
         found = await self.phones.file(shop, native_id)
         data = found.data if found else None
         if found and data is None and found.path:
-            data = await self.media.find(found.path)
+            data = await ShopMedia(self.media, shop.tenant_id).find(found.path)
         mimetype = file_type(data) if data else None
         if found is None or data is None or mimetype is None:
             raise NoSuchPhone("there is no such file")

@@ -17,6 +17,7 @@ from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
 from gateway.interface.schemas.orders import Cancellation, OrderResponse
 from gateway.interface.schemas.paying.proofs import PaymentProofResponse, ProofRejection
 from shared.kernel.ids import TenantId
+from shared.media.shop import ShopMedia
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
 
@@ -115,7 +116,7 @@ async def return_order(
 async def proof_file(container: Container, tenant_id: TenantId, proof_id: MessageId) -> Response:
     """Serve a proof's file. Raises `ProofNotFound`."""
     proof = await container.payment_checks.get(tenant_id, proof_id)
-    data = await container.media.find(proof.path)
+    data = await ShopMedia(container.media, tenant_id).find(proof.path)
     if data is None:
         raise ProofNotFound
     return file_response(data, proof.mimetype, None, wanted=None)
