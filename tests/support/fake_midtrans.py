@@ -80,6 +80,8 @@ class FakeMidtrans(FakeProvider):
         """Laid over every status answer; a field that is ``None`` is left out."""
         self.has_core_api = True
         """A live account has to ask Midtrans to activate charges."""
+        self.banks_down: set[str] = set()
+        """Banks, such as ``bca``, that allot no virtual account; or ``qris``."""
 
     # -- what the customer and the banks do -----------------------------------------------------
 
@@ -187,10 +189,12 @@ class FakeMidtrans(FakeProvider):
             and method in {"qris", "echannel", *_CHARGED_BANKS}
             and (kind != "echannel" or (len(bill["bill_info1"]) <= 10 and bill["bill_info2"]))
         )
+        is_up = method.replace("echannel", "mandiri") not in self.banks_down
         for code, message, holds in (
             ("402", "Payment channel is not activated.", self.has_core_api),
             ("400", "One or more parameters in the payload is invalid.", is_valid),
             ("406", "Duplicate order ID.", order_id not in self.pages),
+            ("505", "Unable to create va_number for this transaction.", is_up),
         ):
             if not holds:
                 raise Refusal(200, {"status_code": code, "status_message": message})

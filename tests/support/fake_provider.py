@@ -61,6 +61,8 @@ class FakeServer:
     def __init__(self, key: str) -> None:
         self.key = key
         self.calls: list[ProviderCall] = []
+        self.outage: Fault | None = None
+        """While it is set, every call goes wrong in this way."""
         self._faults: defaultdict[str, deque[Fault]] = defaultdict(deque)
         self._open: set[asyncio.Task[None]] = set()
 
@@ -179,7 +181,7 @@ class FakeServer:
         for ending, faults in self._faults.items():
             if faults and path.endswith(ending):
                 return faults.popleft()
-        return None
+        return self.outage
 
     async def _judged(self, call: ProviderCall) -> tuple[int, Any]:
         if call.headers.get("authorization") != self.authorization(call):

@@ -32,6 +32,8 @@ class FakeXenditPayments(FakeXendit):
         super().__init__()
         self.sessions: dict[str, Json] = {}
         self.requests: dict[str, Json] = {}
+        self.banks_down: set[str] = set()
+        """Banks, such as ``bca``, that allot no virtual account; or ``qris``."""
 
     # -- what the customer does -----------------------------------------------------------------
 
@@ -141,6 +143,9 @@ class FakeXenditPayments(FakeXendit):
             request_amount=not is_qris or body["request_amount"] <= _MAX_QRIS_AMOUNT,
             display_name=is_qris or re.fullmatch("[A-Za-z ]{3,}", name or ""),
         )
+        if body["channel_code"].partition("_")[0].lower() in self.banks_down:
+            message = "The channel requested is currently experiencing unexpected issues."
+            raise Refusal(503, {"error_code": "CHANNEL_UNAVAILABLE", "message": message})
         return self._add_request(body)
 
     def _add_request(self, body: Json) -> Json:

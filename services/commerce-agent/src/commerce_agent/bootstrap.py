@@ -50,6 +50,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
+from commerce_agent.application.services.payments.delayed_instructions import DelayedInstructions
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
@@ -284,6 +285,9 @@ def assemble(
             news=SqlEventFanOut(work.database),
             holds=ReservationExpiry(uow, checks),
             payments=checks,
+            instructions=DelayedInstructions(
+                uow, PaymentService(uow, gateways, checks, rng), announcements
+            ),
             payment_news=PaymentWebhookHandler(uow, gateways),
             reconciliation=ReconciliationService(uow, checks),
             tickets=TicketService(uow),

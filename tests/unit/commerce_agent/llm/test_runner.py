@@ -47,7 +47,7 @@ from llm_worker.infrastructure.llm.errors import (
 )
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
-from shared.kernel.errors import Unavailable
+from shared.persistence.database import DatabaseUnavailable
 from tests.support.scripted_model import Answer, ScriptedModel, asks, says
 from tests.unit.commerce_agent.llm.shop import (
     CONFIG,
@@ -639,11 +639,11 @@ async def test_our_own_database_being_away_is_not_the_models_to_know() -> None:
     async def away(
         context: AgentContext, *, query: str, category: str | None = None
     ) -> ToolOutcome:
-        raise Unavailable("no connection")
+        raise DatabaseUnavailable
 
     shop = AgentShop(ScriptedModel(asks(SEARCH)), replaced={"search_products": away})
     journal = shop.journal("kopi")
-    with pytest.raises(Unavailable):
+    with pytest.raises(DatabaseUnavailable):
         await shop.run(journal)
     assert len(journal.steps) == 2
 

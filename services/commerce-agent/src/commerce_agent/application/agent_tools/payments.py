@@ -12,13 +12,17 @@ from commerce_agent.application.agent_tools.context import (
 )
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.order_facts import order_fact
-from commerce_agent.application.ports.payments.gateway import ProviderUnavailable
-from commerce_agent.application.ports.turns.shop_agent import AgentUnavailable
+from commerce_agent.application.ports.payments.gateway import (
+    AccountRefused,
+    ProviderRefused,
+    ProviderUnavailable,
+)
 from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.services.payments.payment_service import (
     NoPaymentAccount,
     PaymentService,
 )
+from commerce_agent.application.services.payments.status_sync import PaymentConflict
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.orders import clock_text
@@ -26,12 +30,17 @@ from commerce_agent.domain.services.customer_texts.payment_instructions import (
     PaymentInstructions,
     payment_instructions,
 )
+from commerce_agent.domain.services.customer_texts.payment_methods import (
+    fallback_text,
+    unavailable_line,
+)
 from commerce_agent.domain.services.customer_texts.payments import (
     is_being_confirmed,
     payment_text,
     unapplied_money,
 )
 from commerce_agent.domain.services.guardrails.reply_check import link_fact
+from commerce_agent.domain.services.payment_choice import PaymentOffer
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block
@@ -43,11 +52,17 @@ from commerce_agent.domain.value_objects.facts import (
     TurnFacts,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.money import Money
 
 _NO_LINK_NOTE: Final = (
     "There is no payment link. The order stands and staff have been notified: tell the customer"
     " that the team will let them know how to pay."
+)
+_FALLBACK_NOTE: Final = (
+    "There is no link or code now. The order stands, and the block says what the customer can do."
+    " Do not call this again. If they choose another way to pay, call change_order, then"
+    " quote_total with it."
 )
 _UNCONFIRMED_NOTE: Final = (
     "A payment was reported and staff are confirming it. Do not say that nothing was paid, and do"
@@ -69,12 +84,10 @@ class PaymentTools:
     async def initiate_payment(
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
-        """Say how to pay a placed order by its method. For a link without an account, notify staff.
+        """Say how to pay a placed order by its method. If that fails, offer another or ask staff.
 
         Raises:
             NoOrder, UnknownOrder, NothingToPay, PaymentTooLate: there is nothing to pay.
-            ProviderRefused, AccountRefused: staff have to help.
-            AgentUnavailable: the provider is unavailable, so the turn waits for the link.
         """
         target = await self.orders.find(
             context, order, OrderStatus.CONFIRMED, OrderStatus.DRAFT, None
@@ -93,9 +106,8 @@ class PaymentTools:
             )
             result = error_result(error.code, _NO_LINK_NOTE)
             return ToolOutcome(result=result, facts=(STAFF_NOTIFIED,))
-        except ProviderUnavailable as error:
-            wait = error.retry_after
-            raise AgentUnavailable(error.detail, cause=error.code, retry_after=wait) from error
+        except (ProviderUnavailable, PaymentConflict, ProviderRefused, AccountRefused) as error:
+            return await self._fall_back(context, target, error)
         if payment.unconfirmed is not None:  # the link would invite a second payment
             return await self.check_payment_status(context, order=target.number)
         return _link(context, target, payment)
@@ -133,6 +145,24 @@ class PaymentTools:
         )
         return replace(outcome, facts=(STAFF_NOTIFIED,)) if is_unconfirmed else outcome
 
+    async def _fall_back(
+        self, context: AgentContext, order: Order, error: DomainError
+    ) -> ToolOutcome:
+        is_outage = isinstance(error, Unavailable)
+        methods = await self.payments.fall_back(
+            context.tenant_id,
+            order.id,
+            context.conversation_id,
+            is_outage=is_outage,
+            effect=context.effect(),
+        )
+        offer = PaymentOffer(settings=context.payment_settings, alternatives=tuple(methods))
+        text = fallback_text(order, offer, context.language, is_outage=is_outage)
+        block = Block(name=f"payment {order.number}", text=text)
+        data: dict[str, object] = {"error": {"code": error.code, "message": _FALLBACK_NOTE}}
+        outcome = _outcome(context, order, data, block, state=ConversationState.PAYMENT)
+        return outcome if methods else replace(outcome, facts=(STAFF_NOTIFIED,))
+
     async def _order_of_new_proof(self, context: AgentContext) -> Order | None:
         """Return the order for which a pending message was filed as proof, if there is one."""
         if all(each.content_type != PAYMENT_PROOF for each in context.heard):
@@ -163,7 +193,9 @@ def _direct_payment(
 
 def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
     closes_at = clock_text(payment.closes_at, timezone=context.timezone, now=context.now)
-    how = _how_to_pay(context, order, payment)
+    how, method = _how_to_pay(context, order, payment), order.payment_method
+    if method and method.has_provider_code and payment.code_method is None:
+        how = replace(how, text=f"{unavailable_line(method, context.language)}\n{how.text}")
     outcome = _outcome(
         context,
         order,

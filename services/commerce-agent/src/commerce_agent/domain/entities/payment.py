@@ -229,6 +229,11 @@ class Payment(Aggregate):
         return bool(self.url or self.code)
 
     @property
+    def is_abandoned(self) -> bool:
+        """True if it was cancelled before anyone had a link or a code for it."""
+        return self.status is PaymentStatus.CANCELLED and not self.is_issued
+
+    @property
     def is_virtual_account(self) -> bool:
         """True for a virtual account sent in the chat, which no provider can refund."""
         return self.code is not None and bool(self.code_method and self.code_method.bank)

@@ -103,6 +103,16 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "The customer got no payment link, because the shop has no payment account. Tell them how"
         " to pay and record the payment when it arrives, or connect Midtrans or Xendit.",
     ),
+    "no_way_to_pay": (
+        "Order %(number)s: tell the customer how to pay",
+        "The payment provider gave no link or code. Tell the customer another way to pay and"
+        " record the payment when it arrives.",
+    ),
+    "expiry_failed": (
+        "Order %(number)s: its items are still reserved",
+        "The order should have expired or been cancelled, but a technical error prevents it. It is"
+        " tried again every hour. Tell the person who runs this server.",
+    ),
     "unknown_payment": (
         "A payment of %(amount)s that belongs to no order",
         "If nothing else of yours uses this payment account, find out whose money it is.",

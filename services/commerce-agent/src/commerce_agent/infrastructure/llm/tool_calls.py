@@ -1,9 +1,12 @@
 """Execute the model's tool calls and record their results in the journal."""
 
+import asyncio
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any, Final, TypeVar, cast
 
+import httpx2
 import orjson
+import structlog
 from langchain_core.tools import BaseTool, StructuredTool
 from pydantic import ValidationError
 
@@ -14,6 +17,7 @@ from commerce_agent.application.agent_tools.confirmation import (
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
     ToolOutcome,
+    as_result,
     error_result,
 )
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL
@@ -31,6 +35,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.domain.value_objects.block import Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
+from commerce_agent.domain.value_objects.facts import TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
@@ -43,8 +48,19 @@ from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY, BasketChange
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from shared.kernel.errors import DomainError, Invalid, NotFound, Unavailable
+from shared.persistence.database import Contended, DatabaseUnavailable
+
+log = structlog.get_logger()
 
 T = TypeVar("T")
+
+TOOL_TIMEOUT_SECONDS: Final = 50
+"""Above three timeouts of a provider's client, and below a turn's default deadline."""
+_OUTAGE_NOTE: Final = (
+    "A service that this tool needs is not responding. Do not call it again now. Say that you"
+    " cannot do this at the moment, and answer the rest. If it cannot wait, call"
+    " hand_over_to_human."
+)
 
 
 class UnknownTool(NotFound):
@@ -103,17 +119,25 @@ class ToolCalls:
         return confirmed_recap(self._turn.asked, list(view.customer_messages(self._journal.steps)))
 
     async def execute_call(self, call: int, request: ToolRequest) -> None:
-        """Execute a tool call and journal its result. A domain error becomes an error result.
+        """Execute a tool call and journal its result.
+
+        A domain error, an outage and a timeout become error results, so that the turn goes on.
 
         Raises:
             Fenced: this worker has lost the conversation's lease.
-            Unavailable: the database is down; nothing was journaled.
+            DatabaseUnavailable, Contended: nothing was journaled.
         """
         change = _EffectRecorder(self._journal, request, call)
         try:
-            outcome = await self._run(request, change)
-        except Unavailable:
+            async with asyncio.timeout(TOOL_TIMEOUT_SECONDS):
+                outcome = await self._run(request, change)
+        except (DatabaseUnavailable, Contended):
             raise  # not reported to the model: the turn is retried later
+        except (Unavailable, OSError, httpx2.HTTPError) as error:
+            if change.step is not None:
+                raise  # its change may be committed; the retry reads the journal
+            log.warning("tool_unavailable", tool=request.name, cause=type(error).__name__)
+            outcome = ToolOutcome(result=error_result("tool_unavailable", _OUTAGE_NOTE))
         except EffectAlreadyApplied as earlier:
             await self._journal.adopt(earlier.done, call=call)
             return
@@ -154,8 +178,10 @@ class ToolCalls:
         arguments = _parse_arguments(tool, request)
         assert isinstance(tool, StructuredTool)
         assert tool.coroutine is not None
-        outcome: ToolOutcome | None = await tool.coroutine(self._context(change), **arguments)
-        return outcome
+        returned = await tool.coroutine(self._context(change), **arguments)
+        if isinstance(returned, ToolOutcome) or change.step is not None:
+            return cast("ToolOutcome | None", returned)
+        return _plain_outcome(returned)
 
     async def _run_custom(
         self, tool: CustomTool, request: ToolRequest, change: "_EffectRecorder"
@@ -218,6 +244,13 @@ class _EffectRecorder:
             return self.step
 
         return Effect(self.key(), journaled)
+
+
+def _plain_outcome(returned: object) -> ToolOutcome:
+    """Wrap an executor's text or JSON value. The reply may repeat it like the shop's own text."""
+    result = as_result({"result": returned})
+    text = returned if isinstance(returned, str) else result
+    return ToolOutcome(result=result, known=TurnFacts(knowledge=(text,)))
 
 
 def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:

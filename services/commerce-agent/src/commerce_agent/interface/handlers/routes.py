@@ -17,6 +17,7 @@ from commerce_agent.application.services.knowledge.documents import DocumentImpo
 from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
+from commerce_agent.application.services.payments.delayed_instructions import DelayedInstructions
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
 )
@@ -38,7 +39,7 @@ from commerce_agent.application.tasks.email import EMAIL_TASK
 from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
 from commerce_agent.application.tasks.knowledge import EMBED_TASK, READ_TASK
 from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTIFICATION_TASK
-from commerce_agent.application.tasks.payments import CHECK_TASK, RECONCILE_TASK
+from commerce_agent.application.tasks.payments import CHECK_TASK, INSTRUCTIONS_TASK, RECONCILE_TASK
 from commerce_agent.application.tasks.tickets import TICKET_TASK
 from commerce_agent.application.tasks.turns import TURN_TASK
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -80,6 +81,7 @@ def task_routes(
     embeddings: EmbeddingUpdate | None = None,
     turn_deadline: timedelta = timedelta(seconds=90),
     voice: VoiceNoteTranscription | None = None,
+    instructions: DelayedInstructions | None = None,
 ) -> dict[str, Route]:
     """Build the commerce agent's routes, by task kind."""
     follow_up = follow_up or OrderFollowUp(notices.uow, notices.announcements)
@@ -101,6 +103,7 @@ def task_routes(
         REPAIR_TASK: Route(handle=repair.handle),
         EXPIRE_TASK: Route(handle=holds.handle),
         CHECK_TASK: Route(handle=payments.handle, give_up=_joined(join, payments.give_up)),
+        **({INSTRUCTIONS_TASK: Route(handle=instructions.handle)} if instructions else {}),
         RECONCILE_TASK: Route(handle=reconciliation.handle),
         **{
             f"inbox.{provider}": Route(

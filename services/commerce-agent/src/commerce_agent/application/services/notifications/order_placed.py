@@ -33,12 +33,19 @@ async def announce_placed(uow: UnitOfWork, conversation: Conversation, language:
                 how = how_to_pay(order, payment, language, timezone=timezone, now=now)
                 parts.append(how.text)
                 images += [how.image] if how.image else []
-        await uow.sends.add(
-            conversation,
-            [
-                MessagePart(body="\n\n".join(parts)),
-                *(MessagePart(media={"type": "image", "path": path}) for path in images),
-            ],
-            kind=SendKind.NOTICE,
-            reply_id=ReplyId(new_id()),
-        )
+        await send_notice(uow, conversation, "\n\n".join(parts), images)
+
+
+async def send_notice(
+    uow: UnitOfWork, conversation: Conversation, text: str, images: list[str]
+) -> None:
+    """Queue a text and the images at these media store paths."""
+    await uow.sends.add(
+        conversation,
+        [
+            MessagePart(body=text),
+            *(MessagePart(media={"type": "image", "path": path}) for path in images),
+        ],
+        kind=SendKind.NOTICE,
+        reply_id=ReplyId(new_id()),
+    )

@@ -18,6 +18,7 @@ from commerce_agent.domain.services.order_changes import (
     start_change,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 
@@ -71,7 +72,8 @@ class OrderChanges:
         """End the order's open payment at its provider, and return whose order it is.
 
         Money that the provider reports pays the order as usual. If the provider does not respond,
-        the queued check closes the link later. Raises `OrderNotFound`, `OrderNotChangeable`.
+        the queued check closes the link later. An attempt that has no link or code yet cannot be
+        paid, so it ends without the provider. Raises `OrderNotFound`, `OrderNotChangeable`.
         """
         async with self.uow(tenant_id, fence) as uow:
             order = await uow.orders.get(order_id)
@@ -82,8 +84,17 @@ class OrderChanges:
                 await uow.tx.enqueue(check_task(payment.id, payment.check_at))
             await uow.commit()
         for payment in payments:
-            await self.checks.is_answered(tenant_id, payment.id, effect=fence)
+            if not await self.checks.is_answered(tenant_id, payment.id, effect=fence):
+                await self._abandon_unissued(payment, fence)
         return order.customer_id
+
+    async def _abandon_unissued(self, attempt: Payment, fence: EffectKey | None) -> None:
+        async with self.uow(attempt.tenant_id, fence) as uow:
+            await uow.orders.get(attempt.order_id)  # its lock guards the payment
+            payment = await uow.payments.get(attempt.id)
+            if payment.status is PaymentStatus.STARTING and payment.unconfirmed is None:
+                payment.end(PaymentStatus.CANCELLED, at=await uow.now())
+                await uow.commit()
 
 
 async def find_basket(uow: UnitOfWork, customer_id: CustomerId) -> Order | None:

@@ -152,11 +152,15 @@ async def escalate_unknown_report(
 
 
 async def escalate_missing_account(
-    uow: UnitOfWork, order: Order, conversation_id: ConversationId
+    uow: UnitOfWork,
+    order: Order,
+    conversation_id: ConversationId,
+    *,
+    code: str = "no_payment_account",
 ) -> None:
-    """Open a ticket for an order whose customer waits to hear how to pay."""
+    """Open a ticket for an order whose customer waits to hear how to pay. ``code`` says why."""
     draft = TicketDraft.of_system(
-        SystemText("no_payment_account", {"number": order.number or ""}),
+        SystemText(code, {"number": order.number or ""}),
         priority=TicketPriority.HIGH,
         links=TicketLinks(
             conversation_id=conversation_id, customer_id=order.customer_id, order_id=order.id
@@ -164,6 +168,13 @@ async def escalate_missing_account(
         source_key=_missing_account_key(order),
     )
     await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+async def escalate_no_way_to_pay(
+    uow: UnitOfWork, order: Order, conversation_id: ConversationId
+) -> None:
+    """Open the same ticket for a shop whose provider gives no link or code."""
+    await escalate_missing_account(uow, order, conversation_id, code="no_way_to_pay")
 
 
 async def escalate_sold_out_proof(uow: UnitOfWork, order: Order) -> None:

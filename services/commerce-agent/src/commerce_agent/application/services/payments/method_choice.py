@@ -69,6 +69,14 @@ async def payment_offer(
     )
 
 
+async def direct_methods(uow: UnitOfWork, order: Order) -> list[PaymentMethod]:
+    """Return the methods that fit a placed order and need no provider."""
+    if order.delivery is None:
+        return []
+    choices = await _choices(uow, order, _total_before_payment(order))
+    return [each for each in choices.available if not each.needs_provider]
+
+
 async def require_method(uow: UnitOfWork, order: Order, wanted: PaymentMethod) -> None:
     """Raise `PaymentMethodUnavailable` unless the shown basket has got the wanted method."""
     assert order.delivery is not None

@@ -15,15 +15,17 @@ from commerce_agent.application.ports.payments.gateway import (
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.payments.escalations import (
     escalate_missing_account,
+    escalate_no_way_to_pay,
     resolve_refunded,
 )
+from commerce_agent.application.services.payments.method_choice import direct_methods
 from commerce_agent.application.services.payments.outcomes import refund
 from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
 )
 from commerce_agent.application.tasks.orders import expiry_task
-from commerce_agent.application.tasks.payments import check_task
+from commerce_agent.application.tasks.payments import check_task, instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order
@@ -102,7 +104,8 @@ class PaymentService:
         """Return the order's payment with a live link or code, creating one if needed.
 
         The attempt is committed before the provider is called, so a status check can recover it
-        after a failed call or a crash. If the provider refuses a code, the customer gets a link.
+        after a failed call or a crash. If the provider refuses a code, or that code's bank is down,
+        the customer gets a link.
 
         Raises:
             OrderNotFound, NothingToPay: there is nothing to pay.
@@ -168,6 +171,29 @@ class PaymentService:
         async with self.uow(tenant_id, effect) as uow:
             await escalate_missing_account(uow, await uow.orders.get(order_id), conversation_id)
             await uow.commit()
+
+    async def fall_back(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        conversation_id: ConversationId,
+        *,
+        is_outage: bool,
+        effect: EffectKey | None = None,
+    ) -> list[PaymentMethod]:
+        """Return the methods that are left after `start` failed. With none, open a ticket.
+
+        After an outage the customer is sent the link or code as soon as it exists.
+        """
+        async with self.uow(tenant_id, effect) as uow:
+            order = await uow.orders.get(order_id)
+            methods = await direct_methods(uow, order)
+            if not methods:
+                await escalate_no_way_to_pay(uow, order, conversation_id)
+            if is_outage:
+                await uow.tx.enqueue(instructions_task(order_id))
+            await uow.commit()
+        return methods
 
     async def get_settled_payment(self, tenant_id: TenantId, order_id: OrderId) -> PaymentId:
         """Return the id of the payment that paid the order. Raises `OrderNotFound`, `NotPaid`."""

@@ -20,6 +20,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
     ReferenceTaken,
     Transaction,
+    TransactionState,
     TransactionStatus,
     VirtualAccountRefund,
 )
@@ -58,7 +59,7 @@ _MAX_ATTEMPTS: Final = 3
 _FAILED_CHECK_DELAY: Final = timedelta(minutes=10)
 """Delay before a check that failed too often is tried again."""
 _OUTAGE_GRACE: Final = timedelta(seconds=10)
-"""A reported settlement opens no ticket during an outage as short as this."""
+"""An outage as short as this opens no ticket for a reported settlement, and replaces no code."""
 
 
 class PaymentConflict(Unavailable):
@@ -102,7 +103,8 @@ class _Snapshot:
         if self.payment.refund_due is not None:
             return ProviderOperation.REFUND
         if not self.payment.status.is_open:
-            return ProviderOperation.STATUS
+            # The provider may have created a charge although its response never arrived.
+            return ProviderOperation.END if self.payment.is_abandoned else ProviderOperation.STATUS
         starting = self.payment.status is PaymentStatus.STARTING
         needed = MIN_PAGE_LIFETIME if starting else timedelta(0)
         over = self.at >= self.payment.closes_at - needed
@@ -330,11 +332,38 @@ async def _call_provider(gateway: PaymentGateway, snapshot: _Snapshot) -> Provid
         # The customer may be paying on a page whose link was lost: expire it and read its status.
         question = ProviderOperation.END
         answer = await find_status(gateway, payment, expire=True)
+    except ProviderUnavailable as error:
+        if question is ProviderOperation.OPEN and _may_be_channel_outage(snapshot, error):
+            return await _drop_code(gateway, payment, error)
+        raise
     except (ProviderRefused, AccountRefused) as error:
         if question in (ProviderOperation.OPEN, ProviderOperation.REFUND):
             return ProviderCheckResult(question=question, refused=error)
         raise
     return ProviderCheckResult(question=question, answer=answer)
+
+
+def _may_be_channel_outage(snapshot: _Snapshot, error: ProviderUnavailable) -> bool:
+    """Check for a code that got a server error, or no response on a repeated request."""
+    payment, status = snapshot.payment, error.data.get("status")
+    is_repeated = snapshot.at - payment.created_at >= _OUTAGE_GRACE
+    return payment.code_method is not None and (status >= 500 if status else is_repeated)
+
+
+async def _drop_code(
+    gateway: PaymentGateway, payment: Payment, error: ProviderUnavailable
+) -> ProviderCheckResult:
+    """Count a code as refused once its provider confirms that it has no live charge for it.
+
+    Providers report one bank's outage with the same statuses as their own, so a second request
+    tells the two apart. Raises `ProviderUnavailable` if the provider itself is down.
+    """
+    answer = await find_status(gateway, payment, expire=True)
+    if answer.state is TransactionState.PENDING:
+        raise error
+    if answer.state.has_money:
+        return ProviderCheckResult(question=ProviderOperation.END, answer=answer)
+    return ProviderCheckResult(question=ProviderOperation.OPEN, refused=error)
 
 
 def _reason(error: DomainError) -> str:
@@ -360,6 +389,8 @@ async def _record_rejection(
         )
     else:
         payment.end(PaymentStatus.FAILED, at=at)
+        if isinstance(refused, ProviderUnavailable):
+            return  # staff cannot repair a bank, and the next attempt is a link
         # once a day: a key that is refused is refused to every customer
         source = f"payment account {payment.account_id} refuses {at:%Y-%m-%d}"
         await escalate_to_staff(

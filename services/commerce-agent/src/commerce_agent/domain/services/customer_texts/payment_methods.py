@@ -37,6 +37,9 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         Obstacle.OVER_LIMIT: ", karena batasnya {limit}",
         Obstacle.OUTSIDE_AREA: ", karena hanya untuk wilayah {area}",
         Obstacle.UNCLEAR_ADDRESS: " sebelum kami tahu kecamatan dan kota tujuannya",
+        "down": "⚠️ Maaf, {method} sedang gangguan.",
+        "later": "Begitu pulih, cara bayarnya kami kirim di sini.",
+        "staff": "Tim kami sudah diberi tahu dan akan membantu pembayarannya.",
         "head": "💳 Pembayaran pesanan *{number}*: *{amount}*",
         PaymentMethod.BANK_TRANSFER: "Transfer ke:",
         PaymentMethod.QRIS: "Pindai kode QRIS kami, lalu masukkan nominalnya.",
@@ -59,6 +62,9 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         Obstacle.OVER_LIMIT: ", as the limit is {limit}",
         Obstacle.OUTSIDE_AREA: ", which is only for {area}",
         Obstacle.UNCLEAR_ADDRESS: " until we know the district and city of the address",
+        "down": "⚠️ Sorry, we cannot take payment by {method} right now.",
+        "later": "We will send the details here as soon as it works again.",
+        "staff": "Our team has been told and will help you pay.",
         "head": "💳 Payment of order *{number}*: *{amount}*",
         PaymentMethod.BANK_TRANSFER: "Transfer to:",
         PaymentMethod.QRIS: "Scan our QRIS code and enter the amount.",
@@ -103,6 +109,20 @@ def offer_text(offer: PaymentOffer, currency: str, language: str) -> str:
     if names:
         lines.append(words["others"].format(methods=_either(names, language)))
     return "\n".join(lines)
+
+
+def unavailable_line(method: PaymentMethod | None, language: str) -> str:
+    """Format the line that says that an order's method does not work now."""
+    name = method_name(method or PaymentMethod.LINK, language)
+    return _words(language)["down"].format(method=name)
+
+
+def fallback_text(order: Order, offer: PaymentOffer, language: str, *, is_outage: bool) -> str:
+    """Format what a customer can do whose order got no link or code."""
+    words = _words(language)
+    first = unavailable_line(order.payment_method, language)
+    rest = offer_text(offer, order.currency, language) or words["staff"]
+    return f"{first} {words['later']}\n{rest}" if is_outage else f"{first}\n{rest}"
 
 
 def instructions_text(order: Order, settings: PaymentSettings, language: str, *, until: str) -> str:

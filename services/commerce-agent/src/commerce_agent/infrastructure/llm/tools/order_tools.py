@@ -132,7 +132,7 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=OneOrder)
     async def change_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
-        """Copy a placed, unpaid order to the basket when the customer wants to change it. This
+        """Copy a placed, unpaid order to the basket to change it or its way to pay. This
         closes its payment link. Then change the basket and call quote_total."""
         return await executors["change_order"](context, order=order)
 

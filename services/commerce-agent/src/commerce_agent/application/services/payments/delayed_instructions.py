@@ -1,0 +1,100 @@
+"""Sends a customer the link or code that a provider's outage kept from their reply."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Final
+from uuid import UUID
+
+from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.payments.gateway import (
+    AccountRefused,
+    ProviderRefused,
+    ProviderUnavailable,
+)
+from commerce_agent.application.services.conversations.hand_over import language_for
+from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
+from commerce_agent.application.services.notifications.order_placed import send_notice
+from commerce_agent.application.services.payments.escalations import (
+    escalate_no_way_to_pay,
+    resolve_missing_account,
+)
+from commerce_agent.application.services.payments.payment_service import (
+    NoPaymentAccount,
+    NothingToPay,
+    PaymentService,
+    PaymentTooLate,
+)
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.order_changes import is_changeable
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from shared.kernel.ids import TenantId
+from shared.messaging.port import Claim, Postpone
+
+_RETRY_DELAY: Final = timedelta(seconds=15)
+
+
+@dataclass(frozen=True, slots=True)
+class DelayedInstructions:
+    """Handles ``payment.instructions``, one task per order."""
+
+    uow: UnitOfWorkFactory
+    payments: PaymentService
+    announcements: ChangeNotifier
+
+    async def handle(self, claim: Claim) -> None:
+        """Send how to pay, or open a ticket if the provider is back and gives nothing to send.
+
+        Raises:
+            ClaimLost: another worker took over the task.
+            Postpone: the outage goes on.
+        """
+        order_id = OrderId(UUID(claim.key))
+        is_wanted = await self._is_wanted(claim.tenant_id, order_id)
+        try:
+            if is_wanted:
+                await self.payments.start(claim.tenant_id, order_id)
+        except ProviderUnavailable as error:
+            raise Postpone(_RETRY_DELAY) from error
+        except (NothingToPay, PaymentTooLate):
+            is_wanted = False
+        except (ProviderRefused, AccountRefused, NoPaymentAccount):
+            pass  # `_send` finds no open payment
+        async with self.uow(claim.tenant_id) as uow:
+            conversation = await uow.conversations.find_by_order(order_id) if is_wanted else None
+            if conversation is not None:
+                await _send(uow, conversation, await uow.orders.get(order_id))
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+        if conversation is not None:
+            await self.announcements.conversation_changed(claim.tenant_id, conversation.id)
+
+    async def _is_wanted(self, tenant_id: TenantId, order_id: OrderId) -> bool:
+        """Check that the order awaits payment and is not being changed. Raises `Postpone`."""
+        async with self.uow(tenant_id) as uow:
+            order = await uow.orders.find(order_id)
+            if order is None or not is_changeable(order):
+                return False
+            attempts = await uow.payments.of_order(order_id)
+        if any(each.status is PaymentStatus.STARTING for each in attempts):
+            raise Postpone(_RETRY_DELAY)  # its own check repeats the request
+        async with self.uow(tenant_id) as uow:
+            draft = await uow.orders.find_draft(order.customer_id)
+        return draft is None or draft.replaces != order_id
+
+
+async def _send(uow: UnitOfWork, conversation: Conversation, order: Order) -> None:
+    if not is_changeable(order):
+        return
+    attempts = await uow.payments.of_order(order.id)
+    payment = next((each for each in attempts if each.status is PaymentStatus.OPEN), None)
+    if payment is None:
+        await escalate_no_way_to_pay(uow, order, conversation.id)
+        return
+    tenant, now = await uow.tenants.get(order.tenant_id), await uow.now()
+    language = await language_for(uow, conversation)
+    how = how_to_pay(order, payment, language, timezone=tenant.timezone, now=now)
+    await send_notice(uow, conversation, how.text, [how.image] if how.image else [])
+    await resolve_missing_account(uow, order, at=now)

@@ -1,0 +1,149 @@
+"""A bank or a whole provider fails: the chat goes on, and an order never has two live charges."""
+
+from contextlib import aclosing, asynccontextmanager
+from datetime import timedelta
+from functools import partial
+
+import pytest
+
+from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
+from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
+from commerce_agent.infrastructure.payment.xendit_client import XenditClient
+from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from tests.integration.commerce_agent.agent.conftest import ask
+from tests.support.fake_midtrans import FakeMidtrans
+from tests.support.fake_waha import Hang, Reset, Status
+from tests.support.fake_xendit_payments import FakeXenditPayments
+from tests.support.paying import offer_every_method
+
+both = pytest.mark.parametrize("kind", [FakeMidtrans, FakeXenditPayments])
+
+
+@pytest.fixture
+def recap_at(open_shop, gateways):
+    """Open a shop with these methods at a fake provider. Its customer has read the recap."""
+
+    @asynccontextmanager
+    async def opened(fake, *methods, timeout=20):
+        async with (
+            fake,
+            aclosing(ProviderHttp([fake.host], timeout=timedelta(seconds=timeout))) as http,
+            open_shop() as desk,
+        ):
+            [(account, _)] = gateways.accounts.values()
+            gateways.accounts[account.id] = (account, client_of(fake, http))
+            await desk.db.execute("UPDATE payment_accounts SET is_default = true")
+            uow = partial(SqlUnitOfWork, desk.work.database)
+            await offer_every_method(uow, desk.tenant, methods=tuple(map(PaymentMethod, methods)))
+            assert "Balas *YA*" in await say(
+                desk, "mau 2 es kopi susu gula aren regular, ambil di toko"
+            )
+            yield desk
+
+    return opened
+
+
+def client_of(fake, http):
+    if isinstance(fake, FakeMidtrans):
+        return MidtransClient(http, server_key=fake.key, server=fake.url)
+    invoices = XenditClient(http, secret_key=fake.key, callback_token=fake.token, server=fake.url)
+    return XenditPaymentsClient(invoices=invoices, uses_invoices=False)
+
+
+async def say(desk, text):
+    answer = "\n".join(filter(None, await ask(desk, text)))
+    await desk.all_sent()
+    return answer
+
+
+async def wait(desk, minutes, *, after=0):
+    """Let more minutes pass, and return what the customer was sent meanwhile."""
+    before = len(await desk.bubbles())
+    for minute in range(after, after + minutes):
+        await desk.db.jump(61 * (minute + 1))
+        await desk.drain()
+    return "\n".join((await desk.bubbles())[before:])
+
+
+def live_charges(fake):
+    if isinstance(fake, FakeMidtrans):
+        return sum(
+            p.status in (None, "pending") and not p.is_cancelled for p in fake.pages.values()
+        )
+    charges = (*fake.sessions.values(), *fake.requests.values())
+    return sum(each["status"] in ("ACTIVE", "REQUIRES_ACTION") for each in charges)
+
+
+@both
+async def test_a_bank_that_is_down_is_replaced_by_a_link(recap_at, kind):
+    fake = kind()
+    fake.banks_down.add("bca")
+    async with recap_at(fake, "bca_va", "link") as desk:
+        placed, again = await say(desk, "ya"), await say(desk, "gimana cara bayarnya?")
+
+        link = await desk.db.fetchval("SELECT url FROM payments WHERE status = 'open'")
+        assert "virtual account BCA sedang gangguan" in placed
+        assert (link in placed, link in again) == (True, True)
+        assert (live_charges(fake), await desk.count("tickets")) == (1, 0)
+
+
+async def test_a_charge_that_was_made_despite_a_server_error_is_closed_first(recap_at):
+    fake = FakeMidtrans()
+    fake.fault("/charge", Status(502, done=True))
+    async with recap_at(fake, "bca_va", "link") as desk:
+        assert fake.url in await say(desk, "ya")
+        assert (len(fake.pages), live_charges(fake)) == (2, 1)
+
+
+@pytest.mark.parametrize(
+    ("kind", "outage"), [(FakeMidtrans, Reset(done=True)), (FakeXenditPayments, Status(503))]
+)
+async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at, kind, outage):
+    fake = kind()
+    async with recap_at(fake, "bca_va", "link", "cash") as desk:
+        fake.fault("/expire", Status(503))
+        fake.outage = outage
+        assert "Bisa juga tunai saat ambil" in await say(desk, "ya")
+        assert "Cara bayar: tunai" in await say(desk, "bayar tunai aja deh")
+        assert "Bayar tunai di toko" in await say(desk, "ya")
+
+        fake.outage = None
+        assert await wait(desk, 2) == ""
+        assert live_charges(fake) == 0
+        assert await desk.db.fetchval("SELECT sum(reserved) FROM variants") == 2
+
+
+@both
+async def test_without_another_method_staff_are_told_and_the_code_follows(recap_at, kind):
+    fake = kind()
+    async with recap_at(fake, "bca_va", timeout=1) as desk:
+        fake.outage = Hang()
+        assert "Tim kami sudah diberi tahu" in await say(desk, "ya")
+        fake.outage = Status(500)
+        assert "sedang gangguan" in await say(desk, "gimana cara bayarnya?")
+        assert await wait(desk, 1) == ""
+        assert await desk.count("tickets", "status <> 'resolved'") == 1
+
+        fake.outage = None
+        assert (await wait(desk, 3, after=1)).count("Transfer ke virtual account BCA") == 1
+        assert (live_charges(fake), await desk.count("tickets", "status <> 'resolved'")) == (1, 0)
+
+
+async def test_a_bank_that_keeps_hanging_is_replaced_by_a_link(recap_at):
+    fake = FakeMidtrans()
+    fake.fault("/charge", Reset(), Reset())
+    async with recap_at(fake, "bca_va", "link") as desk:
+        assert "sedang gangguan" in await say(desk, "ya")
+        assert fake.url in await wait(desk, 2)
+        assert live_charges(fake) == 1
+
+
+async def test_a_rejected_key_leads_to_another_method(recap_at):
+    fake = FakeMidtrans()
+    fake.outage = Status(401)
+    async with recap_at(fake, "link", "bank_transfer") as desk:
+        answer = await say(desk, "ya")
+        assert ("Bisa juga transfer bank" in answer, "Begitu pulih" in answer) == (True, False)
+        assert await desk.count("tickets") == 1
