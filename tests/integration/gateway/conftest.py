@@ -191,7 +191,8 @@ async def a_member(
     sees: str = "all",
 ) -> tuple[UUID, dict[str, str]]:
     """Somebody who works in the shop and has signed in: their id, and the headers of a request.
-    That they were seen is noted by nobody, so that what a request changes can be compared."""
+    That they were seen is noted by nobody, so that what a request changes can be compared. The
+    session counts as confirmed, because the member has no password to confirm it with."""
     member = new_id()
     email = f"{member}@example.com"
     await database.execute(
@@ -208,8 +209,8 @@ async def a_member(
     token = secrets.token_urlsafe(32)
     key = read_secret_key(PEPPER, "API_KEY_PEPPER")
     await database.execute(
-        "INSERT INTO login_sessions (digest, user_id, tenant_id, ends_at, seen_at)"
-        " VALUES ($1, $2, $3, now() + interval '1 day', now() + interval '1 hour')",
+        "INSERT INTO login_sessions (digest, user_id, tenant_id, ends_at, seen_at, confirmed_until)"
+        " VALUES ($1, $2, $3, now() + interval '1 day', now() + interval '1 hour', 'infinity')",
         hmac.new(key, f"session {token}".encode(), hashlib.sha256).digest(),
         member,
         shop.id,

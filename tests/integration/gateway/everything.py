@@ -49,6 +49,8 @@ BODIES: dict[str, Any] = {
     "/members": {"email": "x@example.com", "name": "X", "password": "0123456789"},
     "/invitations": {"email": "y@example.com", "name": "Y"},
     "/availability": {"available": True},
+    "/{tenant_id}/two-factor": {"required": False},
+    "/confirmation": {"password": "X"},
     "/keys": {"name": "X", "scopes": ["orders:read"]},
     "/devices": {"endpoint": "X", "keys": {"p256dh": "X", "auth": "X"}},
     "/customers": {"name": "X"},

@@ -75,13 +75,13 @@ def reset_two_factor(
 
 async def _reset_two_factor(email: str, tenant: str | None, data_dir: Path | None) -> int:
     from ai_platform.targets import find_target
-    from commerce_agent.domain.entities.member import normalize_email
+    from commerce_agent.domain.entities.member import email_key
     from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
     from gateway.infrastructure.persistence.staff import SqlAccounts
 
     async with find_target(data_dir).open() as database:
         tenant_id = (await SqlTenantQueries(database).named(tenant)).id if tenant else None
-        return await SqlAccounts(database).reset_second_factor(normalize_email(email), tenant_id)
+        return await SqlAccounts(database).reset_second_factor(email_key(email), tenant_id)
 
 
 def _new_password() -> str:

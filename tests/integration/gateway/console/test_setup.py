@@ -65,6 +65,7 @@ async def rina(http, links):
     page = await http.get("/console/setup", headers={"cookie": cookie})
     token = re.search(r'"x-form-token": "(\w+)"', page.text)[1]
     headers = {"cookie": cookie, "x-form-token": token}
+    await http.post("/console/account/confirmation", data=FORM, headers=headers)
     bearer = {"authorization": f"Bearer {cookie.partition('=')[2]}"}
 
     async def rest(path="", method="GET", **options):

@@ -10,6 +10,7 @@ from playwright.async_api import expect
 from gateway.main import serve
 from tests.integration.gateway.conftest import settings_for
 from tests.integration.gateway.console.conftest import console_member
+from tests.integration.gateway.staff.conftest import PASSWORD, add_member, token_of
 from tests.integration.gateway.team.test_alerts import push_keys
 from tests.support.browser import PATIENCE, open_browser
 from tests.support.console import PHONE, page_problems
@@ -104,3 +105,48 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
 
         await page.goto(f"{url}/console/orders")
         await shows("h1", "No connection")
+
+
+async def test_a_refused_action_is_repeated_after_the_password(gateway_db, shop):
+    other, _ = await console_member(gateway_db, shop, name="Dewi")
+    async with open_browser() as browser, served(gateway_db) as url:
+        async with httpx2.AsyncClient(base_url=url) as http:
+            email = (await add_member(http, gateway_db, shop, role="owner"))["email"]
+            token = (await token_of(http, email))["authorization"].removeprefix("Bearer ")
+        context = await browser.new_context(viewport=PHONE, locale="en")
+        await context.add_cookies([{"name": "session", "value": token, "url": url}])
+        page = await context.new_page()
+
+        async def press(name, within="body"):
+            await page.locator(within).get_by_role("button", name=name, exact=True).click()
+
+        async def shows(selector, text):
+            await expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)
+
+        async def confirm(password):
+            await page.locator("#confirmation [name=password]").fill(password)
+            await press("Continue", "#confirmation")
+
+        await page.goto(f"{url}/console/settings/api-keys")
+        await press("New key")
+        await page.locator("[name=name]").fill("Kasir")
+        await page.get_by_label("Full access").check()
+        await press("Create key")
+        await confirm("bukan ini")
+        await shows("#confirmation .field-error", "password is wrong")
+        assert await page_problems(page) == []
+        await confirm(PASSWORD)
+        await shows("#modal", "Your new API key")
+        await shows("#keys", "made by Rina")
+
+        await gateway_db.execute(
+            "UPDATE login_sessions SET confirmed_until = NULL WHERE tenant_id = $1", shop.id
+        )
+        await page.goto(f"{url}/console/settings/team")
+        await press("Dewi")
+        await press("Remove access", "#modal")
+        await press("Remove access", "#confirm")
+        await confirm(PASSWORD)
+        await shows("#members", "No longer have access")
+        await context.close()
+    assert not await gateway_db.fetchval("SELECT active FROM memberships WHERE id = $1", other)

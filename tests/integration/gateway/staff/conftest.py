@@ -18,10 +18,10 @@ def cheap_hashes(monkeypatch):
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def api(gateway_db, cheap_hashes):
+async def api(gateway_db, cheap_hashes, tmp_path):
     """A gateway that has seen no failed sign-in of this client."""
     await gateway_db.execute("DELETE FROM login_failures")
-    async with running(settings_for(gateway_db)) as http:
+    async with running(settings_for(gateway_db, media_dir=tmp_path)) as http:
         yield http
 
 

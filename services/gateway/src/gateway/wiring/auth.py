@@ -33,10 +33,16 @@ def build_auth(resources: Resources, pepper: SecretStr) -> AuthServices:
     second_factors = SqlSecondFactors(database, resources.ciphers)
     codes = OneTimeCodes(second_factors, pepper)
     login = StaffLogin(SqlSessions(database), passwords, pepper, codes=codes)
-    staff = StaffService(uow, SqlAccounts(database), passwords, login.clear_cache)
+    authentication = Authentication(key_store, pepper, staff=login)
+
+    def clear_caches() -> None:
+        login.clear_cache()
+        authentication.clear_cache()
+
+    staff = StaffService(uow, SqlAccounts(database), passwords, clear_caches)
     settings = resources.settings
     return AuthServices(
-        authentication=Authentication(key_store, pepper, staff=login),
+        authentication=authentication,
         login=login,
         staff=staff,
         two_factor=TwoFactor(second_factors, codes, login),

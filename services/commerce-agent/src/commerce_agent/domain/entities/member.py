@@ -16,7 +16,11 @@ from shared.kernel.ids import TenantId
 ONLINE_WINDOW: Final = timedelta(minutes=3)
 """A member who made a request within this time counts as online."""
 
-_EMAIL = re.compile(r"[^\s@<>\"]{1,64}@[^\s@<>\"]+\.[^\s@<>\"]+")
+# RFC 5322's dot-atom, without what a mail program may read as another address: the routes of
+# "%" and "!", and the encoded words of "=?".
+_ATOM = r"[\w#$&'*+/=^`{|}~-]+"
+_LABEL = r"[^\W_]+(-+[^\W_]+)*"
+_EMAIL = re.compile(rf"(?=[^@]{{1,64}}@){_ATOM}(\.{_ATOM})*@{_LABEL}(\.{_LABEL})+")
 
 
 class MemberNotFound(NotFound):
@@ -155,8 +159,24 @@ class Member(Aggregate):
 
 
 def normalize_email(text: str) -> str:
-    """Trim and lower-case an e-mail address for comparison. Raises `BadEmail`."""
-    address = text.strip().lower()
-    if len(address) > 254 or not _EMAIL.fullmatch(address):
+    """Validate a new member's e-mail address and return it as it is stored. Raises `BadEmail`."""
+    address = email_key(text)
+    if not is_mailable(address):
         raise BadEmail
     return address
+
+
+def email_key(text: str) -> str:
+    """Trim and lower-case an address to find its account, which may predate today's rules.
+
+    Raises `BadEmail`.
+    """
+    address = text.strip().lower()
+    if len(address) > 254 or "@" not in address or re.search("[\0\ud800-\udfff]", address):
+        raise BadEmail
+    return address
+
+
+def is_mailable(address: str) -> bool:
+    """Check that mail to this address goes to exactly this mailbox."""
+    return _EMAIL.fullmatch(address) is not None

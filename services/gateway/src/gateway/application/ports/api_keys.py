@@ -35,6 +35,7 @@ class NewApiKey:
     digest: bytes
     scopes: Collection[Scope]
     expires_at: datetime | None = None
+    created_by: UUID | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,6 +51,8 @@ class KeyRow:
     last_used_at: datetime | None
     expires_at: datetime | None
     revoked_at: datetime | None
+    created_by: UUID | None = None
+    """The member or key that created it; ``None`` for the operator, or if it is not known."""
 
 
 class ApiKeyStore(Protocol):
@@ -58,13 +61,24 @@ class ApiKeyStore(Protocol):
         ...
 
     async def add(self, key: NewApiKey) -> None:
-        """Store a key. Raises `NotFound` if the tenant does not exist."""
+        """Store a key.
+
+        Raises:
+            NotFound: the tenant does not exist.
+            Unauthorized: its creator is no longer an owner or a valid key.
+        """
         ...
 
     async def list(self, tenant_id: TenantId | None) -> Sequence[KeyRow]:
         """Return the keys of a tenant, or the operators' keys, oldest first."""
         ...
 
-    async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:
-        """Revoke a tenant's or an operator's key. Raises `NotFound`."""
+    async def revoke(
+        self, tenant_id: TenantId | None, prefix: str, *, by: UUID | None = None
+    ) -> None:
+        """Revoke a key and the keys that it created. Raises `NotFound`.
+
+        If ``by`` is the key itself or descends from it, this is a rotation: the keys that it
+        created stay, and pass to its own creator.
+        """
         ...

@@ -1,6 +1,6 @@
 """Storage interface for one-time password links."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Protocol
 from uuid import UUID
@@ -12,7 +12,8 @@ class PasswordLinkStore(Protocol):
     """One shop's links, within the caller's transaction.
 
     The database deletes a member's links when they are deactivated, become an owner or get a new
-    password, and the links that a member issued when that member is deactivated or demoted.
+    password, and the links that a member issued when that member is deactivated, is demoted or
+    gets a new password. A link that a key issued is valid only as long as the key.
     """
 
     async def add(
@@ -31,6 +32,13 @@ class PasswordLinkStore(Protocol):
 
     async def count_requested(self, member_id: UserId) -> int:
         """Count the unexpired links that were requested with "forgot password"."""
+        ...
+
+    async def issued_last_hour(self, *, requested: bool) -> Sequence[UserId]:
+        """Return the member of each recent link, ended ones included.
+
+        ``requested`` selects the links of "forgot password" instead of those that staff issued.
+        """
         ...
 
     async def expiries(self) -> Mapping[UserId, datetime]:

@@ -37,7 +37,7 @@ class SecondFactors(Protocol):
     async def confirm(
         self, factor: SecondFactor, step: int, recovery: Sequence[bytes], *, keep_session: bytes
     ) -> bool:
-        """Turn the factor on unless it was replaced, and end the member's other sessions."""
+        """Turn the factor on unless it was replaced, and end other sessions and all alerts."""
         ...
 
     async def use_step(self, factor: SecondFactor, step: int) -> bool:
@@ -51,3 +51,15 @@ class SecondFactors(Protocol):
     ) -> bool: ...
 
     async def remove(self, factor: SecondFactor) -> None: ...
+
+    async def reset(self, tenant_id: TenantId, member_id: UserId) -> bool:
+        """Remove a confirmed factor, and end the member's sessions and alerts."""
+        ...
+
+    async def enrolled(self, tenant_id: TenantId) -> frozenset[UserId]:
+        """Return the members who have two-step sign-in."""
+        ...
+
+    async def is_required(self, tenant_id: TenantId) -> bool: ...
+
+    async def set_required(self, tenant_id: TenantId, *, required: bool) -> None: ...

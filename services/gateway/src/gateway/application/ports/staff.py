@@ -67,6 +67,10 @@ class Session:
     """The console's language; ``None`` follows the browser."""
     agent_rights: frozenset[Right] = frozenset()
     """What the shop allows its agents."""
+    is_confirmed: bool = False
+    """True for a few minutes after the member has given their password again."""
+    must_set_up_two_factor: bool = False
+    """If true, the session can do nothing else."""
 
 
 class LoginThrottle(Protocol):
@@ -84,7 +88,8 @@ class LoginThrottle(Protocol):
 class Sessions(Protocol):
     """The session store, queried before a tenant is known.
 
-    The database deletes a member's sessions on deactivation or a password change.
+    The database deletes a member's sessions, push devices and alert number on deactivation or a
+    password change.
     """
 
     @property
@@ -114,6 +119,10 @@ class Sessions(Protocol):
         ``None``: member or shop is inactive, ``password_hash`` is no longer the member's, or the
         sign-in was ``without_code`` and the member has since turned two-step sign-in on.
         """
+        ...
+
+    async def confirm(self, digest: bytes, valid_for: timedelta) -> None:
+        """Record that the session's member has given their password again."""
         ...
 
     async def replace_password(self, membership: Membership, password_hash: str) -> bool:

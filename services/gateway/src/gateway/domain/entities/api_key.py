@@ -1,8 +1,9 @@
 """API key scopes and the authenticated caller."""
 
 from collections.abc import Collection, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from enum import StrEnum
+from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.ids import UserId
@@ -60,6 +61,10 @@ class Scope(StrEnum):
     SIMULATOR = "simulator"
 
 
+_POWERFUL_SCOPES: Final = frozenset({Scope.ALL, Scope.MEMBERS_WRITE, Scope.PAYMENT_ACCOUNTS_WRITE})
+"""Whoever holds one of these can let others into the shop or redirect its money."""
+
+
 class UnknownScope(Invalid):
     code = "unknown_scope"
     message = "There is no such scope."
@@ -68,6 +73,16 @@ class UnknownScope(Invalid):
 class ExpiryInPast(Invalid):
     code = "expiry_in_past"
     message = "A key must expire in the future."
+
+
+class GrantExceedsCaller(Forbidden):
+    code = "grant_exceeds_caller"
+    message = "You cannot grant more access than you have."
+
+
+class ConfirmationRequired(Forbidden):
+    code = "confirmation_required"
+    message = "Confirm your password with PUT /v1/sessions/current/confirmation, then try again."
 
 
 class ScopeMissing(Forbidden):
@@ -96,6 +111,10 @@ class Caller:
     """Restricts the visible conversations; ``None`` means all."""
     denied_rights: frozenset[Right] = frozenset()
     """The rights that the shop has not given to its agents. Empty for every other caller."""
+    is_confirmed: bool = field(default=True, compare=False)
+    """False for a session that has not given its password again in the last minutes."""
+    must_set_up_two_factor: bool = False
+    """True for a member who lacks the two-step sign-in that the shop requires."""
 
     @property
     def is_operator(self) -> bool:
@@ -113,6 +132,26 @@ class Caller:
         """Raise `ScopeMissing` unless the caller has the scope."""
         if not self.may(scope):
             raise ScopeMissing(f"this needs the scope {scope}", scope=str(scope))
+
+    def require_confirmation(self) -> None:
+        """Raise `ConfirmationRequired` unless a stolen session can be ruled out."""
+        if not self.is_confirmed:
+            raise ConfirmationRequired
+
+    def require_may_grant(self, scopes: Collection[Scope]) -> None:
+        """Check that the caller may pass these scopes on, to a member or a key.
+
+        Raises:
+            GrantExceedsCaller: the caller lacks one of them.
+            ConfirmationRequired: they would let a stolen session keep the shop or take its money.
+        """
+        if missing := sorted(scope for scope in scopes if not self.may(scope)):
+            raise GrantExceedsCaller(
+                f"this would grant scopes that the caller lacks: {', '.join(missing)}",
+                scopes=missing,
+            )
+        if not _POWERFUL_SCOPES.isdisjoint(scopes):
+            self.require_confirmation()
 
     def has_right(self, right: Right) -> bool:
         """Check whether the shop allows the caller an action. Its scope is needed as well."""

@@ -43,3 +43,8 @@ class TwoFactorIsOff(Conflict):
 class TwoFactorNotStarted(Conflict):
     code = "two_factor_not_started"
     message = "The set-up was not started or has expired. Start it again."
+
+
+class TwoFactorRequired(Forbidden):
+    code = "two_factor_required"
+    message = "This shop requires two-step sign-in. Set it up to continue."

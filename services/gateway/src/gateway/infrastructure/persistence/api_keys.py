@@ -1,12 +1,13 @@
 """API keys in PostgreSQL. Lookups use the `ingest` role, as the tenant is not known yet."""
 
 from collections.abc import Sequence
+from uuid import UUID
 
 from sqlalchemy import insert, or_, select, text, update
 
 from gateway.application.ports.api_keys import KeyRow, NewApiKey, StoredKey
 from gateway.infrastructure.persistence.tables import api_keys
-from shared.kernel.errors import NotFound
+from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.metadata import NOW
@@ -29,6 +30,24 @@ _NOTE_USE = text(
     UPDATE api_keys SET last_used_at = platform_now()
     WHERE id = :id AND (last_used_at IS NULL
                         OR last_used_at < platform_now() - interval '1 minute')
+    """
+)
+# A concurrent revocation or demotion either waits and then finds the new key, or is seen here.
+_LOCK_CREATOR = text(
+    """
+    SELECT EXISTS (SELECT FROM api_keys WHERE id = :id AND revoked_at IS NULL FOR SHARE)
+        OR EXISTS (SELECT FROM memberships WHERE id = :id AND active AND role = 'owner' FOR SHARE)
+    """
+)
+_KEEP_SUCCESSORS = text(
+    """
+    WITH RECURSIVE lineage AS (
+        SELECT id, prefix, created_by FROM api_keys WHERE id = :by
+        UNION
+        SELECT k.id, k.prefix, k.created_by FROM api_keys k JOIN lineage l ON k.id = l.created_by
+    )
+    UPDATE api_keys k SET created_by = lineage.created_by FROM lineage
+    WHERE lineage.prefix = :prefix AND k.created_by = lineage.id
     """
 )
 
@@ -64,6 +83,7 @@ class SqlApiKeyStore:
             "digest": key.digest,
             "scopes": [str(scope) for scope in key.scopes],
             "expires_at": key.expires_at,
+            "created_by": key.created_by,
         }
         if key.tenant_id is None:
             async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
@@ -75,6 +95,9 @@ class SqlApiKeyStore:
             )
             if found.one_or_none() is None:
                 raise NotFound("there is no such tenant")
+            creator = {"id": key.created_by}
+            if key.created_by and not await tx.connection.scalar(_LOCK_CREATOR, creator):
+                raise Unauthorized
             await tx.connection.execute(insert(api_keys).values(row))
             await tx.commit()
 
@@ -84,7 +107,7 @@ class SqlApiKeyStore:
         statement = (
             select(
                 *key["id", "name", "prefix", "scopes"],
-                *key["created_at", "last_used_at", "expires_at", "revoked_at"],
+                *key["created_at", "last_used_at", "expires_at", "revoked_at", "created_by"],
                 active.label("active"),
             )
             .where(key.tenant_id == tenant_id)
@@ -98,7 +121,9 @@ class SqlApiKeyStore:
                 found = await tx.connection.execute(statement)
         return [KeyRow(**row) for row in found.mappings()]
 
-    async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:
+    async def revoke(
+        self, tenant_id: TenantId | None, prefix: str, *, by: UUID | None = None
+    ) -> None:
         statement = (
             update(api_keys)
             .values(revoked_at=NOW)
@@ -114,6 +139,7 @@ class SqlApiKeyStore:
                 revoked = (await connection.execute(statement)).one_or_none()
         else:
             async with Transaction(self._database, tenant_id) as tx:
+                await tx.connection.execute(_KEEP_SUCCESSORS, {"by": by, "prefix": prefix})
                 revoked = (await tx.connection.execute(statement)).one_or_none()
                 await tx.commit()
         if revoked is None:

@@ -1,15 +1,26 @@
 """One-time password links in PostgreSQL."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from uuid import UUID
 
-from sqlalchemy import delete, func, insert, select
+from sqlalchemy import delete, exists, func, insert, select
 
 from commerce_agent.domain.value_objects.ids import UserId
+from gateway.infrastructure.persistence.tables import api_keys, audit_log
 from gateway.infrastructure.persistence.tables import password_links as links
+from shared.kernel.audit_actor import ActorKind
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
+
+_ISSUING_KEY_ENDED = (
+    exists()
+    .where(
+        api_keys.c.id == links.c.issued_by,
+        api_keys.c.revoked_at.is_not(None) | (api_keys.c.expires_at <= NOW),
+    )
+    .correlate(links)
+)
 
 
 class SqlPasswordLinks:
@@ -19,12 +30,13 @@ class SqlPasswordLinks:
         self._connection = tx.connection
         self._tenant_id = tx.tenant_id
         self._own = links.c.tenant_id == tx.tenant_id
-        self._valid = self._own & (links.c.expires_at > NOW)
+        self._valid = self._own & (links.c.expires_at > NOW) & ~_ISSUING_KEY_ENDED
 
     async def add(
         self, digest: bytes, member_id: UserId, *, issued_by: UUID | None, valid_for: timedelta
     ) -> datetime:
         await self._connection.execute(delete(links).where(self._own, links.c.expires_at <= NOW))
+        key_expiry = select(api_keys.c.expires_at).filter_by(id=issued_by).scalar_subquery()
         added = await self._connection.execute(
             insert(links)
             .values(
@@ -32,7 +44,7 @@ class SqlPasswordLinks:
                 digest=digest,
                 member_id=member_id,
                 issued_by=issued_by,
-                expires_at=func.platform_now() + valid_for,
+                expires_at=func.least(func.platform_now() + valid_for, key_expiry),
             )
             .returning(links.c.expires_at)
         )
@@ -58,6 +70,17 @@ class SqlPasswordLinks:
             self._valid, links.c.member_id == member_id, links.c.issued_by.is_(None)
         )
         return await self._connection.scalar(query) or 0
+
+    async def issued_last_hour(self, *, requested: bool) -> Sequence[UserId]:
+        entry = audit_log.c  # unlike a link's row, its entry outlasts the link
+        by_visitor = entry.actor_kind == ActorKind.ANONYMOUS.value
+        query = select(entry.subject_id).where(
+            entry.tenant_id == self._tenant_id,
+            entry.created_at > func.platform_now() - timedelta(hours=1),
+            entry.action == "password_link.created",
+            by_visitor if requested else ~by_visitor,
+        )
+        return [UserId(member) for member in await self._connection.scalars(query)]
 
     async def expiries(self) -> Mapping[UserId, datetime]:
         query = (

@@ -6,6 +6,7 @@ from typing import Final
 
 from sqlalchemy import (
     ColumnElement,
+    Delete,
     LargeBinary,
     Update,
     any_,
@@ -25,6 +26,7 @@ from gateway.infrastructure.persistence.tables import second_factors as factors
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
+from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
 _SET_UP_TIME: Final = timedelta(hours=1)
@@ -86,19 +88,7 @@ class SqlSecondFactors:
             .where(_row_of(factor), factors.c.confirmed_at.is_(None))
             .values(confirmed_at=func.platform_now(), last_step=step, recovery_digests=recovery)
         )
-        end_sessions = delete(login_sessions).where(
-            login_sessions.c.tenant_id == factor.tenant_id,
-            login_sessions.c.user_id == factor.member_id,
-            login_sessions.c.digest != keep_session,
-        )
-        async with Transaction(self._database, factor.tenant_id) as tx:
-            member = {"tenant": factor.tenant_id, "member": factor.member_id}
-            await tx.connection.execute(_LOCK_MEMBER, member)
-            if not (await tx.connection.execute(confirm)).rowcount:
-                return False
-            await tx.connection.execute(end_sessions)
-            await tx.commit()
-        return True
+        return await self._sign_out_after(confirm, factor.tenant_id, factor.member_id, keep_session)
 
     async def use_step(self, factor: SecondFactor, step: int) -> bool:
         use = update(factors).where(factors.c.last_step < step).values(last_step=step)
@@ -118,11 +108,53 @@ class SqlSecondFactors:
             await tx.connection.execute(delete(factors).where(_row_of(factor)))
             await tx.commit()
 
+    async def reset(self, tenant_id: TenantId, member_id: UserId) -> bool:
+        remove = delete(factors).where(_confirmed_in(tenant_id), factors.c.member_id == member_id)
+        return await self._sign_out_after(remove, tenant_id, member_id)
+
+    async def enrolled(self, tenant_id: TenantId) -> frozenset[UserId]:
+        query = select(factors.c.member_id).where(_confirmed_in(tenant_id))
+        async with Transaction(self._database, tenant_id) as tx:
+            return frozenset(await tx.connection.scalars(query))
+
+    async def is_required(self, tenant_id: TenantId) -> bool:
+        query = select(tenants.c.two_factor_required).filter_by(id=tenant_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            return bool(await tx.connection.scalar(query))
+
+    async def set_required(self, tenant_id: TenantId, *, required: bool) -> None:
+        statement = update(tenants).filter_by(id=tenant_id).values(two_factor_required=required)
+        async with Transaction(self._database, tenant_id) as tx:
+            await tx.connection.execute(statement)
+            await tx.commit()
+
+    async def _sign_out_after(
+        self, change: Update | Delete, tenant_id: TenantId, member_id: UserId, keep: bytes = b""
+    ) -> bool:
+        """If the change applies, end the member's alerts and every session but ``keep``."""
+        end_sessions = (
+            delete(login_sessions)
+            .filter_by(tenant_id=tenant_id, user_id=member_id)
+            .where(login_sessions.c.digest != keep)
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            await tx.connection.execute(_LOCK_MEMBER, {"tenant": tenant_id, "member": member_id})
+            if not (await tx.connection.execute(change)).rowcount:
+                return False
+            await tx.connection.execute(end_sessions)
+            await tx.connection.execute(select(func.end_member_alerts(tenant_id, member_id)))
+            await tx.commit()
+        return True
+
     async def _update(self, factor: SecondFactor, statement: Update) -> bool:
         async with Transaction(self._database, factor.tenant_id) as tx:
             result = await tx.connection.execute(statement.where(_row_of(factor)))
             await tx.commit()
         return result.rowcount == 1
+
+
+def _confirmed_in(tenant_id: TenantId) -> ColumnElement[bool]:
+    return (factors.c.tenant_id == tenant_id) & factors.c.confirmed_at.is_not(None)
 
 
 def _row_of(factor: SecondFactor) -> ColumnElement[bool]:

@@ -5,6 +5,7 @@ written with the `operator` role.
 """
 
 from contextlib import suppress
+from datetime import timedelta
 
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -72,7 +73,12 @@ _SET_LANGUAGE = text(
 _FIND = text(
     """
     SELECT s.user_id, s.tenant_id, s.ends_at, m.name, m.email, m.role, m.team, m.sees,
-           m.language, t.slug, t.name AS tenant_name, t.agent_rights
+           m.language, t.slug, t.name AS tenant_name, t.agent_rights,
+           coalesce(s.confirmed_until > platform_now(), false) AS is_confirmed,
+           t.two_factor_required AND NOT EXISTS (
+               SELECT FROM second_factors f
+               WHERE f.tenant_id = m.tenant_id AND f.member_id = m.id AND f.confirmed_at IS NOT NULL
+           ) AS must_set_up_two_factor
     FROM login_sessions s
     JOIN users u ON u.id = s.user_id AND u.active
     JOIN memberships m ON m.tenant_id = s.tenant_id AND m.id = s.user_id AND m.active
@@ -92,6 +98,10 @@ _TOUCH = text(
     )
     UPDATE login_sessions SET seen_at = platform_now() FROM member WHERE digest = :digest
     """
+)
+_CONFIRM = text(
+    "UPDATE login_sessions SET confirmed_until = platform_now() + CAST(:valid_for AS interval)"
+    " WHERE digest = :digest"
 )
 _END = text("DELETE FROM login_sessions WHERE digest = :digest")
 _DELETE_EXPIRED = text(
@@ -128,7 +138,7 @@ _RESET_SECOND_FACTOR = text(
         DELETE FROM login_sessions s USING removed r
         WHERE s.tenant_id = r.tenant_id AND s.user_id = r.member_id
     )
-    SELECT count(*) FROM removed
+    SELECT count(*) FROM removed, end_member_alerts(tenant_id, member_id)
     """
 )
 
@@ -191,6 +201,10 @@ class SqlSessions:
             await connection.execute(_DELETE_EXPIRED, {"user": user_id})
             return await _session(connection, digest)
 
+    async def confirm(self, digest: bytes, valid_for: timedelta) -> None:
+        async with system_transaction(self._database, SystemRole.INGEST) as connection:
+            await connection.execute(_CONFIRM, {"digest": digest, "valid_for": valid_for})
+
     async def replace_password(self, membership: Membership, password_hash: str) -> bool:
         async with Transaction(self._database, membership.tenant_id) as tx:
             parameters = {
@@ -251,7 +265,9 @@ class SqlAccounts:
     async def reset_second_factor(self, email: str, tenant_id: TenantId | None = None) -> int:
         """Turn two-step sign-in off in one shop or in all, and return in how many.
 
-        It also ends the member's sessions there and unlocks the account. Raises `TwoFactorIsOff`.
+        It also ends the member's sessions and alerts there, and unlocks the account.
+
+        Raises `TwoFactorIsOff`.
         """
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
             parameters = {"email": email, "tenant": tenant_id}
@@ -283,4 +299,6 @@ async def _session(connection: AsyncConnection, digest: bytes) -> Session | None
         email=row.email,
         language=Language(row.language) if row.language else None,
         agent_rights=frozenset(right for right in Right if right in row.agent_rights),
+        is_confirmed=row.is_confirmed,
+        must_set_up_two_factor=row.must_set_up_two_factor,
     )

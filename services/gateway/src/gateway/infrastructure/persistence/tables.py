@@ -30,12 +30,17 @@ api_keys = Table(
     timestamp_column("expires_at"),
     timestamp_column("revoked_at"),
     timestamp_column("last_used_at"),
+    Column("created_by", UUID),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     CheckConstraint(
         "tenant_id is not null or scopes = array['platform']", name="only_operators_span_tenants"
     ),
 )
-"""``tenant_id`` null is an operator's key, whose only scope is ``platform``."""
+"""``tenant_id`` null is an operator's key, whose only scope is ``platform``.
+
+``created_by`` is the member or API key that made the key. Triggers revoke the key when that key is
+revoked, or that member no longer has its scopes.
+"""
 
 idempotency_keys = Table(
     "idempotency_keys",
@@ -118,6 +123,7 @@ login_sessions = Table(
     timestamp_column("created_at", now=True),
     timestamp_column("seen_at", now=True),
     timestamp_column("ends_at", required=True),
+    timestamp_column("confirmed_until"),
     ForeignKeyConstraint(["tenant_id", "user_id"], ["memberships.tenant_id", "memberships.id"]),
     Index("ix_login_sessions_user_id", "user_id"),
 )

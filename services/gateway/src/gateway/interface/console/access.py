@@ -23,6 +23,7 @@ from shared.kernel.errors import Forbidden
 from shared.kernel.ids import TenantId
 
 LOGIN = "/console/login"
+TWO_FACTOR = "/console/account/two-factor"
 RETURN_COOKIE = "return_to"
 _RETURN_SECONDS = 3600
 _FORM_TOKEN = "x-form-token"  # noqa: S105 - a header's name
@@ -38,6 +39,10 @@ class SignedOut(Exception):
 
     def __init__(self, request: Request) -> None:
         self.request = request
+
+
+class MustSetUpTwoFactor(SignedOut):
+    """The session does not count until its member has set up two-step sign-in."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -104,7 +109,7 @@ async def require_console_session(request: Request) -> ConsoleSession:
     """Authenticate the request by its session cookie.
 
     Raises:
-        SignedOut: there is no valid session.
+        SignedOut: there is no valid session, or it must first set up two-step sign-in.
         CsrfCheckFailed: a state-changing request lacks the page's CSRF token.
     """
     login = get_container(request).login
@@ -112,6 +117,10 @@ async def require_console_session(request: Request) -> ConsoleSession:
     session = await login.session(token)
     if token is None or session is None:
         raise SignedOut(request)
+    if session.must_set_up_two_factor and not request.scope["path"].startswith(
+        (TWO_FACTOR, "/console/logout")
+    ):
+        raise MustSetUpTwoFactor(request)
     if request.method not in ("GET", "HEAD") and not login.is_own_form(
         token, request.headers.get(_FORM_TOKEN)
     ):
@@ -133,15 +142,16 @@ CurrentSession = Annotated[ConsoleSession, Depends(require_console_session)]
 
 
 async def redirect_to_login(_: Request, error: Exception) -> Response:
-    """Redirect to the login page. For an htmx request, tell htmx to load the full page."""
+    """Redirect to the login or two-step set-up page, which htmx is told to load in full."""
     assert isinstance(error, SignedOut)
     request = error.request
-    response: Response = RedirectResponse(LOGIN, status_code=303)
+    target = TWO_FACTOR if isinstance(error, MustSetUpTwoFactor) else LOGIN
+    response: Response = RedirectResponse(target, status_code=303)
     address = str(request.url) if "text/html" in request.headers.get("accept", "") else ""
     if "hx-request" in request.headers:
-        response = Response(status_code=401, headers={"hx-redirect": LOGIN})
+        response = Response(status_code=401, headers={"hx-redirect": target})
         address = request.headers.get("hx-current-url", "")
-    if path := _console_path(address):
+    if target == LOGIN and (path := _console_path(address)):
         response.set_cookie(
             RETURN_COOKIE,
             quote(path, safe=""),

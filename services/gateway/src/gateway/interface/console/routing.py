@@ -9,6 +9,7 @@ from fastapi.routing import APIRoute
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.access import CurrentSession, require_console_session
 from gateway.interface.console.forms import FieldError
+from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.i18n.translations import _
 
 
@@ -26,8 +27,11 @@ class ConsoleRoute(APIRoute):
         return handle_signed_in
 
 
-def console_router(prefix: str, scope: Scope | None = None) -> APIRouter:
-    """Create the router of a group of pages, all of which need ``scope``."""
+def console_router(prefix: str, scope: Scope | None = None, *, fresh: bool = False) -> APIRouter:
+    """Create the router of a group of pages, all of which need ``scope``.
+
+    ``fresh`` adds `FRESH_CALLER`, which pages that ask for a confirmation need.
+    """
 
     async def require_scope(session: CurrentSession) -> None:
         if scope is not None:
@@ -36,7 +40,7 @@ def console_router(prefix: str, scope: Scope | None = None) -> APIRouter:
     return APIRouter(
         prefix=prefix,
         route_class=ConsoleRoute,
-        dependencies=[Depends(require_scope)],
+        dependencies=[*(FRESH_CALLER if fresh else ()), Depends(require_scope)],
         include_in_schema=False,
     )
 

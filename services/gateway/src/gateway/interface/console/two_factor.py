@@ -1,4 +1,4 @@
-"""The console page on which members manage their own two-step sign-in."""
+"""Members manage their own two-step sign-in, and confirm who they are before sensitive changes."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,20 +9,21 @@ from pydantic import BaseModel, Field
 
 from gateway.domain.entities.second_factor import WrongCode
 from gateway.domain.entities.staff import WrongPassword
-from gateway.interface.console.access import client_address_of, cookie_name
+from gateway.interface.console.access import TWO_FACTOR, client_address_of, cookie_name
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 
-router = console_router("/console/account/two-factor")
+router = console_router(TWO_FACTOR)
+confirmation = console_router("/console/account/confirmation")
 
 
 class PasswordAndCodeForm(BaseModel):
     """Not a `FormModel`, which would strip the spaces around a password."""
 
     password: str = Field(max_length=1000)
-    code: str = Field(max_length=50)
+    code: str = Field(default="", max_length=50)
 
 
 Proof = Annotated[PasswordAndCodeForm, Form()]
@@ -67,6 +68,21 @@ async def disable(view: CurrentView, form: Proof) -> Response:
             view.session.session, **form.model_dump(), client=client_address_of(view.request)
         )
     return done(_("Two-step sign-in is off."), reload=True)
+
+
+@confirmation.get("")
+async def confirmation_dialog(view: CurrentView) -> Response:
+    two_factor = await view.container.two_factor.status(view.session.session)
+    return view.fragment("console/two_factor/confirmation.html", needs_code=two_factor.enabled)
+
+
+@confirmation.post("", status_code=204)
+async def confirm(view: CurrentView, form: Proof) -> None:
+    token, client = view.request.cookies[cookie_name(view.request)], client_address_of(view.request)
+    with _field_errors():
+        await view.container.login.confirm(
+            view.session.session, token, **form.model_dump(), client=client
+        )
 
 
 @contextmanager

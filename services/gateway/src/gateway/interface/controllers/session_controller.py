@@ -12,6 +12,7 @@ from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.members import PasswordLinkRedemption, PasswordResetRequest
 from gateway.interface.schemas.sessions import (
+    Confirmation,
     LanguageChange,
     NewSessionResponse,
     PasswordChange,
@@ -113,6 +114,25 @@ async def change_password(
         session, body.current_password, body.new_password, client=client_address_of(request)
     )
     return Response(status_code=204)
+
+
+@own.put("/v1/sessions/current/confirmation", status_code=204, responses=errors(429))
+async def confirm_session(body: Confirmation, request: Request, caller: CurrentCaller) -> None:
+    """Give your password again, and your code if you have two-step sign-in.
+
+    For five minutes, this session can then do what returned 403 `confirmation_required`. Returns
+    403 `wrong_password`, `wrong_code` or `tls_needed`, and 429 `too_many_logins`.
+    """
+    session = await get_session(request, caller)
+    if not may_sign_in(request):
+        raise TlsRequired
+    await get_container(request).login.confirm(
+        session,
+        bearer(request) or "",
+        password=body.password,
+        code=body.code or "",
+        client=client_address_of(request),
+    )
 
 
 @own.put("/v1/sessions/current/language", status_code=204)

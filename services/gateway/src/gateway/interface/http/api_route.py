@@ -21,8 +21,10 @@ from gateway.application.ports.idempotency import (
 )
 from gateway.application.services.auth import bearer as authentication
 from gateway.crm.dependencies import get_container
-from gateway.domain.entities.api_key import Caller
+from gateway.domain.entities.api_key import Caller, ConfirmationRequired
+from gateway.domain.entities.second_factor import TwoFactorRequired
 from gateway.interface import errors
+from gateway.interface.http.fresh_caller import refresh_caller
 from gateway.interface.http.query_parameters import QueryParameters
 from gateway.interface.http.stream_guard import set_caller
 from gateway.interface.http.tenant_check import check_path_tenant
@@ -35,6 +37,7 @@ Handler: TypeAlias = Callable[[Request], Coroutine[Any, Any, Response]]
 
 _QUOTED = re.compile(r'"((?:[^"\\]|\\["\\])*)"\Z')
 _STORED_HEADERS = ("content-type", "etag", "location")
+_OWN_SESSION: Final = "/v1/sessions/current"
 _REPLAYED: Final = "idempotency-replayed"
 _WAIT_PARAMETER: Final = "wait="
 """Excluded from the fingerprint: it sets how long the client waits, not what the request does."""
@@ -61,6 +64,7 @@ class ApiRoute(APIRoute):
         template = self.path
         parameters = QueryParameters.of(self.dependant)
         reruns_on_replay = any(each.call is stored_response for each in self.dependant.dependencies)
+        grants_access = any(each.call is refresh_caller for each in self.dependant.dependencies)
 
         async def handle(request: Request) -> Response:
             parameters.check(request)
@@ -76,7 +80,7 @@ class ApiRoute(APIRoute):
             if request.method != "POST" or header is None:
                 return await handle(request)
             attempt = await _idempotent_request(
-                request, caller, f"POST {template}", _parse_key(header)
+                request, caller, f"POST {template}", _parse_key(header), private=grants_access
             )
             stored = await container.idempotency.begin(attempt)
             if stored is None:
@@ -94,11 +98,13 @@ class ApiRoute(APIRoute):
 async def authenticate(request: Request) -> Caller:
     """Identify the caller by the bearer token, and store it for routes and log lines.
 
-    Raises the errors of `Authentication.caller`.
+    Raises `TwoFactorRequired`, and the errors of `Authentication.caller`.
     """
     authorization = request.headers.get("authorization")
     identify = partial(get_container(request).authentication.caller, authorization)
     caller = await identify()
+    if caller.must_set_up_two_factor and not request.scope["path"].startswith(_OWN_SESSION):
+        raise TwoFactorRequired
     set_caller(request, caller, identify)
     if caller.tenant_id is not None:
         structlog.contextvars.bind_contextvars(tenant_id=str(caller.tenant_id))
@@ -106,13 +112,18 @@ async def authenticate(request: Request) -> Caller:
 
 
 async def _idempotent_request(
-    request: Request, caller: Caller, route: str, key: str
+    request: Request, caller: Caller, route: str, key: str, *, private: bool
 ) -> IdempotentRequest:
+    """``private``: the response may hold a key or a link, so no other key gets it replayed."""
     digest = hashlib.sha256()
     query = "&".join(
         part for part in request.url.query.split("&") if not part.startswith(_WAIT_PARAMETER)
     )
-    for part in (request.url.path, query, str(caller.member_id or "")):
+    for part in (
+        request.url.path,
+        query,
+        str(caller.key_id if private else caller.member_id or ""),
+    ):
         digest.update(part.encode() + b"\n")
     digest.update(await request.body())
     return IdempotentRequest(
@@ -155,7 +166,7 @@ async def _handle_or_problem(request: Request, handle: Handler) -> Response:
     """Turn expected errors into responses, so that they are stored and replayed too."""
     try:
         return await handle(request)
-    except CommitUnclear:
+    except (CommitUnclear, ConfirmationRequired):  # the caller is told to repeat the latter
         raise
     except (DomainError, HTTPException, RequestValidationError) as error:
         return errors.response(errors.error_response(error, request.scope), request.scope)

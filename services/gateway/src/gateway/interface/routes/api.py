@@ -95,6 +95,7 @@ def include_routes(app: FastAPI) -> None:
         login.router,
         password.router,
         two_factor.router,
+        two_factor.confirmation,
         audit_log_page.router,
         password_links.router,
         installable.router,

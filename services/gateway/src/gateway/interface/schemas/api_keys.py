@@ -18,6 +18,9 @@ class ApiKeyResponse(ResponseBody):
     last_used_at: datetime | None
     expires_at: datetime | None
     revoked_at: datetime | None
+    created_by: UUID | None = Field(
+        default=None, description="The member or key whose loss of access revokes this key."
+    )
 
 
 class ApiKeyCreate(RequestBody):

@@ -31,6 +31,18 @@ class MemberResponse(ResponseBody):
     version: int
 
 
+class ListedMember(MemberResponse):
+    two_factor_enabled: bool = False
+
+
+class TwoFactorRule(RequestBody):
+    required: bool = Field(description="If true, members can do nothing until they have set it up.")
+
+
+class TwoFactorRuleResponse(ResponseBody):
+    required: bool
+
+
 class MemberCreate(RequestBody):
     email: str = Field(max_length=254)
     name: Name
@@ -87,7 +99,9 @@ class PasswordLinkResponse(ResponseBody):
     member: MemberResponse
     url: str = Field(description="Works once, and is not shown again.")
     expires_at: datetime
-    emailed: bool = Field(description="Whether an e-mail with the link was queued.")
+    emailed: bool = Field(
+        description="Whether an e-mail was queued. False without SMTP, or over the hourly limit."
+    )
 
 
 class PasswordResetRequest(RequestBody):

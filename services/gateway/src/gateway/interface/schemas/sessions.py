@@ -31,6 +31,11 @@ class PasswordAndCode(RequestBody):
     code: str = Field(max_length=50)
 
 
+class Confirmation(RequestBody):
+    password: str = Field(max_length=1000)
+    code: str | None = Field(default=None, max_length=50, description="For two-step sign-in.")
+
+
 class TwoFactorResponse(ResponseBody):
     enabled: bool
     recovery_codes_left: int
@@ -66,6 +71,9 @@ class StaffSessionResponse(ResponseBody):
     tenant_name: str
     ends_at: datetime
     language: Language | None = None
+    must_set_up_two_factor: bool = Field(
+        default=False, description="If true, only `/v1/sessions/current` and its routes work."
+    )
 
 
 class NewSessionResponse(StaffSessionResponse):

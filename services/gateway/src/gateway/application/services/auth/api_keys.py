@@ -3,12 +3,18 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from uuid import UUID
 
 from pydantic import SecretStr
 
 from commerce_agent.domain.value_objects.text import line
 from gateway.application.ports.api_keys import ApiKeyStore, KeyRow, NewApiKey
-from gateway.domain.entities.api_key import ExpiryInPast, validate_scopes
+from gateway.domain.entities.api_key import (
+    Caller,
+    ExpiryInPast,
+    GrantExceedsCaller,
+    validate_scopes,
+)
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import TenantId, new_id
 from shared.security import api_keys
@@ -26,6 +32,7 @@ class ApiKeyService:
         scopes: Iterable[str],
         *,
         expires_at: datetime | None = None,
+        created_by: UUID | None = None,
     ) -> str:
         """Create a key and return its plaintext, which cannot be retrieved later.
 
@@ -46,6 +53,7 @@ class ApiKeyService:
                 digest=minted.digest,
                 scopes=granted,
                 expires_at=expires_at,
+                created_by=created_by,
             )
         )
         return minted.plaintext
@@ -57,16 +65,30 @@ class ApiKeyService:
         scopes: Iterable[str],
         *,
         expires_at: datetime | None = None,
+        by: Caller | None = None,
     ) -> tuple[str, KeyRow]:
         """Create a shop's key from a user's input, and return its plaintext and its row.
 
+        A key that another key creates expires with it at the latest.
+
         Raises:
-            BadText, UnknownScope, ExpiryInPast: no key is created.
+            BadText, UnknownScope, ExpiryInPast, GrantExceedsCaller, ConfirmationRequired: no key
+                is created.
         """
         if expires_at is not None and expires_at <= utc_now():
             raise ExpiryInPast
         name = line(name, field="name", longest=80)
-        plaintext = await self.create(tenant_id, name, scopes, expires_at=expires_at)
+        granted = validate_scopes(scopes, operator=False)
+        if by is not None:
+            by.require_may_grant(granted)
+            expiries = {key.id: key.expires_at for key in await self.list(tenant_id)}
+            limit = expiries.get(by.key_id)
+            if limit and expires_at and expires_at > limit:
+                raise GrantExceedsCaller(f"the new key must expire by {limit.isoformat()}")
+            expires_at = expires_at or limit
+        plaintext = await self.create(
+            tenant_id, name, granted, expires_at=expires_at, created_by=by.key_id if by else None
+        )
         prefix = api_keys.split(plaintext)
         return plaintext, next(key for key in await self.list(tenant_id) if key.prefix == prefix)
 
@@ -74,11 +96,16 @@ class ApiKeyService:
         """Return the keys of a tenant, or the operators' keys, including revoked ones."""
         return await self.store.list(tenant_id)
 
-    async def revoke(self, tenant_id: TenantId | None, prefix: str) -> None:
+    async def revoke(
+        self, tenant_id: TenantId | None, prefix: str, *, by: Caller | None = None
+    ) -> None:
         """Revoke a key, named by its prefix or id. Gateways notice within ten seconds.
+
+        Its links end, and so do the keys that it created, unless one of them or the key itself
+        revokes it.
 
         Raises:
             NotFound: this tenant has no such key, or it is revoked already.
         """
         by_id = {str(key.id): key.prefix for key in await self.store.list(tenant_id)}
-        await self.store.revoke(tenant_id, by_id.get(prefix, prefix))
+        await self.store.revoke(tenant_id, by_id.get(prefix, prefix), by=by.key_id if by else None)

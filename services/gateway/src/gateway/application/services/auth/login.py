@@ -12,7 +12,7 @@ from time import monotonic
 import structlog
 from pydantic import SecretStr
 
-from commerce_agent.domain.entities.member import BadEmail, normalize_email
+from commerce_agent.domain.entities.member import BadEmail, email_key
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right, Role, Viewer, Visibility
 from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session, Sessions
@@ -47,6 +47,7 @@ SESSION_CACHE_TTL = timedelta(seconds=10)
 """Upper bound on the time a session ended by another process still works in this one."""
 TICKET_TTL = timedelta(minutes=10)
 """The time between the password and the code in the console."""
+CONFIRMATION_TTL = timedelta(minutes=5)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -141,6 +142,13 @@ class StaffLogin:
         except (CodeRequired, WrongLoginCode):
             raise WrongCode from None
 
+    async def confirm(
+        self, session: Session, token: str, *, password: str, code: str, client: str | None
+    ) -> None:
+        """Let the session make sensitive changes for a while. Raises as `reauthenticate` does."""
+        await self.reauthenticate(session, password, code=code, client=client)
+        await self._store.confirm(self.session_digest(token), CONFIRMATION_TTL)
+
     async def change_password(
         self, session: Session, current: str, new: str, *, client: str | None = None
     ) -> None:
@@ -213,7 +221,7 @@ class StaffLogin:
     async def _verify(self, given: _Credentials, client: str | None) -> Membership:
         async with self._checks:
             try:
-                account = await self._store.find_account(normalize_email(given.email))
+                account = await self._store.find_account(email_key(given.email))
             except BadEmail:
                 account = None
             attempt = LoginAttempt(
@@ -334,4 +342,6 @@ def caller_of(session: Session) -> Caller:
         member_id=session.user_id,
         viewer=None if sees_all else me,
         denied_rights=denied,
+        is_confirmed=session.is_confirmed,
+        must_set_up_two_factor=session.must_set_up_two_factor,
     )

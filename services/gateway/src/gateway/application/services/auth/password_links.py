@@ -2,13 +2,19 @@
 
 import secrets
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
 from commerce_agent.application.tasks.email import Email, email_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.member import BadEmail, Member, normalize_email
+from commerce_agent.domain.entities.member import (
+    BadEmail,
+    Member,
+    email_key,
+    is_mailable,
+    normalize_email,
+)
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.language import Language
@@ -17,8 +23,8 @@ from gateway.application.ports.password_links import PasswordLinkStore
 from gateway.application.ports.staff import Sessions
 from gateway.application.services.auth.staff import (
     StaffService,
+    check_may_grant,
     check_may_reset_password,
-    check_only_owners,
 )
 from gateway.domain.entities.api_key import Caller
 from gateway.domain.entities.password_link import (
@@ -30,13 +36,17 @@ from gateway.domain.entities.password_link import (
     link_email,
 )
 from gateway.domain.entities.staff import check_password
-from shared.kernel.audit_actor import acting_as, member_actor
+from shared.kernel.audit_actor import ActorKind, acting_as, current_actor, member_actor
 from shared.kernel.ids import TenantId
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 
 MAX_REQUESTED_LINKS: Final = 3
 """Per member and hour, so that "forgot password" cannot flood a mailbox."""
+MAX_EMAILS_PER_MEMBER: Final = 5
+"""Per hour. A link over a limit is still issued, for its issuer to pass on."""
+MAX_EMAILS_PER_SHOP: Final = 20
+"""Per hour. "Forgot password" is counted apart, so that a stranger cannot hold up invitations."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -83,12 +93,14 @@ class PasswordLinks:
         """Add a member without a password, and issue the link by which they choose one.
 
         Raises:
-            BadEmail, BadText, OwnersOnly, AlreadyMember: nobody is added.
+            BadEmail, BadText, AlreadyMember, OwnersOnly, GrantExceedsCaller, ConfirmationRequired:
+                nobody is added.
         """
-        check_only_owners(by, role)
+        check_may_grant(by, role)
         unusable = await self.staff.passwords.hash(secrets.token_urlsafe(32))
         user_id = await self.staff.accounts.ensure(normalize_email(email), unusable)
         async with self.staff.uow(tenant_id) as uow:
+            await uow.members.owners()  # locks the team, so parallel e-mails are counted
             member = Member.add(
                 user_id,
                 tenant_id=tenant_id,
@@ -112,16 +124,17 @@ class PasswordLinks:
         it only renews an invitation.
 
         Raises:
-            MemberNotFound, MemberInactive, OwnersOnly, CurrentPasswordRequired: nothing changes.
+            MemberNotFound, MemberInactive, OwnersOnly, CurrentPasswordRequired,
+            GrantExceedsCaller, ConfirmationRequired: nothing changes.
         """
         async with self.staff.uow(tenant_id) as uow:
             await uow.members.owners()  # locks the team against a concurrent change of role
             member = await uow.members.get(member_id)
-            check_only_owners(by, member.role)
             if not member.is_invited:
                 check_may_reset_password(by, member_id)
             if not member.active:
                 raise MemberInactive
+            check_may_grant(by, member.role)
             await self.links(uow.tx).revoke(member_id)
             purpose = LinkPurpose.INVITATION if member.is_invited else LinkPurpose.RESET
             link = await self._issue(uow, member, purpose, by)
@@ -141,23 +154,17 @@ class PasswordLinks:
         Call it after the response is sent: its duration shows whether the address is known.
         """
         try:
-            address = normalize_email(email)
+            address = email_key(email)
         except BadEmail:
             return
         account = await self.sessions.find_account(address) if self.sends_email else None
         if account is None or not account.active:
             return
-        for membership in account.memberships:
-            if tenant not in (None, membership.tenant_slug):
-                continue
-            async with self.staff.uow(membership.tenant_id) as uow:
-                await uow.members.owners()  # locks the team, so parallel requests are counted
-                member = await uow.members.get(account.id)
-                shop = await uow.tenants.get(membership.tenant_id)
-                requested = await self.links(uow.tx).count_requested(member.id)
-                if member.active and shop.is_active and requested < MAX_REQUESTED_LINKS:
-                    await self._issue(uow, member, LinkPurpose.FORGOTTEN, None, language)
-                    await uow.commit()
+        # Any shop can add any address as a member, and must not learn where its owner is.
+        with acting_as(replace(current_actor(), kind=ActorKind.ANONYMOUS, address=None)):
+            for membership in account.memberships:
+                if tenant in (None, membership.tenant_slug):
+                    await self._request(membership.tenant_id, account.id, language)
 
     async def holder(self, token: str) -> LinkHolder:
         """Look at a link without using it up. Raises `LinkExpired`."""
@@ -185,6 +192,20 @@ class PasswordLinks:
         await self.staff.accounts.unlock(holder.member.id)
         return holder
 
+    async def _request(
+        self, tenant_id: TenantId, member_id: UserId, language: Language | None
+    ) -> None:
+        async with self.staff.uow(tenant_id) as uow:
+            await uow.members.owners()  # locks the team, so parallel requests are counted
+            member, shop = await uow.members.get(member_id), await uow.tenants.get(tenant_id)
+            # an invited person could otherwise replace an invitation that has ended
+            if not member.active or member.is_invited or not shop.is_active:
+                return
+            if await self.links(uow.tx).count_requested(member_id) < MAX_REQUESTED_LINKS:
+                link = await self._issue(uow, member, LinkPurpose.FORGOTTEN, None, language)
+                if link.emailed:
+                    await uow.commit()
+
     async def _holder(
         self, uow: UnitOfWork, link: LinkToken, *, consume: bool = False
     ) -> LinkHolder:
@@ -204,6 +225,13 @@ class PasswordLinks:
         by: Caller | None,
         language: Language | None = None,
     ) -> IssuedLink:
+        recent = await self.links(uow.tx).issued_last_hour(requested=by is None)
+        emailed = (
+            self.sends_email
+            and is_mailable(member.email)
+            and len(recent) < MAX_EMAILS_PER_SHOP
+            and recent.count(member.id) < MAX_EMAILS_PER_MEMBER
+        )
         token = LinkToken.new(member.tenant_id)
         expires_at = await self.links(uow.tx).add(
             token.digest,
@@ -212,7 +240,7 @@ class PasswordLinks:
             valid_for=LIFETIMES[purpose],
         )
         url = self.base_url + token.path
-        if self.sends_email:
+        if emailed:
             shop = await uow.tenants.get(member.tenant_id)
             subject, text = link_email(
                 purpose, language or shop.language, name=member.name, shop=shop.name, url=url
@@ -220,5 +248,5 @@ class PasswordLinks:
             email = Email(to=member.email, subject=subject, text=text)
             await uow.tx.enqueue(email_task(email, self.keys.tenant(shop.id, shop.wrapped_key)))
         return IssuedLink(
-            member=member, url=url, path=token.path, expires_at=expires_at, emailed=self.sends_email
+            member=member, url=url, path=token.path, expires_at=expires_at, emailed=emailed
         )

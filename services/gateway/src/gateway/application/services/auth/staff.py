@@ -1,16 +1,22 @@
 """Management of a shop's staff members and their passwords."""
 
 from collections.abc import Callable, Mapping, Sequence
+from copy import copy
 from dataclasses import dataclass
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.member import LastOwner, Member, normalize_email
+from commerce_agent.domain.entities.member import LastOwner, Member, email_key, normalize_email
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.application.ports.staff import Accounts
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.api_key import Caller, Scope
-from gateway.domain.entities.staff import CurrentPasswordRequired, OwnersOnly, check_password
+from gateway.domain.entities.staff import (
+    ROLE_SCOPES,
+    CurrentPasswordRequired,
+    OwnersOnly,
+    check_password,
+)
 from shared.kernel.ids import TenantId
 
 
@@ -22,7 +28,7 @@ class StaffService:
     accounts: Accounts
     passwords: Passwords
     on_change: Callable[[], None] = lambda: None
-    """Called after a member has changed, to drop cached sessions."""
+    """Called after a member has changed, to drop cached sessions and keys."""
 
     async def list(self, tenant_id: TenantId) -> Sequence[Member]:
         """Return all current and former members, sorted by name."""
@@ -50,10 +56,10 @@ class StaffService:
 
         Raises:
             BadEmail, BadPassword, BadText: a field is invalid.
-            OwnersOnly: a non-owner tried to add an owner.
+            OwnersOnly, GrantExceedsCaller, ConfirmationRequired: see `check_may_grant`.
             TenantNotFound, AlreadyMember: the shop is unknown, or the person is already a member.
         """
-        check_only_owners(by, role)
+        check_may_grant(by, role)
         hashed = await self.passwords.hash(check_password(password))
         user_id = await self.accounts.ensure(normalize_email(email), hashed)
         async with self.uow(tenant_id) as uow:
@@ -91,8 +97,8 @@ class StaffService:
         """Update the given fields. ``active=False`` or a new password ends the member's sessions.
 
         Raises:
-            MemberNotFound, LastOwner, OwnersOnly, BadText, BadPassword, CurrentPasswordRequired:
-                nothing is changed.
+            MemberNotFound, LastOwner, OwnersOnly, BadText, BadPassword, CurrentPasswordRequired,
+            GrantExceedsCaller, ConfirmationRequired: nothing is changed.
         """
         hashed = None
         if password is not None:
@@ -102,7 +108,7 @@ class StaffService:
             owners = await uow.members.owners()
             member = await uow.members.get(user_id)
             check_only_owners(by, member.role, role)
-            was_owner = member.is_owner
+            before = copy(member)
             member.change(
                 at=await uow.now(),
                 name=name,
@@ -112,8 +118,12 @@ class StaffService:
                 available=available,
                 active=active,
             )
-            if was_owner and not member.is_owner and owners <= 1:
-                raise LastOwner
+            if before.is_owner and not member.is_owner:
+                if owners <= 1:
+                    raise LastOwner
+                check_may_grant(by, Role.OWNER)
+            if hashed is not None or _gains_access(before, member):
+                check_may_grant(by, member.role)
             if hashed is not None:
                 member.set_password(hashed, at=await uow.now())
             await uow.commit()
@@ -128,12 +138,18 @@ class StaffService:
             return (await uow.tenants.get(tenant_id)).agent_rights
 
     async def change_agent_rights(
-        self, tenant_id: TenantId, changes: Mapping[Right, bool]
+        self, tenant_id: TenantId, changes: Mapping[Right, bool], *, by: Caller | None = None
     ) -> frozenset[Right]:
-        """Grant or withdraw the named rights, and return all that agents now have."""
+        """Grant or withdraw the named rights, and return all that agents now have.
+
+        Raises:
+            GrantExceedsCaller: the caller grants a right but lacks the scopes of an agent.
+        """
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             rights = frozenset(r for r in Right if changes.get(r, r in tenant.agent_rights))
+            if rights - tenant.agent_rights:
+                check_may_grant(by, Role.AGENT)
             tenant.set_agent_rights(rights, at=await uow.now())
             await uow.commit()
         self.on_change()
@@ -148,7 +164,31 @@ class StaffService:
             BadPassword, MemberNotFound: nothing has changed.
         """
         hashed = await self.passwords.hash(check_password(password))
-        return await self.accounts.set_password(normalize_email(email), hashed, tenant_id)
+        return await self.accounts.set_password(email_key(email), hashed, tenant_id)
+
+
+def _gains_access(before: Member, after: Member) -> bool:
+    """Check whether a change lets the member do or see something that they could not before."""
+    if after.active and not before.active:
+        return True
+    if after.role is not before.role:
+        return before.role is Role.AGENT or after.role is Role.OWNER
+    if after.role is not Role.AGENT or before.sees is Visibility.ALL:
+        return False
+    return after.sees is not Visibility.OWN and (after.sees, after.team) != (
+        before.sees,
+        before.team,
+    )
+
+
+def check_may_grant(by: Caller | None, role: Role) -> None:
+    """Check that the caller may give somebody this role, or the way into an account that has it.
+
+    Raises `OwnersOnly`, and the errors of `Caller.require_may_grant`.
+    """
+    check_only_owners(by, role)
+    if by is not None:
+        by.require_may_grant(ROLE_SCOPES[role])
 
 
 def check_may_reset_password(by: Caller | None, user_id: UserId) -> None:

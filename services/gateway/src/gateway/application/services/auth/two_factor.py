@@ -1,20 +1,24 @@
-"""Members turn two-step sign-in on and off. `StaffLogin` asks for the code."""
+"""Members turn two-step sign-in on and off, and owners require it. `StaffLogin` asks for codes."""
 
 from dataclasses import dataclass, field
 
 import pyotp
 import segno
 
+from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.ports.second_factors import SecondFactor, SecondFactors
 from gateway.application.ports.staff import Session
 from gateway.application.services.auth.login import StaffLogin
 from gateway.application.services.auth.one_time_codes import OneTimeCodes, matching_step
+from gateway.domain.entities.api_key import Caller
 from gateway.domain.entities.second_factor import (
     TwoFactorIsOff,
     TwoFactorIsOn,
     TwoFactorNotStarted,
     WrongCode,
 )
+from gateway.domain.entities.staff import CurrentPasswordRequired
+from shared.kernel.ids import TenantId
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,7 +68,7 @@ class TwoFactor:
     async def enable(
         self, session: Session, token: str, *, password: str, code: str, client: str | None
     ) -> list[str]:
-        """Turn it on, end all sessions but the one of ``token``, and return the recovery codes.
+        """Turn it on, end alerts and all sessions but ``token``'s, and return recovery codes.
 
         Raises:
             TwoFactorNotStarted, TwoFactorIsOn: there is no secret to confirm.
@@ -97,8 +101,46 @@ class TwoFactor:
     async def disable(
         self, session: Session, *, password: str, code: str, client: str | None
     ) -> None:
-        """Turn it off. Raises `TwoFactorIsOff`."""
+        """Turn it off. Where it is required, the member must set it up again at once.
+
+        Raises `TwoFactorIsOff`.
+        """
         await self.store.remove(await self._verified(session, password, code, client))
+        self.login.clear_cache()
+
+    async def enrolled(self, tenant_id: TenantId) -> frozenset[UserId]:
+        """Return the members who have it on."""
+        return await self.store.enrolled(tenant_id)
+
+    async def is_required(self, tenant_id: TenantId) -> bool:
+        return await self.store.is_required(tenant_id)
+
+    async def set_required(self, tenant_id: TenantId, *, required: bool, by: Caller) -> None:
+        """Require it of all members or stop. Those who lack it can still sign in and set it up.
+
+        Raises:
+            TwoFactorIsOff: a member requires what they do not have themselves.
+            ConfirmationRequired: a session ends the requirement without its password.
+        """
+        if required and by.member_id and by.member_id not in await self.enrolled(tenant_id):
+            raise TwoFactorIsOff("Turn on two-step sign-in for yourself first.")
+        if not required and await self.is_required(tenant_id):
+            by.require_confirmation()
+        await self.store.set_required(tenant_id, required=required)
+        self.login.clear_cache()
+
+    async def reset(self, tenant_id: TenantId, member_id: UserId, *, by: Caller) -> None:
+        """Turn it off for another member who has lost their phone, and sign them out.
+
+        Raises:
+            CurrentPasswordRequired, ConfirmationRequired, TwoFactorIsOff: nothing changes.
+        """
+        if by.member_id == member_id:
+            raise CurrentPasswordRequired("Turn off your own with your password and a code.")
+        by.require_confirmation()
+        if not await self.store.reset(tenant_id, member_id):
+            raise TwoFactorIsOff
+        self.login.clear_cache()
 
     async def _verified(
         self, session: Session, password: str, code: str, client: str | None

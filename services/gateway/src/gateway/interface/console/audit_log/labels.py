@@ -36,6 +36,7 @@ FIELDS: Final = {
     "checking_model": N_("Checking model"),
     "ai_paused_at": N_("AI paused"),
     "agent_rights": N_("What staff may do"),
+    "two_factor_required": N_("Two-step sign-in is required"),
     "follow_up_rules": N_("Follow-ups"),
     "enabled": N_("Active"),
     "order_prefix": N_("Order number prefix"),

@@ -14,7 +14,7 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel.clock import utc_now
 
-router = console_router("/console/settings/api-keys", Scope.ALL)
+router = console_router("/console/settings/api-keys", Scope.ALL, fresh=True)
 
 _SCOPES: Final = [scope for scope in Scope if scope not in (Scope.PLATFORM, Scope.ALL)]
 _READ_SCOPES: Final = [scope for scope in _SCOPES if scope.endswith(":read")]
@@ -30,7 +30,9 @@ class KeyForm(FormModel):
 @router.get("")
 async def api_keys_page(view: CurrentView) -> Response:
     keys = await view.container.authentication.api_keys.list(view.tenant_id)
-    return await view.page("console/settings/api_keys.html", keys=keys[::-1])
+    members = await view.container.staff.list(view.tenant_id)
+    names = {key.id: key.name for key in keys} | {each.id: each.name for each in members}
+    return await view.page("console/settings/api_keys.html", keys=keys[::-1], names=names)
 
 
 @router.get("/new")
@@ -46,7 +48,7 @@ async def create_key(view: CurrentView, form: Annotated[KeyForm, Form()]) -> Res
         raise FieldError("scopes", _("Choose at least one."))
     expires_at = utc_now() + timedelta(days=form.days) if form.days else None
     key, _row = await view.container.authentication.api_keys.issue(
-        view.tenant_id, form.name, scopes, expires_at=expires_at
+        view.tenant_id, form.name, scopes, expires_at=expires_at, by=view.caller
     )
     return view.fragment(
         "console/settings/secret.html",

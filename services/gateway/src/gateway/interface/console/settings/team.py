@@ -1,4 +1,4 @@
-"""The team page: members, invitations, password links and the rights of agents."""
+"""The team page: members, invitations, password links, rights and two-step sign-in."""
 
 from typing import Annotated, Final
 from urllib.parse import quote
@@ -16,7 +16,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
 
-router = console_router("/console/settings/team", Scope.MEMBERS_WRITE)
+router = console_router("/console/settings/team", Scope.MEMBERS_WRITE, fresh=True)
 
 ROLES: Final = {
     Role.AGENT: (N_("Staff member"), N_("Answers chats and handles orders and tickets.")),
@@ -55,6 +55,8 @@ async def team_page(view: CurrentView) -> Response:
         members=await staff.list(view.tenant_id),
         rights=await staff.agent_rights(view.tenant_id),
         expiries=await view.container.password_links.expiries(view.tenant_id),
+        enrolled=await view.container.two_factor.enrolled(view.tenant_id),
+        two_factor_required=await view.container.two_factor.is_required(view.tenant_id),
         roles=ROLES,
         visibilities=VISIBILITIES,
     )
@@ -63,7 +65,16 @@ async def team_page(view: CurrentView) -> Response:
 @router.post("/rights")
 async def set_agent_rights(view: CurrentView, form: Annotated[RightsForm, Form()]) -> Response:
     changes = {Right(name): granted for name, granted in form}
-    await view.container.staff.change_agent_rights(view.tenant_id, changes)
+    await view.container.staff.change_agent_rights(view.tenant_id, changes, by=view.caller)
+    return done(_("Saved"))
+
+
+@router.post("/two-factor")
+async def require_two_factor(
+    view: CurrentView, required: Annotated[bool, Form()] = False
+) -> Response:
+    view.require(Scope.ALL)
+    await view.container.two_factor.set_required(view.tenant_id, required=required, by=view.caller)
     return done(_("Saved"))
 
 
@@ -104,6 +115,14 @@ async def issue_link(view: CurrentView, member_id: UserId) -> Response:
     return _link_dialog(view, await links.issue(view.tenant_id, member_id, by=view.caller))
 
 
+@router.post("/{member_id}/reset-two-factor")
+async def reset_two_factor(view: CurrentView, member_id: UserId) -> Response:
+    view.require(Scope.ALL)
+    member = await view.container.staff.get(view.tenant_id, member_id)
+    await view.container.two_factor.reset(view.tenant_id, member.id, by=view.caller)
+    return done(_("Two-step sign-in is off."))
+
+
 @router.post("/{member_id}/deactivate")
 async def deactivate(view: CurrentView, member_id: UserId) -> Response:
     staff = view.container.staff
@@ -121,9 +140,12 @@ async def reactivate(view: CurrentView, member_id: UserId) -> Response:
 async def _member_dialog(view: CurrentView, person: Member | None) -> Response:
     members = await view.container.staff.list(view.tenant_id)
     is_owner = view.caller.may(Scope.ALL)
+    keys = await view.container.authentication.api_keys.list(view.tenant_id)
     return view.fragment(
         "console/settings/member.html",
         person=person,
+        enrolled=await view.container.two_factor.enrolled(view.tenant_id),
+        keys=[key.name for key in keys if person and key.active and key.created_by == person.id],
         roles=[
             (role, _(label), _(hint))
             for role, (label, hint) in ROLES.items()
@@ -146,4 +168,7 @@ def _link_dialog(view: CurrentView, link: IssuedLink) -> Response:
         url=url,
     )
     share = f"https://wa.me/?text={quote(message, safe='')}"
-    return view.fragment("console/settings/link.html", link=link, url=url, share=share)
+    sends_email = view.container.password_links.sends_email
+    return view.fragment(
+        "console/settings/link.html", link=link, url=url, share=share, sends_email=sends_email
+    )

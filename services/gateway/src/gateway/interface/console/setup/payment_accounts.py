@@ -19,7 +19,9 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import DomainError
 
-router = console_router("/console/settings/payment-accounts", Scope.PAYMENT_ACCOUNTS_WRITE)
+router = console_router(
+    "/console/settings/payment-accounts", Scope.PAYMENT_ACCOUNTS_WRITE, fresh=True
+)
 
 _PROVIDERS: Final = (PaymentProvider.MIDTRANS, PaymentProvider.XENDIT)
 
@@ -54,6 +56,7 @@ async def connect_account(view: CurrentView, form: Annotated[AccountForm, Form()
         if not form.webhook_secret:
             raise FieldError("webhook_secret", _("Fill in this field."))
         is_production = provider.moves_money(form.secret_key) is not False
+    view.caller.require_confirmation()
     with _key_errors(form.secret_key):
         problem = await view.container.setup.payments.connect(
             view.tenant_id,
@@ -69,6 +72,7 @@ async def connect_account(view: CurrentView, form: Annotated[AccountForm, Form()
 async def replace_keys(
     view: CurrentView, account_id: PaymentAccountId, form: Annotated[KeysForm, Form()]
 ) -> Response:
+    view.caller.require_confirmation()
     with _key_errors(form.secret_key):
         problem = await view.container.setup.payments.replace_keys(
             view.tenant_id,

@@ -28,7 +28,9 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
 from shared.kernel.money import Money
 
-router = console_router("/console/settings/payment-methods", Scope.PAYMENT_ACCOUNTS_WRITE)
+router = console_router(
+    "/console/settings/payment-methods", Scope.PAYMENT_ACCOUNTS_WRITE, fresh=True
+)
 
 _HOLD_MINUTES: Final = (15, 30, 60, 120, 180, 360, 720, 1440, 2880, 4320, 10_080)
 _MINUTE: Final = timedelta(minutes=1)
@@ -92,6 +94,8 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
         unique_amount=form.unique_amount,
         cod=_cod_rule(form, view.shop.currency),
     )
+    if accounts != (await view.container.payment_settings.get(view.tenant_id)).bank_accounts:
+        view.caller.require_confirmation()
     await view.container.payment_settings.save(view.tenant_id, settings)
     return step_done(view, _("Payment methods saved"))
 
@@ -122,6 +126,7 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
     upload = form.qris_image
     if upload is None or isinstance(upload, str) or not upload.filename:
         return (await view.container.payment_settings.get(view.tenant_id)).qris_image
+    view.caller.require_confirmation()
     with errors_on("qris_image", InvalidProductImage):
         return await view.container.pictures.save(view.tenant_id, await upload.read())
 

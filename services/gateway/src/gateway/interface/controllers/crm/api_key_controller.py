@@ -4,13 +4,16 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request, Response
 
-from gateway.crm.dependencies import PathTenant, get_container
+from gateway.crm.dependencies import AddedCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.api_keys import ApiKeyCreate, ApiKeyResponse, NewApiKeyResponse
 from gateway.interface.schemas.common import PageOf, read_fields
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}/keys", tags=["keys"])
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/keys", tags=["keys"], dependencies=FRESH_CALLER
+)
 
 Owner = Annotated[TenantId, Depends(PathTenant(Scope.ALL))]
 
@@ -23,21 +26,31 @@ async def list_api_keys(tenant: Owner, request: Request) -> PageOf[ApiKeyRespons
 
 
 @router.post("", status_code=201)
-async def create_api_key(body: ApiKeyCreate, tenant: Owner, request: Request) -> NewApiKeyResponse:
-    """Create an API key. Returns 422 `unknown_scope` or `expiry_in_past`."""
+async def create_api_key(
+    body: ApiKeyCreate, tenant: Owner, request: Request, caller: AddedCaller = None
+) -> NewApiKeyResponse:
+    """Create an API key. One that another key creates expires with that key at the latest.
+
+    Returns 422 `unknown_scope` or `expiry_in_past`, 403 `grant_exceeds_caller` for a later expiry,
+    and 403 `confirmation_required` to a session that asks for `*`, `members:write` or
+    `payment-accounts:write`.
+    """
     key, row = await get_container(request).authentication.api_keys.issue(
-        tenant, body.name, body.scopes, expires_at=body.expires_at
+        tenant, body.name, body.scopes, expires_at=body.expires_at, by=caller
     )
     return NewApiKeyResponse(key=key, **read_fields(row, ApiKeyResponse))
 
 
 @router.delete("/{key_id}", status_code=204)
-async def revoke_api_key(key_id: str, tenant: Owner, request: Request) -> Response:
+async def revoke_api_key(
+    key_id: str, tenant: Owner, request: Request, caller: AddedCaller = None
+) -> Response:
     """Revoke an API key by its id or prefix.
 
-    The key and its open streams stop working within ten seconds.
+    The key, its open streams and its password links stop working within ten seconds. So do the keys
+    that it created, unless the caller is the key itself or descends from it.
     """
     authentication = get_container(request).authentication
-    await authentication.api_keys.revoke(tenant, key_id)
+    await authentication.api_keys.revoke(tenant, key_id, by=caller)
     authentication.clear_cache()
     return Response(status_code=204)

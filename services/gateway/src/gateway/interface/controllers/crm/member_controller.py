@@ -2,29 +2,50 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends
+from fastapi import APIRouter, Depends, Request
 
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import CurrentCaller, PathTenant, Staff
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Staff, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.members import MemberCreate, MemberResponse, MemberUpdate
+from gateway.interface.http.fresh_caller import FRESH_CALLER
+from gateway.interface.schemas.common import read_fields
+from gateway.interface.schemas.members import (
+    ListedMember,
+    MemberCreate,
+    MemberResponse,
+    MemberUpdate,
+)
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/members", tags=["members"], route_class=ApiRoute
+    prefix="/v1/crm/tenants/{tenant_id}/members",
+    tags=["members"],
+    route_class=ApiRoute,
+    dependencies=FRESH_CALLER,
 )
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_WRITE))]
 
 
+async def _enrolled(tenant: Reader, request: Request) -> frozenset[UserId]:
+    return await get_container(request).two_factor.enrolled(tenant)
+
+
 @router.get("")
-async def list_members(tenant: Reader, staff: Staff) -> list[MemberResponse]:
+async def list_members(
+    tenant: Reader,
+    staff: Staff,
+    enrolled: Annotated[frozenset[UserId], Depends(_enrolled)] = frozenset(),
+) -> list[ListedMember]:
     """List all members by name, including deactivated ones."""
-    return [MemberResponse.model_validate(member) for member in await staff.list(tenant)]
+    return [
+        ListedMember(**read_fields(each, MemberResponse), two_factor_enabled=each.id in enrolled)
+        for each in await staff.list(tenant)
+    ]
 
 
 @router.post("", status_code=201, response_model=MemberResponse, responses=errors(403, 409))
@@ -33,8 +54,9 @@ async def add_member(
 ) -> Member:
     """Add a member to the shop.
 
-    Returns 403 `owners_only` if a non-owner adds an owner, and 409 `already_member` if the e-mail
-    address is already a member's.
+    Returns 403 `owners_only` if a non-owner adds an owner, 403 `grant_exceeds_caller` if the role
+    has a scope that the caller lacks, 403 `confirmation_required` to a session that adds an owner
+    or an admin, and 409 `already_member` if the e-mail address is already a member's.
     """
     return await staff.add(tenant, **dict(body), by=caller)
 
@@ -51,6 +73,7 @@ async def update_member(
 
     `active: false` or a new `password` ends their sessions and streams. Returns 403 `owners_only`
     for a change that only an owner may make, 403 `current_password_required` for your own password,
-    and 409 `last_owner` if the shop would have no owner left.
+    and 409 `last_owner` if the shop would have no owner left. A change that gives access is checked
+    as adding a member is.
     """
     return await staff.change(tenant, user_id, **body.changes(), by=caller)

@@ -5,10 +5,17 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from gateway.crm.dependencies import Addresses, CallerTenant, PaymentAccounts, PaymentProbe
+from gateway.crm.dependencies import (
+    AddedCaller,
+    Addresses,
+    CallerTenant,
+    PaymentAccounts,
+    PaymentProbe,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import PageOf, expected_version, set_etag
 from gateway.interface.schemas.payment_accounts import (
     AccountTestResponse,
@@ -19,7 +26,10 @@ from gateway.interface.schemas.payment_accounts import (
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
-    prefix="/v1/crm/payment-accounts", tags=["payment accounts"], route_class=ApiRoute
+    prefix="/v1/crm/payment-accounts",
+    tags=["payment accounts"],
+    route_class=ApiRoute,
+    dependencies=FRESH_CALLER,
 )
 
 Reader = Annotated[TenantId, Depends(CallerTenant(Scope.PAYMENT_ACCOUNTS_READ))]
@@ -34,13 +44,16 @@ async def create_payment_account(
     accounts: PaymentAccounts,
     addresses: Addresses,
     response: Response,
+    caller: AddedCaller = None,
 ) -> PaymentAccountResponse:
     """Connect a payment account.
 
     For Xendit, copy `webhook_url` into its dashboard. Returns 409 `payment_account_name_taken` if
     the shop already uses the name and 422 `bad_payment_account` for settings that do not fit the
-    provider.
+    provider. Returns 403 `confirmation_required` to a session.
     """
+    if caller is not None:
+        caller.require_confirmation()
     account = await accounts.create(tenant, **body.model_dump())
     response.headers["location"] = f"/v1/crm/payment-accounts/{account.id}"
     set_etag(response, account.version)
@@ -83,12 +96,16 @@ async def update_payment_account(
     addresses: Addresses,
     expected: ExpectedVersion,
     response: Response,
+    caller: AddedCaller = None,
 ) -> PaymentAccountResponse:
     """Update a payment account's name, keys, active state or default flag.
 
     Returns 409 `payment_account_name_taken` if the shop already uses the name and 409
-    `payment_account_off` if an inactive account would become the default.
+    `payment_account_off` if an inactive account would become the default. Returns 403
+    `confirmation_required` to a session that changes a key.
     """
+    if caller is not None and (body.secret_key or body.webhook_secret):
+        caller.require_confirmation()
     account = await accounts.update(tenant, account_id, **body.changes(), expected_version=expected)
     set_etag(response, account.version)
     return PaymentAccountResponse.of(account, addresses.payment_webhook(account))

@@ -1,14 +1,22 @@
-"""Routes for a shop's team: invitations, password links, availability and agents' rights."""
+"""Routes for a shop's team: invitations, password links, rights and two-step sign-in."""
 
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import CurrentCaller, PathTenant, SignedInMember, Staff, get_container
+from gateway.crm.dependencies import (
+    AddedCaller,
+    CurrentCaller,
+    PathTenant,
+    SignedInMember,
+    Staff,
+    get_container,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.members import (
     AgentRightsResponse,
     AgentRightsUpdate,
@@ -16,13 +24,21 @@ from gateway.interface.schemas.members import (
     InvitationCreate,
     MemberResponse,
     PasswordLinkResponse,
+    TwoFactorRule,
+    TwoFactorRuleResponse,
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["members"], route_class=ApiRoute)
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}",
+    tags=["members"],
+    route_class=ApiRoute,
+    dependencies=FRESH_CALLER,
+)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_WRITE))]
+Owner = Annotated[TenantId, Depends(PathTenant(Scope.ALL))]
 
 
 @router.get("/agent-rights")
@@ -33,10 +49,46 @@ async def get_agent_rights(tenant: Reader, staff: Staff) -> AgentRightsResponse:
 
 @router.patch("/agent-rights")
 async def update_agent_rights(
-    body: AgentRightsUpdate, tenant: Writer, staff: Staff
+    body: AgentRightsUpdate, tenant: Writer, staff: Staff, caller: AddedCaller = None
 ) -> AgentRightsResponse:
-    """Grant or withdraw rights of agents. The change applies within ten seconds."""
-    return AgentRightsResponse.of(await staff.change_agent_rights(tenant, body.rights()))
+    """Grant or withdraw rights of agents. The change applies within ten seconds.
+
+    Returns 403 `grant_exceeds_caller` if the caller grants a right but lacks an agent's scopes.
+    """
+    return AgentRightsResponse.of(await staff.change_agent_rights(tenant, body.rights(), by=caller))
+
+
+@router.get("/two-factor")
+async def get_two_factor_rule(tenant: Reader, request: Request) -> TwoFactorRuleResponse:
+    """Get whether the shop requires two-step sign-in."""
+    required = await get_container(request).two_factor.is_required(tenant)
+    return TwoFactorRuleResponse(required=required)
+
+
+@router.put("/two-factor", responses=errors(403, 409))
+async def set_two_factor_rule(
+    body: TwoFactorRule, tenant: Owner, caller: CurrentCaller, request: Request
+) -> TwoFactorRuleResponse:
+    """Require two-step sign-in of all members, or stop. API keys are not affected.
+
+    Returns 409 `two_factor_is_off` to an owner who does not have it, and 403
+    `confirmation_required` to a session that ends the requirement.
+    """
+    await get_container(request).two_factor.set_required(tenant, required=body.required, by=caller)
+    return TwoFactorRuleResponse(required=body.required)
+
+
+@router.delete("/members/{user_id}/two-factor", status_code=204, responses=errors(403, 409))
+async def reset_two_factor(
+    user_id: UserId, tenant: Owner, staff: Staff, caller: CurrentCaller, request: Request
+) -> None:
+    """Turn off the two-step sign-in of a member who has lost their phone, and sign them out.
+
+    Returns 403 `current_password_required` for yourself, 403 `confirmation_required` to a session
+    and 409 `two_factor_is_off`.
+    """
+    member = await staff.get(tenant, user_id)
+    await get_container(request).two_factor.reset(tenant, member.id, by=caller)
 
 
 @router.post("/invitations", status_code=201, responses=errors(403, 409))
@@ -45,8 +97,9 @@ async def invite_member(
 ) -> PasswordLinkResponse:
     """Add a member, who chooses their own password by a link that is valid for seven days.
 
-    Returns 403 `owners_only` if a non-owner invites an owner, and 409 `already_member` if the
-    e-mail address is already a member's.
+    Returns 403 `owners_only` if a non-owner invites an owner, 403 `grant_exceeds_caller` if the
+    role has a scope that the caller lacks, 403 `confirmation_required` to a session that invites an
+    owner or an admin, and 409 `already_member` if the e-mail address is already a member's.
     """
     links = get_container(request).password_links
     return PasswordLinkResponse.model_validate(await links.invite(tenant, **dict(body), by=caller))
@@ -60,7 +113,7 @@ async def create_password_link(
 
     The member's earlier links stop working. Returns 403 `owners_only` if a non-owner asks for a
     reset, 403 `current_password_required` for yourself and 409 `member_inactive` for a former
-    member.
+    member. The member's role is checked as in an invitation.
     """
     links = get_container(request).password_links
     return PasswordLinkResponse.model_validate(await links.issue(tenant, user_id, by=caller))

@@ -9,10 +9,17 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
 from gateway.application.services.product_images import IMAGE_TYPES
-from gateway.crm.dependencies import Orders, PathTenant, ProductImages, get_container
+from gateway.crm.dependencies import (
+    Orders,
+    PathTenant,
+    ProductImages,
+    current_caller,
+    get_container,
+)
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.http.uploads import file_body
 from gateway.interface.schemas.orders import OrderResponse
 from gateway.interface.schemas.paying.methods import (
@@ -22,7 +29,12 @@ from gateway.interface.schemas.paying.methods import (
 )
 from shared.kernel.ids import TenantId
 
-router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}",
+    tags=["payments"],
+    route_class=ApiRoute,
+    dependencies=FRESH_CALLER,
+)
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENT_ACCOUNTS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENT_ACCOUNTS_WRITE))]
@@ -42,10 +54,14 @@ async def set_payment_methods(
     """Replace the shop's payment methods. The QRIS image stays.
 
     Returns 422 `bad_payment_settings` if bank transfer has no account or QRIS has no image, and 422
-    `unknown_place` or `ambiguous_place` for the COD area.
+    `unknown_place` or `ambiguous_place` for the COD area. Returns 403 `confirmation_required` to a
+    session that changes the bank accounts.
     """
     service = get_container(request).payment_settings
-    settings = body.settings(qris_image=(await service.get(tenant)).qris_image)
+    current = await service.get(tenant)
+    settings = body.settings(qris_image=current.qris_image)
+    if settings.bank_accounts != current.bank_accounts:
+        (await current_caller(request)).require_confirmation()
     return _response(request, await service.save(tenant, settings))
 
 
@@ -55,8 +71,10 @@ async def set_qris_image(
 ) -> PaymentMethodsResponse:
     """Store the shop's static QRIS code. The request body is the file.
 
-    Returns 422 `bad_picture` unless the file is a JPEG, PNG or WebP image.
+    Returns 422 `bad_picture` unless the file is a JPEG, PNG or WebP image, and 403
+    `confirmation_required` to a session.
     """
+    (await current_caller(request)).require_confirmation()
     path = await pictures.save(tenant, await request.body())
     service = get_container(request).payment_settings
     settings = replace(await service.get(tenant), qris_image=path)

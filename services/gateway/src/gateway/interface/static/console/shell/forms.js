@@ -1,5 +1,6 @@
 // What follows an action: errors beside their fields, or the confirmation and a refresh.
 
+import { confirmThenRepeat } from "./confirmation.js";
 import { t } from "./i18n.js";
 import { refreshAll } from "./regions.js";
 import { toast, toastOnNextPage } from "./toast.js";
@@ -73,6 +74,9 @@ document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
   if (headers.has("hx-redirect")) return;
   const isProblem = headers.get("content-type")?.startsWith("application/problem+json");
   const problem = isProblem ? JSON.parse(ctx.text) : { detail: t("The server is not answering. Try again in a moment.") };
+  if (problem.code === "confirmation_required") {
+    return confirmThenRepeat(ctx).catch(() => showError(formOf(ctx), { detail: t("No connection. Check it and try again.") }));
+  }
   showError(formOf(ctx), status === 413 ? { detail: t("This is too large to send.") } : problem);
 });
 
