@@ -114,6 +114,7 @@ async def test_the_customer_is_asked_to_type_when_there_are_no_words(open_chat):
     async with open_chat() as customer:
         for audio, problem in (
             (voice_note(" ... "), "no_speech"),
+            (voice_note("Terima kasih telah menonton!"), "no_speech"),
             (b"#!AMR\n halo", "transcription_refused"),
             (voice_note("a" * MAX_AUDIO_BYTES), "too_long"),
         ):

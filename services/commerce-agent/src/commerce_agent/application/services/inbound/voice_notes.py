@@ -24,6 +24,7 @@ from commerce_agent.application.ports.inbound.transcriber import (
 from commerce_agent.application.services.inbound.stop_requests import apply_spoken_stop_request
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
+from commerce_agent.domain.services.text.silence import is_silence
 from commerce_agent.domain.value_objects.ids import MessageId
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia
@@ -95,9 +96,10 @@ class VoiceNoteTranscription:
         except TimeoutError as error:
             raise TranscriberUnavailable("the transcription timed out") from error
         text = " ".join("".join(c if c.isprintable() else " " for c in heard).split())
-        if not any(c.isalnum() for c in text):
+        text = text[:_MAX_TRANSCRIPT_LENGTH]
+        if is_silence(text):
             return {"problem": "no_speech"}
-        return {"text": text[:_MAX_TRANSCRIPT_LENGTH]}
+        return {"text": text}
 
 
 async def _save(uow: UnitOfWork, message_id: MessageId, transcript: dict[str, str]) -> None:
