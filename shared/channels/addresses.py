@@ -24,7 +24,7 @@ class AddressKind(StrEnum):
 _MAX_LENGTH = 128
 _USER_OF_PERSON = re.compile(r"[0-9]{6,20}\Z")
 _USER = re.compile(r"[0-9a-z.-]{1,64}\Z")
-_USER_ID = re.compile(r"[A-Z]{2}(?:\.ENT)?\.[0-9A-Za-z]{1,100}\Z")
+_USER_ID = re.compile(r"[A-Z]{2}(?:\.ENT)?\.[0-9A-Za-z]{1,128}\Z")
 _USER_ID_SUFFIX = "@user"
 _SERVERS = {"s.whatsapp.net": "c.us"}
 _KINDS = {

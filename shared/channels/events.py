@@ -31,7 +31,7 @@ class ContentType(StrEnum):
     UNSUPPORTED = "unsupported"
     """Any other kind, such as a poll or a payment request."""
     UNKNOWN = "unknown"
-    """Not decrypted. The readable message may follow under the same id."""
+    """Not decrypted or not available. The readable message may follow under the same id."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -155,6 +155,11 @@ class AddressChangedEvent(ChannelEvent):
     """The new address."""
     alternate: str
     """The previous address."""
+    user_id: str | None = None
+    """The new user id, if ``chat`` is a phone address."""
+    previous_user_id: str | None = None
+    """The previous user id, if ``alternate`` is a phone address."""
+    sent_at: datetime | None = None
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -24,6 +24,8 @@ _REFERRAL_FIELDS: Final = (
     "body",
     "ctwa_clid",
 )
+_UNAVAILABLE: Final = 131060
+"""Meta could not get the message. It happens on numbers that the Business app shares."""
 _MAX_CONTACTS: Final = 20
 _MAX_PHONES: Final = 5
 _MAX_QUANTITY: Final = 1_000_000
@@ -33,6 +35,9 @@ def read_content(message: dict[str, Any]) -> Content:
     """Read a member of ``messages``. What cannot be read is ``unsupported``."""
     kind = name(message.get("type")) or "unknown"
     value = message.get(kind)
+    codes = (number(dig(error, "code")) for error in as_list(message.get("errors")))
+    if kind in ("unsupported", "unknown") and _UNAVAILABLE in codes:
+        return ContentType.UNKNOWN, None, _origin(message)
     if kind in _MEDIA:
         found = _media(_MEDIA[kind], value)
     else:

@@ -96,6 +96,8 @@ class _Change:
         native_id = _id(message.get("id"))
         if message.get("group_id"):
             return self._ignored("group")
+        if message.get("type") == "system":  # it may have no sender
+            return self._system(message)
         if person is None or native_id is None:
             return self._ignored("unknown_address" if native_id else "unreadable")
         if person.chat == _address(dig(self.value, "metadata", "display_phone_number")):
@@ -103,8 +105,6 @@ class _Change:
         match message.get("type"):
             case "reaction" | "edit" | "revoke":
                 return self._message_change(message, native_id, person, own=own)
-            case "system":
-                return self._system(as_dict(message.get("system")), person)
             case "request_welcome":
                 return self._ignored("protocol")
         content_type, body, content = read_content(message)
@@ -147,13 +147,25 @@ class _Change:
             native_id=native_id, target_id=target, emoji=emoji, sent_at=sent_at, **common
         )
 
-    def _system(self, system: dict[str, Any], person: _Person) -> ChannelEvent:
-        new = _address(dig(system, "wa_id|new_wa_id"))
-        if new is None or new == person.chat:
-            new = of_user_id(system.get("user_id"))
-        if new is None or new in (person.chat, person.alternate):
+    def _system(self, message: dict[str, Any]) -> ChannelEvent:
+        """Read a change of number. Meta omits the numbers of a user who hides them."""
+        system, sender = as_dict(message.get("system")), message.get("from")
+        new = (_address(dig(system, "wa_id|new_wa_id")), of_user_id(system.get("user_id")))
+        old_user_id = system.get("previous_user_id") or message.get("from_user_id") or sender
+        current = [each for each in new if each]
+        previous = [
+            each for each in (_address(sender), of_user_id(old_user_id)) if each and each not in new
+        ]
+        if not current or not previous or system.get("type") == "customer_identity_changed":
             return self._ignored("protocol")
-        return AddressChangedEvent(session=self.session, chat=new, alternate=person.chat)
+        return AddressChangedEvent(
+            session=self.session,
+            chat=current[0],
+            user_id=next(iter(current[1:]), None),
+            alternate=previous[0],
+            previous_user_id=next(iter(previous[1:]), None),
+            sent_at=read_timestamp(message.get("timestamp")),
+        )
 
     def _status(self, status: dict[str, Any]) -> Iterator[ChannelEvent]:
         person = self._person(status.get("recipient_id"), status.get("recipient_user_id"))

@@ -133,7 +133,7 @@ def _row(option: Choice) -> dict[str, str]:
 
 def _recipient(chat: str) -> dict[str, str]:
     if phone := phone_of(chat):
-        return {"to": phone.removeprefix("+")}
+        return {"to": phone}  # without the plus sign, Meta may prepend the shop's country code
     if user_id := user_id_of(chat):
         return {"recipient": user_id}
     raise SendRefused("The customer has no phone number or user id", reason="undeliverable")

@@ -71,6 +71,24 @@ async def test_a_takeover_during_the_typing_is_seen_by_the_claim(desk: Desk) -> 
     assert await desk.states(send) == ["cancelled"]
 
 
+async def test_a_number_that_changes_during_the_typing_gets_nothing(desk: Desk) -> None:
+    send = await rows.a_send(desk.db, desk.conversation, kind="staff")
+    corrected, slept = "6281300000102@c.us", desk.sleep
+
+    async def staff_correct_the_number(seconds: float) -> None:
+        await slept(seconds)
+        await desk.db.execute("UPDATE conversations SET address = $1", corrected)
+
+    desk.sleep = staff_correct_the_number  # type: ignore[method-assign]
+    await desk.work()
+    await desk.db.jump(2)
+    await desk.work()
+
+    assert (desk.waha.texts(CUSTOMER), len(desk.waha.texts(corrected))) == ([], 1)
+    row = await desk.send(send)
+    assert (row["state"], row["claim_no"]) == ("sent", 1)
+
+
 async def test_what_was_already_said_keeps_its_messages_answered(desk: Desk) -> None:
     message = await rows.an_inbound(desk.db, desk.conversation)
     reply = new_id()

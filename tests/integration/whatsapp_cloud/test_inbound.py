@@ -41,11 +41,23 @@ async def test_a_user_without_a_number_is_answered_and_recognised_when_it_appear
     await shop.post(change(messages=[message("system", moved)]))
 
     assert [tuple(row) for row in await shop.db.fetch("SELECT name, phone FROM customers")] == [
-        ("Ani", f"+{PHONE}")
+        ("Ani", "+6281299990000")
     ]
     assert await shop.db.fetchval("SELECT array_agg(address) FROM conversations") == [
         "6281299990000@c.us"
     ]
+
+
+async def test_an_unavailable_message_is_asked_for_once_and_replaced_by_the_readable_one(shop):
+    lost = [message("unsupported", {}, errors=[{"code": 131060}]) for _ in range(2)]
+    [request] = await shop.chat(*lost)
+    assert "tidak sampai" in request.text
+    assert await stored(shop, "content_type") == ["unknown", "unknown"]
+    assert await shop.desk.count("turns") == 0
+
+    assert await shop.chat(text("halo", id=lost[0]["id"]))
+    assert await shop.desk.count("messages") == 2
+    assert (await shop.desk.answered())["halo"] == "ai"
 
 
 async def test_media_is_fetched_by_id_and_the_token_stays_on_the_configured_server(shop):

@@ -62,7 +62,7 @@ def test_whoever_writes_is_met_whatever_they_are_called(
     ]
 
 
-@pytest.mark.parametrize("address", ["", "628123", "@c.us", "628123@", "a b@lid", "x" * 121 + "@l"])
+@pytest.mark.parametrize("address", ["", "628123", "@c.us", "628123@", "a b@lid", "x" * 151 + "@l"])
 def test_what_is_no_whatsapp_address_is_not_learned(address: str) -> None:
     customer = a_customer()
 

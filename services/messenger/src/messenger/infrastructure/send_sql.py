@@ -71,7 +71,14 @@ SAVE_NATIVE_ID = text(
     """
 )
 
-CLAIM = text("SELECT outcome, claim FROM claim_send(:send)")
+CLAIM = text(
+    """
+    SELECT outcome, claim, (SELECT address FROM conversations
+                            WHERE tenant_id = :tenant AND id = :conversation FOR NO KEY UPDATE)
+    FROM claim_send(:send)
+    """
+)
+"""The locking clause makes the address the latest one, even if the claim waited for the lock."""
 
 END = text(
     """

@@ -95,7 +95,11 @@ class SqlSendRepository:
 
     async def claim(self, claim: Claim, send: OutgoingMessage) -> ClaimResult:
         async with Transaction(self.database, send.tenant_id) as tx:
-            [(outcome, number)] = await _CLAIM.fetch(tx.connection, {"send": send.id})
+            values = _key(send) | {"conversation": send.conversation_id}
+            [(outcome, number, address)] = await _CLAIM.fetch(tx.connection, values)
+            if outcome == ClaimOutcome.CLAIMED and address != send.chat:
+                # The number changed since the message was loaded: roll back and load it again.
+                return ClaimResult(ClaimOutcome.BLOCKED, None)
             result = ClaimResult(outcome, number)
             if result.outcome == ClaimOutcome.CLAIMED:
                 result = await enforce_window(tx.connection, send, result)

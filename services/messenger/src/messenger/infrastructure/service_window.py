@@ -11,19 +11,21 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from messenger.domain import ClaimResult, OutgoingMessage, SendState
+from shared.persistence.current_number import FROM_CURRENT_NUMBER
 
 WINDOW_CLOSED: Final = "window_closed"
 
 _CHECK = text(
-    """
+    f"""
     SELECT s.fallback, s.media->>'type' IS NOT DISTINCT FROM 'template' OR EXISTS (
         SELECT FROM messages m
         WHERE m.tenant_id = s.tenant_id AND m.conversation_id = s.conversation_id
-          AND m.direction = 'in' AND m.kind = 'message'
+          AND m.direction = 'in' AND m.kind = 'message' AND {FROM_CURRENT_NUMBER}
           AND m.received_at > s.claimed_at - CAST(:window AS interval)
           AND m.sent_at > s.claimed_at - CAST(:window AS interval)) AS is_allowed
-    FROM sends s WHERE s.tenant_id = :tenant AND s.id = :send
-    """
+    FROM sends s JOIN conversations c ON c.tenant_id = s.tenant_id AND c.id = s.conversation_id
+    WHERE s.tenant_id = :tenant AND s.id = :send
+    """  # noqa: S608 - constants
 )
 _USE_FALLBACK = text(
     """

@@ -66,6 +66,8 @@ class Conversation(Aggregate):
     customer_id: CustomerId
     address: str
     """The WhatsApp address that replies are sent to."""
+    redirected_at: datetime | None = None
+    """When staff last changed the number. Earlier messages may be another person's."""
     owner: Owner = Owner.AI
     owner_epoch: int = 1
     """Incremented on each owner change. A reply drafted under an older epoch is never sent."""

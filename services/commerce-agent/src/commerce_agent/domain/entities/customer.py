@@ -1,5 +1,6 @@
 """Customer entity: profile, WhatsApp addresses and messaging preferences."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -28,6 +29,16 @@ class CustomerNotFound(NotFound):
 class AddressTaken(Conflict):
     code = "address_taken"
     message = "This WhatsApp address belongs to another customer."
+
+
+class PhoneTaken(Conflict):
+    code = "phone_taken"
+    message = "Another customer has this number. Search for it to open their profile."
+
+
+class PhoneRequired(Conflict):
+    code = "phone_required"
+    message = "This customer's chats use this number. You can correct it, but not remove it."
 
 
 class SameCustomer(Invalid):
@@ -201,6 +212,20 @@ class Customer(Aggregate):
         if address not in self.addresses:
             self.addresses = (*self.addresses, address)
 
+    def remove_addresses(self, addresses: Collection[str]) -> None:
+        """Give up WhatsApp addresses. A later message from one of them is a new customer's."""
+        self.addresses = tuple(each for each in self.addresses if each not in addresses)
+
+    def follow_number(self, phone: Phone | None, *, at: datetime) -> None:
+        """Take the number that WhatsApp reports for the customer, or ``None`` if it is hidden."""
+        if phone != self.phone:
+            self.phone = phone
+            self._record(
+                CustomerUpdated(
+                    tenant_id=self.tenant_id, occurred_at=at, customer_id=self.id, fields=("phone",)
+                )
+            )
+
     def opt_out(self, *, at: datetime) -> None:
         """Opt out of unsolicited messages, which also ends marketing consent. Idempotent."""
         if self.marketing_consent is not None:
@@ -240,6 +265,11 @@ class Customer(Aggregate):
         """End marketing consent. Order notifications continue."""
         self.marketing_withdrawn_at = max(at, self.marketing_withdrawn_at or at)
         if self.marketing_consent is not None:
+            self._set_marketing_consent(None, at)
+
+    def discard_chat_consent(self, *, at: datetime) -> None:
+        """End consent that was given in the chat, because another person may have written it."""
+        if self.marketing_consent and self.marketing_consent.source is ConsentSource.CHAT:
             self._set_marketing_consent(None, at)
 
     def refused_marketing_after(self, moment: datetime) -> bool:
@@ -288,4 +318,4 @@ def _note(text: str) -> str:
 
 def _is_whatsapp_address(text: str) -> bool:
     name, at, server = text.partition("@")
-    return bool(name and at and server) and len(text) <= 120 and text.isascii() and " " not in text
+    return bool(name and at and server) and len(text) <= 150 and text.isascii() and " " not in text

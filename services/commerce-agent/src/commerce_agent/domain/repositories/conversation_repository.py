@@ -1,6 +1,6 @@
 """Repository interface for conversations and worker leases."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Protocol
@@ -61,6 +61,10 @@ class ConversationRepository(Protocol):
 
     async def find_by_order(self, order_id: OrderId) -> Conversation | None:
         """Lock and return the conversation in which the order's customer last wrote."""
+        ...
+
+    async def of_customers(self, customer_ids: Sequence[CustomerId]) -> list[Conversation]:
+        """Lock and return their conversations. Raises `ConversationNotFound` for a hidden one."""
         ...
 
     async def follow_orders(self, customer_id: CustomerId) -> list[ConversationId]:

@@ -5,9 +5,10 @@ linked only on WhatsApp's evidence: the engine's alternate field or its hidden i
 """
 
 from collections.abc import Iterable
+from contextlib import suppress
 
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.value_objects.phone import Phone
+from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
 
 PHONE_SUFFIX = "@c.us"
 HIDDEN_SUFFIX = "@lid"
@@ -22,6 +23,35 @@ def addresses_of(chat: str, alternate: str | None) -> tuple[str, ...]:
 def phone_address(phone: Phone) -> str:
     """Return the WhatsApp address of a phone number."""
     return f"{phone.removeprefix('+')}{PHONE_SUFFIX}"
+
+
+def phone_addresses(addresses: Iterable[str]) -> list[str]:
+    """Return the addresses that show a phone number."""
+    return [address for address in addresses if address.endswith(PHONE_SUFFIX)]
+
+
+def first_phone(addresses: Iterable[str]) -> Phone | None:
+    """Return the number of the first phone address."""
+    for address in phone_addresses(addresses):
+        with suppress(BadPhone):  # WhatsApp accepts numbers outside the numbering plans
+            return parse_phone(f"+{address.removesuffix(PHONE_SUFFIX)}")
+    return None
+
+
+def former_addresses(known: Iterable[Customer], addresses: tuple[str, ...]) -> list[str]:
+    """Return the addresses that a sender has left, if a known hidden one comes with a new number.
+
+    ``known`` are the customers who have one of the sender's ``addresses``.
+    """
+    numbers = set(phone_addresses(addresses))
+    return [
+        address
+        for customer in known
+        if numbers and numbers.isdisjoint(customer.addresses)
+        if phone_addresses(customer.addresses)
+        for address in customer.addresses
+        if address not in addresses
+    ]
 
 
 def needs_look_up(chat: str, alternate: str | None) -> bool:

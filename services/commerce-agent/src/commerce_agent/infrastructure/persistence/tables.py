@@ -122,6 +122,7 @@ conversations = Table(
     timestamp_column("next_at"),
     Column("attention", ARRAY(Text)),
     timestamp_column("attended_at"),
+    timestamp_column("redirected_at"),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
     ForeignKeyConstraint(["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"]),

@@ -6,6 +6,7 @@ from fastapi import Form, Query, Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Right, Scope
@@ -96,7 +97,7 @@ async def edit_customer_dialog(view: CurrentView, customer_id: CustomerId) -> Re
 async def save_customer(
     view: CurrentView, customer_id: CustomerId, form: Annotated[CustomerForm, Form()]
 ) -> Response:
-    with errors_on("phone", BadPhone):
+    with errors_on("phone", BadPhone, PhoneTaken, PhoneRequired):
         await _writer(view).update(
             view.tenant_id,
             customer_id,

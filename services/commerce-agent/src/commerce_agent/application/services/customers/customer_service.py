@@ -5,6 +5,7 @@ from dataclasses import dataclass
 import orjson
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
+from commerce_agent.application.services.customers.number_changes import apply_edited_phone
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer, SameCustomer
 from commerce_agent.domain.services.optimistic_lock import expect_version
@@ -72,17 +73,21 @@ class CustomerService:
     ) -> Customer:
         """Update a customer. ``None`` leaves a field unchanged; an empty string clears it.
 
+        The customer's chats move to a new ``phone``.
+
         Raises:
-            CustomerNotFound, VersionConflict, BadPhone, BadText, UnknownLanguage: nothing is
-                changed.
+            CustomerNotFound, VersionConflict, BadPhone, PhoneTaken, PhoneRequired, BadText,
+                UnknownLanguage: nothing is changed.
         """
         async with self.uow(tenant_id) as uow:
             customer = await uow.customers.get(customer_id)
             expect_version(customer.version, expected_version)
             at = self.now()
-            customer.change_profile(
+            changed = customer.change_profile(
                 name=name, phone=phone, address=address, language=language, note=note, at=at
             )
+            if "phone" in changed:
+                await apply_edited_phone(uow, customer)
             if opted_out is not None:
                 customer.opt_out(at=at) if opted_out else customer.opt_in(at=at)
             if blocked is not None:

@@ -1,10 +1,10 @@
 """Resolves WhatsApp addresses to a customer."""
 
 from commerce_agent.application.ports.inbound.intake import IncomingChat
+from commerce_agent.application.services.customers.number_changes import follow_account
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.services.alias_rules import PHONE_SUFFIX
-from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
+from commerce_agent.domain.services.alias_rules import first_phone, former_addresses
 from shared.kernel.ids import TenantId
 
 
@@ -19,11 +19,12 @@ async def find_or_create_customer(
     """Find or create the customer with these WhatsApp addresses, which belong to one person.
 
     Unknown addresses are added to the customer. If the addresses match several customers, these are
-    merged into the oldest. ``push_name`` names a customer who has no name yet. Changes are flushed,
-    so that other rows can reference the customer. ``chat`` saves reading what it already has.
+    merged into the oldest. A known hidden address with a new number is a change of number.
+    ``push_name`` names a customer who has no name yet. Changes are flushed, so that other rows can
+    reference the customer. ``chat`` saves reading what it already has.
     """
     known = chat.customers if chat else await uow.customers.find_by_addresses(addresses)
-    phone = None if known and known[0].phone else _phone(addresses)
+    phone = None if known and known[0].phone else first_phone(addresses)
     if not known and phone is not None:
         # Staff may have added the customer by phone number only.
         by_number = await uow.customers.find_by_phone(phone)
@@ -38,23 +39,16 @@ async def find_or_create_customer(
         )
         uow.customers.add(customer)
     else:
+        former = former_addresses(known, addresses)
         customer, *others = known
         for other in others:
             await uow.merge_customers(customer, other)
         for address in addresses:
             customer.add_address(address)
         customer.phone = customer.phone or phone
+        if former:
+            await follow_account(uow, customer, former=former, current=addresses)
         if push_name and customer.name is None:
             customer.introduce(push_name, at=await uow.now())
     await uow.flush()
     return customer
-
-
-def _phone(addresses: tuple[str, ...]) -> Phone | None:
-    for address in addresses:
-        if address.endswith(PHONE_SUFFIX):
-            try:
-                return parse_phone(f"+{address.removesuffix(PHONE_SUFFIX)}")
-            except BadPhone:
-                return None  # WhatsApp accepts numbers outside the numbering plans
-    return None

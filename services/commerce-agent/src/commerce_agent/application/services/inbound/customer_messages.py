@@ -25,6 +25,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
 )
 from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
+from commerce_agent.application.services.inbound.unreadable_messages import ask_to_resend
 from commerce_agent.application.tasks.attachments import schedule_download
 from commerce_agent.application.tasks.turns import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -32,7 +33,7 @@ from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.events.conversation_events import MessageReceived
-from commerce_agent.domain.services.alias_rules import reply_address
+from commerce_agent.domain.services.alias_rules import former_addresses, reply_address
 from commerce_agent.domain.services.auto_replies import ChatLine
 from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.turn_rules import BufferRule, is_recovered
@@ -103,9 +104,10 @@ class CustomerMessageIngestor:
         addresses: tuple[str, ...],
     ) -> IngestResult:
         """Handle a known message id: a duplicate, a message decrypted late, or a forged id."""
-        if len(addresses) > 1:  # this delivery may reveal that two addresses are one person's
-            await find_or_create_customer(uow, channel.tenant_id, addresses)
         senders = await uow.customers.find_by_addresses(addresses)
+        # It may reveal that two addresses are one person's, but not bring back a former number.
+        if senders and len(addresses) > 1 and not former_addresses(senders, addresses):
+            senders = (await find_or_create_customer(uow, channel.tenant_id, addresses),)
         known = await uow.messages.find(channel.id, event.native_id, direction="in")
         if known is None:  # erased with its customer just now
             return ignored("duplicate")
@@ -197,6 +199,8 @@ class CustomerMessageIngestor:
         elif not is_revoked and (reason := await _attention_for(uow, incoming, message)):
             conversation.mark_unread(now=now)
             conversation.need_attention(reason, at=now)
+            if message.answered_how is not MessageResolution.RECOVERED:
+                await ask_to_resend(uow, incoming.channel, conversation, customer, at=now)
 
 
 async def _new_message(

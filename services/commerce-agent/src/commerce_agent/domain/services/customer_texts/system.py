@@ -40,6 +40,10 @@ _PLEASE_TYPE: Final = {
     "id": "Maaf, Kak, pesan suaranya tidak bisa saya dengarkan. Boleh diketik saja? 🙏",
     "en": "Sorry, I couldn't listen to your voice message. Could you type it instead? 🙏",
 }
+_PLEASE_RESEND: Final = {
+    "id": "Maaf, Kak, isi pesannya tidak sampai ke kami. Boleh dikirim ulang? 🙏",
+    "en": "Sorry, your message did not reach us. Could you send it again? 🙏",
+}
 DEFAULT_LANGUAGE: Final = "id"
 
 
@@ -60,6 +64,11 @@ def please_wait_line(language: str) -> str:
 def please_type_line(language: str) -> str:
     """Return the answer to a voice note that has no transcript."""
     return _PLEASE_TYPE[language_of(language, None)]
+
+
+def please_resend_line(language: str) -> str:
+    """Return the reply to a message whose content did not arrive."""
+    return _PLEASE_RESEND[language]
 
 
 def hand_over_line(language: str, hours: str = "") -> str:

@@ -7,6 +7,7 @@ from commerce_agent.domain.services.broadcasts.limits import Reach
 from commerce_agent.domain.value_objects.audience import Audience
 from shared.channels.capabilities import kinds_with
 from shared.kernel.ids import ChannelId
+from shared.persistence.current_number import FROM_CURRENT_NUMBER
 
 HAS_CONSENT: Final = "(k.marketing_consent_at IS NOT NULL AND NOT k.opted_out AND NOT k.blocked)"
 IS_PAID: Final = "o.status IN ('paid', 'processing', 'shipped', 'delivered') AND NOT o.is_test"
@@ -24,6 +25,7 @@ def _wrote(*, within: str | None = None, on_channel: bool = False) -> str:
     return f"""EXISTS (
         SELECT FROM {_CHATS} {"AND c.channel_id = :channel" if on_channel else ""} AND EXISTS (
             SELECT FROM messages m WHERE m.tenant_id = :tenant AND m.conversation_id = c.id
+              {f"AND {FROM_CURRENT_NUMBER}" if on_channel else ""}
               AND m.direction = 'in' AND m.kind = 'message' {recently if within else ""}))
     """  # noqa: S608 - constants
 

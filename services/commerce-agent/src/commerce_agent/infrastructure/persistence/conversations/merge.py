@@ -190,6 +190,7 @@ async def merge_conversations(
     kept.attended_at = max(filter(None, (kept.attended_at, gone.attended_at)), default=None)
     if gone.status is ConversationStatus.OPEN and (gone.waiting_since or gone.attention):
         kept.move(ConversationStatus.OPEN, actor=PLATFORM, at=await database_now(connection))
+    kept.redirected_at = max(filter(None, (kept.redirected_at, gone.redirected_at)), default=None)
     if gone.last_message_at is not None:
         kept.see(gone.last_message_at)
     await _remove(connection, tenant_id, kept, gone)

@@ -29,6 +29,7 @@ from commerce_agent.infrastructure.persistence.tables import (
     messages,
 )
 from shared.kernel.ids import ChannelId, ConversationId, InboxId, TenantId, new_id
+from shared.persistence.current_number import FROM_CURRENT_NUMBER
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.tables import sends
 
@@ -100,6 +101,16 @@ _MARK_ANSWERED = Prepared(
     """
 )
 """Needs the conversation's lock, which every writer of these messages takes."""
+_LAST_WRITTEN = text(
+    f"""
+    SELECT max(m.sent_at) FROM messages m, conversations c
+    WHERE c.tenant_id = :tenant AND c.id = :conversation
+      AND m.tenant_id = :tenant AND m.conversation_id = :conversation
+      AND m.direction = 'in' AND m.kind = 'message' AND {FROM_CURRENT_NUMBER}
+      AND m.received_at > platform_now() - CAST(:within AS interval)
+      AND m.sent_at > platform_now() - CAST(:within AS interval)
+    """  # noqa: S608 - constants
+)
 
 
 class SqlMessageStore:
@@ -274,16 +285,8 @@ class SqlMessageStore:
     async def last_customer_message_at(
         self, conversation_id: ConversationId, *, within: timedelta
     ) -> datetime | None:
-        since = func.platform_now() - within
-        moment: datetime | None = await self._connection.scalar(
-            select(func.max(messages.c.sent_at)).where(
-                *self._of(conversation_id),
-                messages.c.direction == "in",
-                messages.c.kind == "message",
-                messages.c.received_at > since,
-                messages.c.sent_at > since,
-            )
-        )
+        values = {"tenant": self._tenant_id, "conversation": conversation_id, "within": within}
+        moment: datetime | None = await self._connection.scalar(_LAST_WRITTEN, values)
         return moment
 
     async def edit(self, message_id: MessageId, body: str | None, *, at: datetime) -> None:

@@ -404,6 +404,7 @@ def _conversation(row: Mapping[Any, Any]) -> Conversation:
         channel_id=row["channel_id"],
         customer_id=row["customer_id"],
         address=row["address"],
+        redirected_at=row["redirected_at"],
         owner=Owner(row["owner"]),
         owner_epoch=row["owner_epoch"],
         owner_reason=row["owner_reason"],
@@ -438,6 +439,7 @@ def _columns(conversation: Conversation) -> dict[str, Any]:
     return {
         "customer_id": conversation.customer_id,
         "address": conversation.address,
+        "redirected_at": conversation.redirected_at,
         "owner": conversation.owner.value,
         "owner_epoch": conversation.owner_epoch,
         "owner_reason": conversation.owner_reason,

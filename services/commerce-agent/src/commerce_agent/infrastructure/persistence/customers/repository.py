@@ -71,6 +71,10 @@ _CLAIM_ADDRESS = Prepared(
     WHERE a.customer_id = excluded.customer_id RETURNING address
     """
 )
+_RELEASE_ADDRESSES = Prepared(
+    "DELETE FROM customer_aliases WHERE tenant_id = :tenant AND customer_id = :customer"
+    " AND address = ANY(CAST(:addresses AS text[]))"
+)
 _LOCK_CUSTOMER = text(
     "SELECT FROM customers WHERE tenant_id = :tenant AND id = :customer FOR NO KEY UPDATE"
 )
@@ -156,7 +160,7 @@ class SqlCustomerRepository:
         for customer in self._identity_map.new():
             key = {"tenant": self._tenant_id, "id": customer.id, "version": customer.version}
             await _INSERT.fetch(self._connection, key | _to_row(customer))
-            await self._insert_addresses(customer, known=())
+            await self._save_addresses(customer, known=())
         for customer, changes, before in self._identity_map.changed():
             await write_changes(
                 self._connection,
@@ -166,7 +170,7 @@ class SqlCustomerRepository:
                 changes=_columns(changes),
             )
             if "addresses" in changes:
-                await self._insert_addresses(customer, known=before["addresses"])
+                await self._save_addresses(customer, known=before["addresses"])
         return self._identity_map.settle()
 
     async def _select(self, which: Any) -> Sequence[Customer]:
@@ -178,12 +182,14 @@ class SqlCustomerRepository:
         rows = (await self._connection.execute(query)).mappings()
         return [self.track(row) for row in rows]
 
-    async def _insert_addresses(self, customer: Customer, *, known: Sequence[str]) -> None:
+    async def _save_addresses(self, customer: Customer, *, known: Sequence[str]) -> None:
+        key = {"tenant": self._tenant_id, "customer": customer.id}
+        if former := [address for address in known if address not in customer.addresses]:
+            await _RELEASE_ADDRESSES.fetch(self._connection, key | {"addresses": former})
         for address in customer.addresses:
             if address in known:
                 continue
-            values = {"tenant": self._tenant_id, "address": address, "customer": customer.id}
-            if not await _CLAIM_ADDRESS.fetch(self._connection, values):
+            if not await _CLAIM_ADDRESS.fetch(self._connection, key | {"address": address}):
                 raise AddressTaken
 
 

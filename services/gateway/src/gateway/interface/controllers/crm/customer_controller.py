@@ -130,7 +130,11 @@ async def update_customer(
     expected: Annotated[int | None, Depends(expected_version)],
     response: Response,
 ) -> CustomerRow:
-    """Update a customer's profile. Returns 422 `bad_phone` for an invalid number."""
+    """Update a customer's profile. The customer's chats move to a new `phone`.
+
+    Returns 422 `bad_phone` for an invalid number, 409 `phone_taken` for another customer's, and 409
+    `phone_required` if a number that chats use is removed.
+    """
     customer = await customers.update(
         tenant, customer_id, **body.changes(), expected_version=expected
     )

@@ -1,0 +1,68 @@
+"""Changes of a customer's number. Callers commit.
+
+The messenger reads a conversation's address when it sends, so queued and resent messages follow.
+"""
+
+from collections.abc import Sequence
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer, PhoneRequired, PhoneTaken
+from commerce_agent.domain.services.alias_rules import first_phone, phone_address, phone_addresses
+
+
+async def apply_edited_phone(uow: UnitOfWork, customer: Customer) -> None:
+    """Move a customer's chats to the number that staff just entered.
+
+    The former number may be a stranger's, so its hidden addresses, its 24-hour window and the
+    consent that it gave do not carry over. A chat whose number was never known stays as it is.
+
+    Raises:
+        PhoneTaken: another customer has the number.
+        PhoneRequired: the number was removed, but chats use it.
+    """
+    # An earlier release could give a customer another's number: then only their chats have it.
+    chats = () if customer.addresses else await uow.conversations.of_customers([customer.id])
+    numbers = phone_addresses(customer.addresses or [chat.address for chat in chats])
+    if customer.phone is None:
+        if numbers:
+            raise PhoneRequired
+        return
+    address = phone_address(customer.phone)
+    if address not in numbers:
+        owners = await uow.customers.find_by_addresses((address, *customer.addresses))
+        for owner in (*owners, await uow.customers.find_by_phone(customer.phone)):
+            if owner is not None and owner.id != customer.id:
+                raise PhoneTaken(customer_id=str(owner.id))
+    if numbers in ([], [address]):
+        return
+    now = await uow.now()
+    customer.discard_chat_consent(at=now)
+    customer.add_address(address)
+    former = [each for each in customer.addresses if each != address]
+    for conversation in await _leave(uow, customer, former, to=address):
+        conversation.redirected_at = now
+
+
+async def follow_account(
+    uow: UnitOfWork, customer: Customer, *, former: Sequence[str], current: Sequence[str]
+) -> None:
+    """Move a customer whose account WhatsApp reports at new addresses, which they already have."""
+    remaining = [each for each in (*current, *customer.addresses) if each not in former]
+    numbers = phone_addresses(remaining)
+    if phone_addresses((*former, *current)):
+        customer.follow_number(first_phone(numbers[:1]), at=await uow.now())
+    await _leave(uow, customer, former, to=(numbers or remaining)[0])
+
+
+async def _leave(
+    uow: UnitOfWork, customer: Customer, former: Sequence[str], *, to: str
+) -> list[Conversation]:
+    """Remove addresses from a customer, and return the conversations that had to move."""
+    await uow.customers.find_by_addresses(former)  # waits for a message that is being stored
+    customer.remove_addresses(former)
+    conversations = await uow.conversations.of_customers([customer.id])
+    moved = [each for each in conversations if each.address not in customer.addresses]
+    for conversation in moved:
+        conversation.address = to
+    return moved
