@@ -6,7 +6,7 @@ from shared.channels.attention import AWAITED_SEND_SQL
 RULES = (
     Rule(
         name="message-twice",
-        promise="A WhatsApp message id is unique per channel, direction and kind. An inbox row"
+        promise="A WhatsApp message id is unique per channel, direction and kind. A WAHA event"
         " creates at most one message.",
         query="""
             SELECT tenant_id, array_agg('message:' || id ORDER BY id) AS ids,
@@ -18,6 +18,7 @@ RULES = (
                    'one inbox row made ' || count(*) || ' messages'
             FROM messages
             WHERE tenant_id = ANY(:tenants) AND inbox_id IS NOT NULL
+              AND channel_id NOT IN (SELECT id FROM channels WHERE kind = 'whatsapp_cloud')
             GROUP BY tenant_id, inbox_id HAVING count(*) > 1
             """,
     ),
