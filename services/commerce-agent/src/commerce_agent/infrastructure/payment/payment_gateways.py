@@ -13,6 +13,7 @@ from commerce_agent.application.services.payments.payment_account_service import
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.infrastructure.payment.default_gateway import PaymentClient, with_defaults
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.sandbox_client import SandboxClient
@@ -49,10 +50,11 @@ class PaymentProviders:
         return self.base_url + webhook_path(account.provider, account.tenant_id, account.account_id)
 
     def connect(self, account: AccountKeys) -> PaymentGateway:
-        """Create a client with this account's keys.
+        """Create a client with this account's keys."""
+        return with_defaults(self._client(account), is_production=account.is_production)
 
-        Add a case here for a new provider. The type checker reports a missing one.
-        """
+    def _client(self, account: AccountKeys) -> PaymentClient:
+        """Add a case here for a new provider. The type checker reports a missing one."""
         match account.provider:
             case PaymentProvider.MIDTRANS:
                 return MidtransClient(

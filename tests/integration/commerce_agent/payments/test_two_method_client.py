@@ -1,0 +1,96 @@
+"""A client with only ``create_transaction`` and ``check_transaction_status`` takes payments."""
+
+from dataclasses import dataclass, field
+
+import pytest
+import pytest_asyncio
+
+from commerce_agent.application.ports.payments.gateway import (
+    ProviderRefused,
+    ProviderUnavailable,
+    Transaction,
+    TransactionState,
+    TransactionStatus,
+)
+from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders
+from tests.integration.commerce_agent.payments.wired import wire
+from tests.support.fake_midtrans import FakeMidtrans
+
+
+@dataclass
+class NewPaymentClient:
+    amounts: dict = field(default_factory=dict)
+    paid: set = field(default_factory=set)
+    is_down: bool = False
+
+    async def create_transaction(self, page):
+        if self.is_down:
+            raise ConnectionRefusedError
+        self.amounts[page.reference] = page.amount
+        return Transaction(url=f"https://pay.test/{page.reference}")
+
+    async def check_transaction_status(self, reference):
+        state = TransactionState.PAID if reference in self.paid else TransactionState.PENDING
+        amount = self.amounts.get(reference)
+        return TransactionStatus(reference=reference, state=state, amount=amount, raw={})
+
+
+@pytest.fixture
+def client(monkeypatch):
+    client = NewPaymentClient()
+    monkeypatch.setattr(PaymentProviders, "_client", lambda *_: client)
+    return client
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shop(till, client):
+    async with wire(till, FakeMidtrans()) as wired:
+        yield wired
+
+
+async def notify(shop, body):
+    gateway = await shop.till.gateways.open(shop.till.tenant_id, shop.till.account.id)
+    assert not gateway.is_genuine({}, b"\xff{}")
+    assert gateway.is_genuine({}, body.encode())
+    await shop.receive(({}, body.encode()))
+
+
+async def test_a_webhook_pays_the_order_only_if_the_status_agrees(shop, client):
+    till = shop.till
+    order, payment = await till.started()
+    assert payment.url == f"https://pay.test/{payment.reference}"
+
+    await notify(shop, f'{{"invoice": {{"ref": "{payment.reference}"}}, "status": "paid"}}')
+    assert await till.standing(order) == ("confirmed", 10, 2)
+
+    client.paid.add(payment.reference)
+    await notify(shop, f"status=paid&ref={payment.reference}")
+    assert (await till.standing(order), await till.tickets()) == (("paid", 8, 0), [])
+
+    with pytest.raises(ProviderRefused):
+        await till.payments.refund(till.tenant_id, payment.id, actor="Ani")
+    assert await till.tickets() == ["refund_refused"]
+
+
+async def test_a_cancelled_order_frees_its_stock_and_later_money_gets_a_ticket(shop, client):
+    till = shop.till
+    order, payment = await till.started()
+
+    await till.orders.cancel(till.tenant_id, order.id, actor="Ani")
+    assert await till.standing(order) == ("cancelled", 10, 0)
+
+    client.paid.add(payment.reference)
+    await notify(shop, payment.reference)
+    assert await till.tickets() == ["paid_after_cancellation"]
+
+
+async def test_an_unpaid_order_expires_on_time(shop):
+    order, _ = await shop.till.started()
+    await shop.wait(minutes=61)
+    assert (await shop.till.standing(order), await shop.till.tickets()) == (("expired", 10, 0), [])
+
+
+async def test_a_network_error_is_an_outage(shop, client):
+    client.is_down = True
+    with pytest.raises(ProviderUnavailable):
+        await shop.till.started()
