@@ -141,6 +141,7 @@ class FakeXenditPayments(FakeXendit):
             country=(body["country"], body["currency"]) == ("ID", "IDR"),
             channel_code=body["channel_code"] in _CHANNELS,
             request_amount=not is_qris or body["request_amount"] <= _MAX_QRIS_AMOUNT,
+            expires_at=not (is_qris and "expires_at" in body["channel_properties"]),
             display_name=is_qris or re.fullmatch("[A-Za-z ]{3,}", name or ""),
         )
         if body["channel_code"].partition("_")[0].lower() in self.banks_down:
@@ -166,7 +167,7 @@ class FakeXenditPayments(FakeXendit):
         if request["status"] != "SUCCEEDED":
             raise Refusal(400, {"error_code": "INELIGIBLE_TRANSACTION", "message": "not paid"})
         if request["channel_code"] != "QRIS":
-            raise Refusal(400, {"error_code": "REFUND_NOT_SUPPORTED", "message": "this channel"})
+            raise Refusal(403, {"error_code": "REFUND_NOT_SUPPORTED", "message": "this channel"})
         return _reference(request)
 
     def _send_back(self, refund: Json) -> None:

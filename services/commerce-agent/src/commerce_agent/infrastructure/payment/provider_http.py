@@ -60,8 +60,11 @@ class ProviderHttp:
         key: str,
         json: object = None,
         headers: Mapping[str, str] | None = None,
+        returns_403: bool = False,
     ) -> ProviderResponse:
         """Make one request, using Basic auth with ``key`` as the user and no password.
+
+        ``returns_403`` is for a provider whose 403 says in its body whether the key is the cause.
 
         Raises:
             ProviderUnavailable: a timeout, an outage or a rate limit.
@@ -78,7 +81,8 @@ class ProviderHttp:
                 status, response_headers, content = await self._exchange(request)
         except (TimeoutError, httpx2.HTTPError) as error:
             raise ProviderUnavailable from error
-        raise_for_provider_status(status, response_headers)
+        if not (returns_403 and status == 403 and content[:1] == b"{"):
+            raise_for_provider_status(status, response_headers)
         try:
             # wrap a top-level list, the only other JSON type that providers return
             body = read_object(b'{"list":%b}' % content if content[:1] == b"[" else content)

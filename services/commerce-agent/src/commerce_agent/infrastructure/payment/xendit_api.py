@@ -5,10 +5,13 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Final
 
+from commerce_agent.application.ports.payments.gateway import AccountRefused
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp, ProviderResponse
 from commerce_agent.infrastructure.payment.wire import read_text
 
 SERVER: Final = "https://api.xendit.co"
+_KEY_ERRORS: Final = ("", "REQUEST_FORBIDDEN_ERROR", "ACCESS_SUSPENDED", "INVALID_API_KEY")
+"""The 403s that concern the key. Others, such as ``REFUND_NOT_SUPPORTED``, reject one request."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,7 +32,12 @@ class XenditApi:
     ) -> ProviderResponse:
         """Make one request. Raises `ProviderUnavailable`, `AccountRefused`."""
         url = self.server + path
-        return await self.http.ask(method, url, key=self.key, json=json, headers=headers)
+        response = await self.http.ask(
+            method, url, key=self.key, json=json, headers=headers, returns_403=True
+        )
+        if response.status == 403 and read_text(response.body, "error_code") in _KEY_ERRORS:
+            raise AccountRefused(status=403)
+        return response
 
 
 def listed_objects(response: ProviderResponse) -> Iterable[dict[str, Any]]:

@@ -1,7 +1,7 @@
 """Xendit client for its current API: payment sessions for links, payment requests for codes."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 from urllib.parse import quote
 
@@ -85,7 +85,9 @@ class XenditPaymentsClient:
         if self.uses_invoices or page.amount.currency not in COUNTRIES:
             return await self.invoices.create_transaction(page)
         response = await self._api.request("POST", "/sessions", json=session_body(page))
-        if response.status == 404:  # sessions are not available to this account
+        # Sessions have an undocumented maximum lifetime; an invoice may last a year.
+        is_too_long = response.status == 400 and "expir" in error_reason(response).lower()
+        if is_too_long or response.status == 404:  # 404: this account has no sessions
             return await self.invoices.create_transaction(page)
         if response.status >= 400:
             raise ProviderRefused(reason=error_reason(response))
@@ -140,13 +142,21 @@ class XenditPaymentsClient:
         if self._is_invoice(provider_id):
             return await self.invoices.expire(reference, provider_id)
         session, request = await self._load(provider_id or _NO_SESSION)
-        # Either call fails if the customer has just paid; the status will show it.
+        responses = []
         if _state(session) is TransactionState.PENDING:
-            await self._api.request("POST", f"/sessions/{quote(provider_id)}/cancel")
+            path = f"/sessions/{quote(provider_id)}/cancel"
+            responses.append(await self._api.request("POST", path))
         if _state(request) is TransactionState.PENDING:
             path = f"{_REQUESTS}/{quote(read_id(request, 'payment_request_id'))}/cancel"
-            await self._api.request("POST", path, headers=_VERSION)
-        return await self.check_transaction_status(reference, provider_id)
+            responses.append(await self._api.request("POST", path, headers=_VERSION))
+        status = await self.check_transaction_status(reference, provider_id)
+        # Either call also fails if the customer has just paid, which the status shows.
+        errors = [error_reason(each) for each in responses if each.status >= 400]
+        if errors and status.state is TransactionState.PENDING:
+            return replace(
+                status, unreadable=f"It can still be paid. Cancelling failed: {errors[0]}"
+            )
+        return status
 
     async def refund(
         self, reference: str, amount: Money, *, key: str, reason: str, provider_id: str = ""

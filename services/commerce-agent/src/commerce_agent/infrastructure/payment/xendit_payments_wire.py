@@ -52,8 +52,9 @@ def payment_request_body(page: PaymentPage, method: PaymentMethod) -> dict[str, 
     """Build the request for a QRIS code or a virtual account."""
     if page.amount.currency != "IDR":
         raise ProviderRefused("QRIS and virtual accounts take rupiah only", reason="currency")
-    properties = {"expires_at": _time(page.closes_at)}
+    properties = {}  # a QRIS code takes no expiry: it lasts 48 hours unless it is cancelled
     if method.bank:
+        properties["expires_at"] = _time(page.closes_at)
         # Banks show this name to the payer, and accept only letters and spaces.
         name = " ".join(re.findall("[A-Za-z]+", page.customer_name))[:20].strip()
         properties["display_name"] = name if len(name) >= 3 else "Pelanggan"
