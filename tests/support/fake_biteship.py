@@ -37,6 +37,8 @@ class FakeBiteship(FakeServer):
         self.has_balance = True
         self.unserved = set()
         """Postal codes to which no courier goes."""
+        self.without_cod = set()
+        """Couriers that collect no cash. The others charge 4% of it."""
         self.parcels = {}
         """Status, time and note of each event, oldest first, by courier and waybill."""
 
@@ -75,6 +77,7 @@ class FakeBiteship(FakeServer):
         if not all(_is_positive(body[end]) and len(str(body[end])) == 5 for end in ends):
             raise _refusal(40001001, "Failed due to invalid or not available postal code.")
         kilograms = math.ceil(sum(item["weight"] * item["quantity"] for item in items) / 1000)
+        cod_fee = body.get("destination_cash_on_delivery", 0) * 4 // 100
         pricing = [
             {
                 "company": courier,
@@ -89,7 +92,9 @@ class FakeBiteship(FakeServer):
                 "service_type": "standard",
                 "shipping_type": "parcel",
                 "shipping_fee": price * kilograms,
-                "price": price * kilograms,
+                "available_for_cash_on_delivery": courier not in self.without_cod,
+                "cash_on_delivery_fee": (fee := 0 if courier in self.without_cod else cod_fee),
+                "price": price * kilograms + fee,
                 "type": code,
             }
             for courier in body["couriers"].split(",")

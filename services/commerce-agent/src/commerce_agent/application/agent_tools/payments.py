@@ -156,7 +156,8 @@ class PaymentTools:
             is_outage=is_outage,
             effect=context.effect(),
         )
-        offer = PaymentOffer(settings=context.payment_settings, alternatives=tuple(methods))
+        settings = context.payment_settings.with_courier_fee(order.delivery)
+        offer = PaymentOffer(settings=settings, alternatives=tuple(methods))
         text = fallback_text(order, offer, context.language, is_outage=is_outage)
         block = Block(name=f"payment {order.number}", text=text)
         data: dict[str, object] = {"error": {"code": error.code, "message": _FALLBACK_NOTE}}

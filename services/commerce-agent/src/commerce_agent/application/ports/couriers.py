@@ -35,6 +35,8 @@ class Parcel:
     grams: int
     value: int
     """In rupiah."""
+    may_be_cod: bool = False
+    """Asks for each service's fee for collecting cash too."""
 
 
 class CourierGateway(Protocol):

@@ -29,6 +29,7 @@ class Obstacle(StrEnum):
     OVER_LIMIT = "over_cod_limit"
     OUTSIDE_AREA = "outside_cod_area"
     UNCLEAR_ADDRESS = "address_lacks_city_or_district"
+    COURIER_TAKES_NO_CASH = "courier_service_collects_no_cash"
 
 
 @dataclass(frozen=True, slots=True)
@@ -125,6 +126,8 @@ def _obstacle(
 def _cod_obstacle(rule: CodRule, delivery: Delivery, total: Money) -> Obstacle | None:
     if rule.limit is not None and total.amount > rule.limit:
         return Obstacle.OVER_LIMIT
+    if delivery.quote is not None and delivery.quote.cod_fee is None:
+        return Obstacle.COURIER_TAKES_NO_CASH
     coverage = rule.area.match(delivery) if rule.area else Coverage.INSIDE
     if coverage is Coverage.INSIDE:
         return None

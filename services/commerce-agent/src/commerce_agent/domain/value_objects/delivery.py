@@ -67,6 +67,8 @@ class ShippingQuote:
     courier: str = ""
     """The courier's code, such as ``jne``. Empty for a fee from the shop's table."""
     service: str = ""
+    cod_fee: int | None = 0
+    """What the courier charges for collecting cash; ``None`` if this service collects none."""
 
     @property
     def code(self) -> str:

@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Final
 
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.services.shipping.area import Area
+from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel.errors import Invalid
@@ -105,6 +106,11 @@ class PaymentSettings:
         if method is None:
             return link_hold
         return self.holds.get(method) or _DEFAULT_HOLDS.get(method, link_hold)
+
+    def with_courier_fee(self, delivery: Delivery | None) -> "PaymentSettings":
+        """Raise the COD fee to what the delivery's courier charges for collecting the cash."""
+        fee = (delivery.quote.cod_fee or 0) if delivery and delivery.quote else 0
+        return replace(self, cod=replace(self.cod, fee=fee)) if fee > self.cod.fee else self
 
     def fee(self, method: PaymentMethod | None) -> int:
         """Return what a method adds to the total, in minor units."""

@@ -113,6 +113,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "The order should have expired or been cancelled, but a technical error prevents it. It is"
         " tried again every hour. Tell the person who runs this server.",
     ),
+    "couriers_refuse": (
+        "Biteship gives no shipping rates",
+        "Check your Biteship balance and API key. Until then, customers get your zone's fee or wait"
+        " for you to name one.",
+    ),
     "unknown_payment": (
         "A payment of %(amount)s that belongs to no order",
         "If nothing else of yours uses this payment account, find out whose money it is.",

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Final, Literal, TypeVar
 from urllib.parse import quote
 
@@ -55,6 +55,9 @@ class _Price(BaseModel):
     currency: Literal["IDR"] = "IDR"
     shipment_duration_range: str | None = None
     shipment_duration_unit: str | None = None
+    available_for_cash_on_delivery: bool | None = None
+    cash_on_delivery_fee: int | None = Field(default=None, ge=0, le=MAX_FEE)
+    """Part of ``price``."""
 
 
 class _Event(BaseModel):
@@ -74,7 +77,25 @@ class BiteshipClient:
         await self._ask("GET", "/v1/couriers")
 
     async def rates(self, parcel: Parcel, couriers: Sequence[str]) -> list[Rate]:
-        request = {
+        """Fetch the rates. COD fees take a second lookup, whose failure only rules out COD."""
+        rates = await self._rates(parcel, couriers)
+        fees = [each.fee for each in rates if each.cod_fee is not None]
+        if not (parcel.may_be_cod and fees):
+            return rates
+        try:
+            with_cod = await self._rates(
+                parcel,
+                couriers,
+                destination_cash_on_delivery=parcel.value + min(fees),
+                destination_cash_on_delivery_type="7_days",
+            )
+        except CouriersUnavailable:
+            with_cod = []
+        cod_fees = {each.code: each.cod_fee for each in with_cod}
+        return [replace(each, cod_fee=cod_fees.get(each.code)) for each in rates]
+
+    async def _rates(self, parcel: Parcel, couriers: Sequence[str], **more: object) -> list[Rate]:
+        request = more | {
             "origin_postal_code": int(parcel.origin_postal_code),
             "destination_postal_code": int(parcel.postal_code),
             "couriers": ",".join(couriers),
@@ -125,7 +146,8 @@ class BiteshipClient:
         if body.get("code") == _BAD_KEY:
             raise CourierKeyRefused
         # An empty balance has no code, so the message is the only explanation.
-        raise CouriersUnavailable(f"Biteship says: {tidy_line(str(body.get('error')))}")
+        reason = tidy_line(str(body.get("error")))
+        raise CouriersUnavailable(f"Biteship says: {reason}", reason=reason)
 
 
 def _readable(model: type[M], items: object) -> Iterator[M]:
@@ -138,9 +160,11 @@ def _readable(model: type[M], items: object) -> Iterator[M]:
 def _rate(price: _Price) -> Rate:
     unit = _HOURS_PER_UNIT.get(price.shipment_duration_unit or "")
     span = [int(each) for each in re.findall(r"\d{1,3}", price.shipment_duration_range or "")]
+    cod_fee = price.cash_on_delivery_fee or 0
     return Rate(
         name=f"{COURIERS[price.courier_code]} {tidy_line(price.courier_service_name, longest=40)}",
-        fee=price.price,
+        fee=max(price.price - cod_fee, 0),
+        cod_fee=cod_fee if price.available_for_cash_on_delivery else None,
         courier=price.courier_code,
         service=price.courier_service_code.lower(),
         hours=(min(span) * unit, max(span) * unit) if unit and span else None,

@@ -33,7 +33,7 @@ async def with_payment_terms(
     Raises `PaymentMethodUnavailable` if none fits, and as `Order.bill` does.
     """
     tenant = await uow.tenants.get(order.tenant_id)
-    settings = tenant.payment_settings
+    settings = tenant.payment_settings.with_courier_fee(order.delivery)
     if settings.is_link_only:
         order.set_payment_method(None)
         return terms
@@ -62,8 +62,9 @@ async def payment_offer(
     choices = await _choices(uow, order, _total_before_payment(order))
     wanted = for_delivery(wanted, order.delivery)
     obstacle = wanted and choices.obstacle(wanted)
+    settings = (await uow.tenants.get(order.tenant_id)).payment_settings
     return PaymentOffer(
-        settings=(await uow.tenants.get(order.tenant_id)).payment_settings,
+        settings=settings.with_courier_fee(order.delivery),
         alternatives=tuple(each for each in choices.available if each is not order.payment_method),
         refused=(wanted, obstacle) if wanted and obstacle else None,
     )

@@ -79,6 +79,15 @@ async def require_current_delivery(uow: UnitOfWork, order: Order, *, at: datetim
         raise RecapOutdated("the shipping quote no longer fits the order")
 
 
+async def list_price(uow: UnitOfWork, items: Iterable[Item]) -> int:
+    """Return the catalogue price of some items, without their options."""
+    amount = 0
+    for item in items:
+        variant = (await uow.products.get(item.product_id)).variant(item.variant_id)
+        amount += variant.price.amount * item.quantity
+    return amount
+
+
 async def weigh(uow: UnitOfWork, items: Iterable[Item]) -> int:
     """Return the weight of some items in grams, as the catalogue has it now."""
     default = (await uow.tenants.get(uow.tx.tenant_id)).delivery.default_grams

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from commerce_agent.application.ports.couriers import CourierGateway, CourierGateways
+from commerce_agent.application.ports.couriers import CourierGateway, CourierGateways, Parcel
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.shipping.couriers import (
@@ -76,7 +76,12 @@ class DeliverySettings:
             account = replace(
                 account, key_ciphertext=cipher.seal(key, row=tenant.id, **_KEY_COLUMN)
             )
-        await self.gateways.open(provider, key).check_key()
+        gateway = self.gateways.open(provider, key)
+        await gateway.check_key()
+        # Only a rate lookup, which is charged, shows an empty balance.
+        home = account.origin_postal_code
+        trial = Parcel(origin_postal_code=home, postal_code=home, grams=1000, value=10_000)
+        await gateway.rates(trial, account.couriers)
         await self.change(tenant_id, lambda rules: replace(rules, account=account))
         return account
 

@@ -27,6 +27,7 @@ _TEXTS: Final = {
         "days": "{span} hari",
         "hours": "{span} jam",
         "estimate": "Ongkir pastinya mengikuti alamat lengkap dan berat pesanan.",
+        "no_cod": "tanpa COD",
         "which_service": "Mau pakai kurir yang mana?",
         "which_place": "📍 Alamatnya di kecamatan dan kota mana?",
         "which_destination": "📍 Tujuannya kecamatan dan kota mana?",
@@ -62,6 +63,7 @@ _TEXTS: Final = {
         "days": "{span} days",
         "hours": "{span} hours",
         "estimate": "The exact fee depends on the full address and the order's weight.",
+        "no_cod": "no COD",
         "which_service": "Which courier would you like?",
         "which_place": "📍 Which district and city is the address in?",
         "which_destination": "📍 Which district and city would it go to?",
@@ -118,6 +120,8 @@ def offer_text(offer: ShippingOffer, language: str, *, asks: bool) -> str:
         amount = offer.fee(rate)
         fee = format_money(amount, language) if amount.amount else words["free"]
         line = f"{rate.name} – {fee}{_duration(rate, language)}" if rate.name else fee
+        if offer.is_cod and rate.cod_fee is None:
+            line += f" – {words['no_cod']}"
         lines.append(f"{number}. {line}" if len(offer.rates) > 1 else line)
     return "\n".join((*lines, words["which_service" if asks else "estimate"]))
 

@@ -67,6 +67,8 @@ class Rate:
     service: str = ""
     hours: tuple[int, int] | None = None
     """The shortest and the longest time in transit."""
+    cod_fee: int | None = 0
+    """What the courier charges for collecting cash; ``None`` if this service collects none."""
 
     @property
     def code(self) -> str:
@@ -100,8 +102,16 @@ class Tracking:
     """The newest first."""
 
 
-def matching_rates(requested: str, rates: Sequence[Rate]) -> list[Rate]:
-    """Return the rates that a code, a position or words such as "JNE reg" or "termurah" mean."""
+def collecting_cash(rates: Sequence[Rate]) -> list[Rate]:
+    """Return the services that collect cash, or all of them if none does."""
+    return [each for each in rates if each.cod_fee is not None] or list(rates)
+
+
+def matching_rates(requested: str, rates: Sequence[Rate], *, is_cod: bool = False) -> list[Rate]:
+    """Return the rates that a code, a position or words such as "JNE reg" or "termurah" mean.
+
+    With ``is_cod``, words that fit several services mean those that collect cash.
+    """
     text = requested.strip().lower()
     numbered = enumerate(rates, start=1)
     if exact := [r for n, r in numbered if text and text in (r.code, r.name.lower(), str(n))]:
@@ -112,6 +122,8 @@ def matching_rates(requested: str, rates: Sequence[Rate]) -> list[Rate]:
     found = [each for each in rates if courier in ("", each.courier)]
     scores = [len(words & _service_words(each)) for each in found]
     found = [each for each, score in zip(found, scores, strict=True) if score == max(scores)]
+    if is_cod:
+        found = collecting_cash(found)
     if found and _CHEAPEST.search(text):
         return [min(found, key=lambda each: each.fee)]
     if _FASTEST.search(text) and (timed := [each for each in found if each.hours]):

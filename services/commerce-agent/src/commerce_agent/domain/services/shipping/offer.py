@@ -37,6 +37,8 @@ class ShippingOffer:
     """Where the address was understood to be; empty if it does not matter."""
     is_free: bool = False
     """True if the shop pays the fee, because the goods reach its ``free_from``."""
+    is_cod: bool = False
+    """True if the order is to be paid on delivery."""
 
     def fee(self, rate: Rate) -> Money:
         """Return what the customer pays for a rate."""
@@ -47,7 +49,8 @@ class ShippingOffer:
 
         A single rate is taken whatever the words say; the recap names it.
         """
-        rates = self.rates if len(self.rates) == 1 else matching_rates(requested, self.rates)
+        matching = matching_rates(requested, self.rates, is_cod=self.is_cod)
+        rates = self.rates if len(self.rates) == 1 else matching
         if len(rates) != 1:
             raise ServiceUnclear(choices=[each.name for each in self.rates])
         [rate] = rates
@@ -59,4 +62,5 @@ class ShippingOffer:
             expires_at=self.at + QUOTE_TTL,
             courier=rate.courier,
             service=rate.service,
+            cod_fee=rate.cod_fee,
         )

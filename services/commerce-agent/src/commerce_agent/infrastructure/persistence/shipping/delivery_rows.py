@@ -19,12 +19,16 @@ def delivery_row(delivery: Delivery | None) -> Row | None:
     if delivery is None:
         return None
     location, quote = delivery.location, delivery.quote
-    details = {
+    details: dict[str, object] = {
         "recipient_name": delivery.recipient_name,
         "recipient_phone": delivery.recipient_phone,
         "scheduled_for": delivery.scheduled_for and delivery.scheduled_for.isoformat(),
-        "quote": quote and asdict(quote) | {"expires_at": quote.expires_at.isoformat()},
     }
+    if quote is not None:
+        fields = asdict(quote) | {"expires_at": quote.expires_at.isoformat()}
+        # Beside the quote, in which earlier releases accept no unknown field.
+        cod_fee = fields.pop("cod_fee")
+        details |= {"quote": fields, "cod_fee": cod_fee, "no_cod": cod_fee is None}
     return {
         "method": delivery.method.value,
         "address": delivery.address,
@@ -36,6 +40,7 @@ def to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
     if row is None:
         return None
     time, quote = row.get("scheduled_for"), row.get("quote")
+    cod_fee = None if row.get("no_cod") else row.get("cod_fee", 0)
     return Delivery(
         method=DeliveryMethod(row["method"]),
         address=row["address"],
@@ -43,7 +48,7 @@ def to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
         recipient_name=row.get("recipient_name", ""),
         recipient_phone=row.get("recipient_phone", ""),
         scheduled_for=datetime.fromisoformat(time) if time else None,
-        quote=_to_quote(quote) if quote else None,
+        quote=_to_quote(quote | {"cod_fee": cod_fee}) if quote else None,
     )
 
 
