@@ -132,13 +132,25 @@ _MOVE_TO_DEAD_LETTERS = text(
     """
     WITH gone AS (
         DELETE FROM queue_messages WHERE id = :id AND lease_id = :lease_id RETURNING *
+    ), earlier AS (
+        UPDATE dead_letters d
+        SET payload = g.payload, v = g.v, attempts = g.attempts, code = :code, detail = :detail,
+            created_at = platform_now()
+        FROM gone g
+        WHERE (d.tenant_id, d.queue, d.kind, d.key) = (g.tenant_id, g.queue, g.kind, g.key)
+          AND d.redriven_at IS NULL
+        RETURNING d.id
+    ), added AS (
+        INSERT INTO dead_letters (id, tenant_id, queue, kind, key, payload, v, priority,
+                                  ordering_key, position, attempts, code, detail)
+        SELECT :letter, tenant_id, queue, kind, key, payload, v, priority,
+               ordering_key, position, attempts, :code, :detail FROM gone
+        WHERE NOT EXISTS (SELECT FROM earlier)
     )
-    INSERT INTO dead_letters (id, tenant_id, queue, kind, key, payload, v, priority,
-                              ordering_key, position, attempts, code, detail)
-    SELECT :letter, tenant_id, queue, kind, key, payload, v, priority,
-           ordering_key, position, attempts, :code, :detail FROM gone
+    SELECT count(*) FROM gone
     """
 )
+"""A task has one open dead letter, which shows its latest failure."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -286,7 +298,7 @@ class QueueRows:
 
 async def _move_to_dead_letters(connection: AsyncConnection, **parameters: Any) -> bool:
     moved = await connection.execute(_MOVE_TO_DEAD_LETTERS, parameters | {"letter": new_id()})
-    return moved.rowcount == 1
+    return bool(moved.scalar_one())
 
 
 def _lease_params(claim: Claim) -> dict[str, UUID]:

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
+from operator import attrgetter
 from typing import Any, cast
 from uuid import UUID
 
@@ -203,6 +204,8 @@ class MemoryTaskQueue:
             await give_up(cast(Transaction, tx), claim, code)
         tx.commit()
         del self.store.rows[claim.id]
+        task = attrgetter("tenant_id", "queue", "kind", "key")
+        self.store.letters[:] = [e for e in self.store.letters if task(e.claim) != task(claim)]
         self.store.letters.append(MemoryDeadLetter(claim=claim, code=code, detail=detail))
         self.store.changed.set()
 

@@ -175,3 +175,25 @@ async def test_the_migration_corrects_stored_states(chat, provider, is_paid, exp
     await chat.desk.db.execute(run_path(str(path))["CORRECT_STATES"])
 
     assert await state(chat.desk) == expected
+
+
+async def test_a_failing_expiry_is_one_dead_letter_and_one_ticket_until_it_works(chat):
+    desk = chat.desk
+    await chat.place()
+    give_up = desk.container.routes["order.expire"].give_up
+    for hours in (4, 6):
+        await desk.db.jump(hours * 3600)
+        await desk.container.sweeper.restore_lost_work()
+        claim = await desk.claim("order.expire")
+        await desk.work.queue.dead_letter(claim, code="a_bug", detail="", give_up=give_up)
+        await desk.container.sweeper.restore_lost_work()
+        assert await desk.count("queue_messages", "kind = 'order.expire'") == 0
+    assert await desk.count("dead_letters") == 1
+    assert await desk.count("tickets", "status <> 'resolved'") == 1
+
+    await desk.db.jump(8 * 3600)
+    await desk.container.sweeper.restore_lost_work()
+    await desk.drain()
+
+    assert await chat.status() == "expired"
+    assert await desk.count("tickets", "status <> 'resolved'") == 0

@@ -110,3 +110,14 @@ async def test_another_tenants_letter_is_not_found(postgres_bench: SqlBench) -> 
             await redrive(postgres_bench.database, tenant, wanted)
 
     assert await postgres_bench.rows() == []
+
+
+async def test_a_task_has_one_open_dead_letter(postgres_bench: SqlBench) -> None:
+    first = await bury(postgres_bench, a_task())
+    again = await bury(postgres_bench, a_task(payload={"cup": 2}))
+    assert (again.id, again.payload) == (first.id, {"cup": 2})
+
+    await redrive(postgres_bench.database, first.tenant_id, first.id)
+    await bury(postgres_bench, a_task())
+    letters = await list_dead_letters(postgres_bench.database)
+    assert [each.redriven_at is None for each in letters] == [True, False]

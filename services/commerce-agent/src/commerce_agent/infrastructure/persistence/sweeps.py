@@ -38,88 +38,100 @@ from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
 
 _BATCH_SIZE: Final = 500
-_INBOX = text(
+_KNOWN_TASKS: Final = """(
+    SELECT tenant_id, queue, kind, key FROM queue_messages
+    UNION ALL
+    SELECT tenant_id, queue, kind, key FROM dead_letters
+    WHERE redriven_at IS NULL AND created_at > platform_now() - interval '1 hour')"""
+
+
+def _sweep(query: str) -> TextClause:
+    """Fill in ``{tasks}``. It includes recent dead letters, so those are retried once an hour."""
+    return text(query.replace("{tasks}", _KNOWN_TASKS))
+
+
+_INBOX = _sweep(
     """
     SELECT i.tenant_id, i.id, i.source FROM inbox_events i JOIN tenants t ON t.id = i.tenant_id
     WHERE i.state = 'received' AND i.received_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = i.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = i.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'inbox.' || i.source
                       AND q.key = i.id::text)
     ORDER BY i.tenant_id, i.received_at LIMIT :most
     """
 )
-_TURNS = text(
+_TURNS = _sweep(
     """
     SELECT c.tenant_id, c.id FROM conversations c
     WHERE c.owner = 'ai' AND c.first_unanswered_at < platform_now() - interval '30 seconds'
       AND (c.lease_until IS NULL OR c.lease_until < platform_now())
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = c.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = c.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'conversation.turn'
                       AND q.key = c.id::text)
     ORDER BY c.tenant_id, c.first_unanswered_at LIMIT :most
     """
 )
-_SENDS = text(
+_SENDS = _sweep(
     """
     SELECT s.tenant_id, s.id, s.conversation_id, s.seq FROM sends s
     WHERE s.state IN ('pending', 'sending', 'unknown')
       AND s.created_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = s.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = s.tenant_id
                       AND q.queue = 'wa_messages' AND q.kind = 'send' AND q.key = s.id::text)
     ORDER BY s.tenant_id, s.conversation_id, s.seq LIMIT :most
     """
 )
-_CALLBACKS = text(
+_CALLBACKS = _sweep(
     """
     SELECT d.tenant_id, d.job_id, d.id FROM webhook_deliveries d
     WHERE d.state = 'pending' AND d.next_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = d.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = d.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'webhook.deliver'
                       AND q.key = coalesce('job:' || d.job_id, 'delivery:' || d.id))
     ORDER BY d.tenant_id, d.next_at LIMIT :most
     """
 )
-_EXPIRED_RESERVATIONS = text(
+_EXPIRED_RESERVATIONS = _sweep(
     """
     SELECT o.tenant_id, o.id, o.expires_at FROM orders o
     WHERE o.status = 'confirmed' AND o.expires_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = o.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = o.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'order.expire'
                       AND q.key = o.id::text)
     ORDER BY o.tenant_id, o.expires_at LIMIT :most
     """
 )
-_PAYMENTS = text(
+_PAYMENTS = _sweep(
     """
     SELECT p.tenant_id, p.id FROM payments p
     WHERE p.check_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = p.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = p.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'payment.check'
                       AND q.key = p.id::text)
     ORDER BY p.tenant_id, p.check_at LIMIT :most
     """
 )
-_TICKETS = text(
+_TICKETS = _sweep(
     """
     SELECT t.tenant_id, t.id, t.next_at FROM tickets t
     WHERE t.next_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = t.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = t.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'ticket.clock'
                       AND q.key = t.id::text)
     ORDER BY t.tenant_id, t.next_at LIMIT :most
     """
 )
-_CONVERSATION_TIMERS = text(
+_CONVERSATION_TIMERS = _sweep(
     """
     SELECT c.tenant_id, c.id FROM conversations c
     WHERE c.next_at <= platform_now()
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = c.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = c.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'conversation.clock'
                       AND q.key = c.id::text)
     ORDER BY c.tenant_id, c.next_at LIMIT :most
     """
 )
-_DUE_FOLLOW_UPS = text(
+_DUE_FOLLOW_UPS = _sweep(
     """
     SELECT f.tenant_id, f.id FROM (
         SELECT tenant_id, id, due_at FROM follow_ups
@@ -130,23 +142,23 @@ _DUE_FOLLOW_UPS = text(
         JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
         WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
           AND v.active AND v.on_hand > v.reserved) f
-    WHERE NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = f.tenant_id
+    WHERE NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = f.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'follow_up.due'
                       AND q.key = f.id::text)
     ORDER BY f.due_at LIMIT :most
     """
 )
-_BROADCASTS = text(
+_BROADCASTS = _sweep(
     """
     SELECT b.tenant_id, b.id FROM broadcasts b
     WHERE b.next_at < platform_now() - interval '30 seconds'
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = b.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = b.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'broadcast.advance'
                       AND q.key = b.id::text)
     ORDER BY b.tenant_id, b.next_at LIMIT :most
     """
 )
-_UNRECONCILED_DAYS = text(
+_UNRECONCILED_DAYS = _sweep(
     """
     SELECT DISTINCT p.tenant_id, (p.created_at AT TIME ZONE t.timezone)::date AS day
     FROM payments p JOIN tenants t ON t.id = p.tenant_id
@@ -156,32 +168,32 @@ _UNRECONCILED_DAYS = text(
       AND NOT EXISTS (SELECT FROM reconciliations r WHERE r.tenant_id = p.tenant_id
                       AND r.day = (p.created_at AT TIME ZONE t.timezone)::date
                       AND r.done_at IS NOT NULL)
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = p.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = p.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'payments.reconcile'
                       AND q.key = ((p.created_at AT TIME ZONE t.timezone)::date)::text)
     ORDER BY 1, 2 LIMIT :most
     """
 )
-_ENDPOINTS_WITH_EVENTS = text(
+_ENDPOINTS_WITH_EVENTS = _sweep(
     """
     SELECT p.tenant_id, p.id FROM webhook_endpoints p
     WHERE p.active
       AND EXISTS (SELECT FROM domain_events e WHERE e.tenant_id = p.tenant_id
                   AND (e.tx, e.id) > (p.seen_tx, p.seen_id)
                   AND e.tx < pg_snapshot_xmin(pg_current_snapshot()))
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = p.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = p.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'webhook.news'
                       AND q.key = p.id::text)
     ORDER BY p.tenant_id, p.id LIMIT :most
     """
 )
-_ALERT_SENDERS_WITH_EVENTS = text(
+_ALERT_SENDERS_WITH_EVENTS = _sweep(
     """
     SELECT s.tenant_id FROM alert_senders s
     WHERE EXISTS (SELECT FROM domain_events e WHERE e.tenant_id = s.tenant_id
                   AND (e.tx, e.id) > (s.seen_tx, s.seen_id)
                   AND e.tx < pg_snapshot_xmin(pg_current_snapshot()))
-      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = s.tenant_id
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = s.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'alert.dispatch')
     ORDER BY s.tenant_id LIMIT :most
     """

@@ -101,7 +101,7 @@ def task_routes(
             deadline=turn_deadline + _TURN_MARGIN,
         ),
         REPAIR_TASK: Route(handle=repair.handle),
-        EXPIRE_TASK: Route(handle=holds.handle),
+        EXPIRE_TASK: Route(handle=holds.handle, give_up=_joined(join, holds.give_up)),
         CHECK_TASK: Route(handle=payments.handle, give_up=_joined(join, payments.give_up)),
         **({INSTRUCTIONS_TASK: Route(handle=instructions.handle)} if instructions else {}),
         RECONCILE_TASK: Route(handle=reconciliation.handle),

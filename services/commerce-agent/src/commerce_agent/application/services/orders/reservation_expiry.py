@@ -7,10 +7,14 @@ from uuid import UUID
 
 from commerce_agent.application.services.orders.order_service import CUSTOMER
 from commerce_agent.application.services.orders.transitions import cancel_order, open_payment
-from commerce_agent.application.services.payments.escalations import escalate_to_staff
+from commerce_agent.application.services.payments.escalations import (
+    escalate_failed_expiry,
+    escalate_to_staff,
+    resolve_failed_expiry,
+)
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks.orders import expiry_task, notification_task
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
@@ -45,6 +49,15 @@ class ReservationExpiry:
             is_answered = await self.checks.is_answered(claim.tenant_id, open_payment_id)
             await self._expire(claim, is_answered=is_answered)
 
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
+        """Tell staff that the order's stock stays reserved; the caller commits."""
+        try:
+            order = await uow.orders.find(OrderId(UUID(claim.key)))
+        except (ValueError, TypeError, KeyError):
+            return  # an unreadable order must still get its dead letter
+        if order is not None and order.holds_stock:
+            await escalate_failed_expiry(uow, order)
+
     async def _expire(self, claim: Claim, *, is_answered: bool | None) -> PaymentId | None:
         """End the reservation if it is overdue.
 
@@ -76,6 +89,8 @@ class ReservationExpiry:
                 else:
                     order.expire(at=at)
                     await uow.stock.release(order)
+                if not order.holds_stock:
+                    await resolve_failed_expiry(uow, order, at=at)
             if order is not None and order.holds_stock and order.expires_at is not None:
                 await uow.tx.enqueue(expiry_task(order))
             uow.tx.finish_with_commit(claim)
