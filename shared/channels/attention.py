@@ -15,6 +15,8 @@ class Attention(StrEnum):
     """A customer's message arrived without its content."""
     NOT_ANSWERED = "not_answered"
     """The AI took a handed-over chat back before any member had answered."""
+    CANNOT_PAY = "cannot_pay"
+    """The payment provider gave no link or code, and the shop has no other method for the order."""
 
 
 AWAITED_SEND_SQL: Final = (

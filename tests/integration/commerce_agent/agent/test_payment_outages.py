@@ -125,10 +125,12 @@ async def test_without_another_method_staff_are_told_and_the_code_follows(recap_
         assert "sedang gangguan" in await say(desk, "gimana cara bayarnya?")
         assert await wait(desk, 1) == ""
         assert await desk.count("tickets", "status <> 'resolved'") == 1
+        assert (await desk.conversation())["attention"] == ["cannot_pay"]
 
         fake.outage = None
         assert (await wait(desk, 3, after=1)).count("Transfer ke virtual account BCA") == 1
         assert (live_charges(fake), await desk.count("tickets", "status <> 'resolved'")) == (1, 0)
+        assert (await desk.conversation())["attention"] is None
 
 
 async def test_a_bank_that_keeps_hanging_is_replaced_by_a_link(recap_at):

@@ -94,7 +94,8 @@ class EffectFactory(Protocol):
 ToolExecutor: TypeAlias = Callable[..., Awaitable[ToolOutcome | None]]
 """A tool's implementation, called with an `AgentContext` and the validated arguments as keywords.
 
-It returns ``None`` if its `Effect` has already journaled the result.
+It returns ``None`` if its `Effect` has already journaled the result. A plain string or JSON
+value is accepted in place of a `ToolOutcome`.
 """
 
 

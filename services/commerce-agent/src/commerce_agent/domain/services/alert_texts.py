@@ -51,12 +51,14 @@ _REASONS: Final[Mapping[Language, Mapping[Attention, str]]] = {
         Attention.ARRIVED_LATE: "Pesannya masuk terlambat dan belum dibalas.",
         Attention.UNREADABLE: "Isi pesannya tidak terbaca.",
         Attention.NOT_ANSWERED: "Chat yang diserahkan AI ini belum dibalas tim.",
+        Attention.CANNOT_PAY: "Pelanggan belum bisa membayar pesanannya.",
     },
     Language.ENGLISH: {
         Attention.NOT_DELIVERED: "A message from the shop did not reach the customer.",
         Attention.ARRIVED_LATE: "Their message arrived late and has no reply.",
         Attention.UNREADABLE: "Their message could not be read.",
         Attention.NOT_ANSWERED: "The team has not replied since the AI handed this chat over.",
+        Attention.CANNOT_PAY: "They have no way to pay their order.",
     },
 }
 TEST_MARK: Final = {Language.INDONESIAN: "[Uji coba]", Language.ENGLISH: "[Test]"}

@@ -30,6 +30,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.order_changes import is_changeable
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from shared.channels.attention import Attention
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, Postpone
 
@@ -91,10 +92,11 @@ async def _send(uow: UnitOfWork, conversation: Conversation, order: Order) -> No
     attempts = await uow.payments.of_order(order.id)
     payment = next((each for each in attempts if each.status is PaymentStatus.OPEN), None)
     if payment is None:
-        await escalate_no_way_to_pay(uow, order, conversation.id)
+        await escalate_no_way_to_pay(uow, order, conversation)
         return
     tenant, now = await uow.tenants.get(order.tenant_id), await uow.now()
     language = await language_for(uow, conversation)
     how = how_to_pay(order, payment, language, timezone=tenant.timezone, now=now)
     await send_notice(uow, conversation, how.text, [how.image] if how.image else [])
+    conversation.drop_attention(Attention.CANNOT_PAY)
     await resolve_missing_account(uow, order, at=now)

@@ -6,6 +6,7 @@ from typing import Final
 from commerce_agent.application.ports.payments.gateway import Notification, TransactionStatus
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLinks
@@ -14,6 +15,7 @@ from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
+from shared.channels.attention import Attention
 from shared.kernel.ids import ConversationId
 from shared.kernel.money import Money
 
@@ -170,11 +172,25 @@ async def escalate_missing_account(
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 
 
-async def escalate_no_way_to_pay(
-    uow: UnitOfWork, order: Order, conversation_id: ConversationId
-) -> None:
-    """Open the same ticket for a shop whose provider gives no link or code."""
-    await escalate_missing_account(uow, order, conversation_id, code="no_way_to_pay")
+async def escalate_no_way_to_pay(uow: UnitOfWork, order: Order, conversation: Conversation) -> None:
+    """Alert staff and open the same ticket, for a shop whose provider gives no link or code."""
+    conversation.need_attention(Attention.CANNOT_PAY, at=await uow.now())
+    await escalate_missing_account(uow, order, conversation.id, code="no_way_to_pay")
+
+
+async def escalate_failed_expiry(uow: UnitOfWork, order: Order) -> None:
+    """Open a ticket for an order whose stock stays reserved because its expiry keeps failing."""
+    draft = TicketDraft.of_system(
+        SystemText("expiry_failed", {"number": order.number or ""}),
+        priority=TicketPriority.HIGH,
+        links=TicketLinks(customer_id=order.customer_id, order_id=order.id),
+        source_key=_failed_expiry_key(order),
+    )
+    await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+async def resolve_failed_expiry(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    await _resolve(uow, _failed_expiry_key(order), at)
 
 
 async def escalate_sold_out_proof(uow: UnitOfWork, order: Order) -> None:
@@ -196,6 +212,10 @@ async def escalate_sold_out_proof(uow: UnitOfWork, order: Order) -> None:
 
 def _sold_out_proof_key(order: Order) -> str:
     return f"order {order.id} proof_sold_out"
+
+
+def _failed_expiry_key(order: Order) -> str:
+    return f"order {order.id} expiry_failed"
 
 
 def _missing_account_key(order: Order) -> str:

@@ -47,6 +47,8 @@ _EXPIRY_MARGIN: Final = timedelta(minutes=2)
 """A page closes this long before the reservation ends, so that money in transit finds stock."""
 _MIN_TIME_TO_PAY: Final = timedelta(minutes=6)
 """Slightly more than `MIN_PAGE_LIFETIME`, to allow for the request to the provider."""
+_MAX_QRIS_LIFETIME: Final = timedelta(hours=48)
+"""Xendit ends a QRIS code after this time, however long the reservation is."""
 _MAX_ATTEMPTS: Final = 3
 
 
@@ -181,15 +183,16 @@ class PaymentService:
         is_outage: bool,
         effect: EffectKey | None = None,
     ) -> list[PaymentMethod]:
-        """Return the methods that are left after `start` failed. With none, open a ticket.
+        """Return the methods that are left after `start` failed. With none, alert staff.
 
         After an outage the customer is sent the link or code as soon as it exists.
         """
         async with self.uow(tenant_id, effect) as uow:
+            conversation = await uow.conversations.get(conversation_id)
             order = await uow.orders.get(order_id)
             methods = await direct_methods(uow, order)
             if not methods:
-                await escalate_no_way_to_pay(uow, order, conversation_id)
+                await escalate_no_way_to_pay(uow, order, conversation)
             if is_outage:
                 await uow.tx.enqueue(instructions_task(order_id))
             await uow.commit()
@@ -289,6 +292,10 @@ class PaymentService:
                 raise NothingToPay(status=order.status.value)
             if account is None:
                 raise NoPaymentAccount
+            code_method = _code_method(order, attempts)
+            closes_at = await _closing_time(uow, order, at, is_first=not attempts)
+            if code_method is PaymentMethod.DYNAMIC_QRIS:
+                closes_at = min(closes_at, at + _MAX_QRIS_LIFETIME)
             payment = Payment.start(
                 tenant_id=tenant_id,
                 order_id=order_id,
@@ -296,8 +303,8 @@ class PaymentService:
                 is_production=account.is_production,
                 reference=new_reference(order.number or "", len(attempts) + 1, self.rng),
                 amount=order.total,
-                closes_at=await _closing_time(uow, order, at, is_first=not attempts),
-                code_method=_code_method(order, attempts),
+                closes_at=closes_at,
+                code_method=code_method,
                 at=at,
             )
             uow.payments.add(payment)

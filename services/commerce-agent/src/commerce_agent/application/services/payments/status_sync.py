@@ -358,7 +358,10 @@ async def _drop_code(
     Providers report one bank's outage with the same statuses as their own, so a second request
     tells the two apart. Raises `ProviderUnavailable` if the provider itself is down.
     """
-    answer = await find_status(gateway, payment, expire=True)
+    try:
+        answer = await find_status(gateway, payment, expire=True)
+    except (ProviderRefused, AccountRefused) as unanswered:
+        raise error from unanswered
     if answer.state is TransactionState.PENDING:
         raise error
     if answer.state.has_money:
