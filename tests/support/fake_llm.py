@@ -259,6 +259,8 @@ class FakeLlm:
                 {"id": m, "object": "model", "created": 1, "owned_by": "x"} for m in self.models
             ]
             return await _send(writer, 200, {"object": "list", "data": data})
+        if method == "GET" and path == "/api/ps" and self.service.running is not None:
+            return await _send(writer, 200, {"models": self.service.running})
         api = {
             f"{self.service.prefix}/chat/completions": "openai",
             f"{self.service.prefix}/responses": "responses",

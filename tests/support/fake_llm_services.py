@@ -29,6 +29,8 @@ class Service:
 
     prefix = "/v1"
     apis = ("openai", "responses", "anthropic")
+    running = None
+    """The models that Ollama's ``/api/ps`` lists; ``None`` for a server without that route."""
 
     def __init__(self):
         self.issued = {}
@@ -244,8 +246,19 @@ class Groq(ChatOnly):
     """Groq refuses every property it does not know, and a JSON schema for most models."""
 
     prefix = "/openai/v1"
+    tokens_per_minute = 250_000
+    """The free plan has 8,000. A request counts with its output limit."""
 
     def check(self, request):
+        limit = request.body.get("max_completion_tokens") or request.body.get("max_tokens", 0)
+        requested = len(str(request.body["messages"])) // 5 + limit
+        if requested > self.tokens_per_minute:
+            raise Refusal(
+                f"Request too large on tokens per minute (TPM): Limit {self.tokens_per_minute},"
+                f" Requested {requested}",
+                status=413,
+                code="rate_limit_exceeded",
+            )
         if request.body.get("response_format", {}).get("type") == "json_schema":
             raise Refusal("This model does not support response format `json_schema`.")
         for message in request.body["messages"]:

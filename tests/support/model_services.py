@@ -11,10 +11,13 @@ SERVICES = {
     "openai": (services.OpenAiReasoning, {"provider": "openai", "model": "gpt-5.6-terra"}),
     "claude": (services.Claude, {"provider": "anthropic", "model": "claude-sonnet-5-5"}),
     "azure": (services.Azure, {"preset": "azure", "model": "my-deployment"}),
-    "gemini": (services.Gemini, {"preset": "gemini", "model": "gemini-3-flash"}),
-    "deepseek": (services.DeepSeek, {"preset": "deepseek", "model": "deepseek-v4-flash"}),
+    "gemini": (services.Gemini, {"preset": "gemini", "model": "gemini-3.5-flash-lite"}),
+    "deepseek": (services.DeepSeek, {"preset": "deepseek", "model": "deepseek-flash"}),
     "groq": (services.Groq, {"preset": "groq", "model": "openai/gpt-oss-120b"}),
-    "openrouter": (services.OpenRouter, {"preset": "openrouter", "model": "google/gemini-3-flash"}),
+    "openrouter": (
+        services.OpenRouter,
+        {"preset": "openrouter", "model": "google/gemini-3.5-flash-lite"},
+    ),
     "ollama": (services.Ollama, {"preset": "ollama", "model": "qwen3:8b"}),
     "llama_cpp": (services.LlamaCpp, {"preset": "llama_cpp", "model": "qwen3"}),
 }

@@ -2,15 +2,16 @@
 
 import asyncio
 from datetime import timedelta
+from unittest.mock import AsyncMock
 
 import pytest
 from langchain_core.messages import HumanMessage
 
 from llm_worker.infrastructure.llm.agent_nodes import Verdict
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
-from llm_worker.infrastructure.llm.errors import ModelNotFound, ModelRequestInvalid
+from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelNotFound, ModelRequestInvalid
 from llm_worker.infrastructure.llm.model_call import ModelCaller
-from llm_worker.infrastructure.llm.probe import NoToolCall, round_trip
+from llm_worker.infrastructure.llm.probe import ModelProbe, NoToolCall, round_trip
 from llm_worker.infrastructure.llm.structured import OutputSchema
 from tests.support import fake_llm_services as services
 from tests.support.fake_llm import CallTools, FakeLlm, Fault
@@ -45,6 +46,34 @@ async def test_the_model_test_is_a_tool_round_trip(caller, name):
     assert [attempt.outcome for attempt in attempts] == ["ok", "ok"]
     assert llm.refusals == []
     assert llm.requests[1].tool_results == ['{"opens": "08:00", "closes": "17:00"}']
+
+
+async def test_an_account_that_is_too_small_for_a_chat_fails_the_model_test(caller):
+    async with serving("groq") as llm:
+        llm.rule, llm.service.tokens_per_minute = uses_the_tool, 8000
+        with pytest.raises(ContextTooLong, match="larger than the account allows"):
+            await round_trip(caller, config_for("groq", llm))
+
+
+@pytest.mark.parametrize(
+    ("running", "code"),
+    [
+        ([{"name": "qwen3:latest", "context_length": 4096}], "model_context_too_small"),
+        ([{"name": "qwen3:latest", "context_length": 16384}], None),
+        ([{"name": "qwen3:4b", "context_length": 4096}], None),
+        ([{"name": "qwen3:latest"}], None),
+        (None, None),
+    ],
+)
+async def test_the_model_test_reads_ollamas_context(caller, factory, monkeypatch, running, code):
+    async with serving("ollama") as llm:
+        llm.rule, llm.service.running = uses_the_tool, running
+        config = config_for("ollama", llm, model="qwen3")
+        monkeypatch.setattr(ModelProbe, "_config", AsyncMock(return_value=config))
+
+        outcome = await ModelProbe(None, None, caller, factory=factory)(config.tenant_id, "ollama")
+
+    assert (outcome.ok, outcome.code) == (code is None, code)
 
 
 async def test_a_model_that_calls_no_tool_fails_the_model_test(caller, provider):

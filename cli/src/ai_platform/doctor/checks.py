@@ -12,11 +12,13 @@ from ai_platform.doctor.media import check_media
 from ai_platform.doctor.queues import check_queues
 from ai_platform.doctor.report import Finding, State, failed, note, ok
 from ai_platform.doctor.search import check_search
+from ai_platform.doctor.transcription import check_transcription
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.targets import serves_this_installation
 from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
+from shared.kernel.clock import utc_now
 
 
 async def run_checks(data_dir: DataDir, host: str, port: int) -> AsyncIterator[Finding]:
@@ -42,6 +44,8 @@ async def run_checks(data_dir: DataDir, host: str, port: int) -> AsyncIterator[F
         _distributed(settings) if settings.database.database_url else _embedded(data_dir, settings)
     )
     async for finding in checks:
+        yield finding
+    for finding in check_transcription(settings.transcription, utc_now().date()):
         yield finding
     if not uses_data_dir or settings.bucket.media_s3_bucket:
         yield await check_media(settings)

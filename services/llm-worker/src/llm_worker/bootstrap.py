@@ -119,7 +119,9 @@ async def build(
         RunningJobs(SqlJobStore(work.database)).watched() as running,
     ):
         probe = ProbeHandler(
-            work.database, cache, ModelProbe(work.database, keys, models.caller, models.circuits)
+            work.database,
+            cache,
+            ModelProbe(work.database, keys, models.caller, models.circuits, models.factory),
         )
         jobs = MessageHandler(
             desk=running.desk,

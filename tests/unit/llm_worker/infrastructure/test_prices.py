@@ -14,6 +14,8 @@ from genai_prices import Usage, calc_price
 from langchain_core.messages import AIMessage, HumanMessage
 
 from ai_platform.doctor.models import problems_of
+from ai_platform.doctor.transcription import check_transcription
+from gateway.application.services.setup.model_choice import PROVIDERS
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.domain.value_objects.preset import Preset
@@ -21,6 +23,7 @@ from llm_worker.domain.value_objects.prices import TokenUsage
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.token_usage import usage_of
 from llm_worker.infrastructure.price_list import prices_of, retires_on
+from shared.config.settings import TranscriptionSettings
 
 NOW = datetime(2026, 12, 26, 2, tzinfo=UTC)
 LOCAL = "http://127.0.0.1:4000/v1"
@@ -142,3 +145,24 @@ def test_a_retirement_date_belongs_to_a_vendors_model(config, day):
 def test_doctor_warns_ninety_days_before(today, problems):
     found = problems_of(model("gpt-4o-mini", "openai"), today)
     assert [problem.partition(":")[0] for problem in found] == problems
+
+
+@pytest.mark.parametrize("name", ["openai", "anthropic", "gemini", "deepseek", "groq"])
+def test_the_model_that_an_owner_is_offered_has_a_price_and_no_end(name):
+    offered = PROVIDERS[name]
+    address = offered.preset and offered.preset.base_url(None)
+    config = model(offered.model, provider=offered.kind, preset=offered.preset, base_url=address)
+
+    assert (prices_of(config).is_known, retires_on(config)) == (True, None)
+
+
+@pytest.mark.parametrize(
+    ("name", "server", "warnings"),
+    [("whisper-1", None, 1), ("gpt-transcribe", None, 0), ("whisper-1", "https://stt.example", 0)],
+)
+def test_the_doctor_names_a_transcription_model_that_openai_retires(name, server, warnings):
+    settings = TranscriptionSettings(
+        transcription_model=name, transcription_api_key="sk-test", transcription_base_url=server
+    )
+
+    assert len(list(check_transcription(settings, date(2026, 12, 28)))) == warnings

@@ -1,4 +1,4 @@
-"""Announced retirement dates of providers' chat models.
+"""Announced retirement dates of providers' chat and transcription models.
 
 No installed library publishes these dates for all providers, so they are listed here, from the
 providers' deprecation notices as of December 2026. A test compares them with the Anthropic SDK.
@@ -15,6 +15,8 @@ _RETIREMENTS = {
         " o1 o1-pro o3-mini o4-mini",
         "2026-12-11": "gpt-5 gpt-5-mini gpt-5-nano gpt-5-pro o3 o3-pro",
         "2027-01-14": "gpt-4o gpt-4o-mini gpt-4.1 gpt-4.1-mini",
+        "2027-02-26": "whisper-1 gpt-4o-transcribe gpt-4o-mini-transcribe"
+        " gpt-4o-transcribe-diarize",
         "2027-04-01": "gpt-5.1 gpt-5.3-codex gpt-5.4-nano",
     },
     "anthropic": {
@@ -33,7 +35,10 @@ _RETIREMENTS = {
         "2026-12-01": "gemini-2.5-flash gemini-2.5-pro",
         "2027-05-07": "gemini-3.1-flash-lite",
     },
-    "deepseek": {"2026-07-24": "deepseek-chat deepseek-reasoner"},
+    "deepseek": {
+        "2026-07-24": "deepseek-chat deepseek-reasoner",
+        "2026-09-10": "deepseek-v4-flash",
+    },
     "groq": {
         "2026-07-17": "meta-llama/llama-4-scout-17b-16e-instruct",
         "2026-08-16": "llama-3.1-8b-instant llama-3.3-70b-versatile",

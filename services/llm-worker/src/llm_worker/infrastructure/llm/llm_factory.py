@@ -181,6 +181,10 @@ class LLMFactory:
             return ""
         return config.account_prefix + sha256(self._key(config).encode()).hexdigest()[:4]
 
+    def client(self, config: LLMConfig) -> Any:
+        """Return the SDK client of a remote model. Raises: as `create`."""
+        return self._account(config, self._key(config)).client
+
     async def aclose(self) -> None:
         """Close the connections of the running event loop."""
         self._ready.clear()

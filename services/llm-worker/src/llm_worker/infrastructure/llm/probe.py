@@ -4,13 +4,16 @@ import time
 from dataclasses import dataclass
 from datetime import timedelta
 
-from langchain_core.messages import BaseMessage, HumanMessage, ToolMessage
+from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage, ToolMessage
 
 from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
+from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
+from llm_worker.infrastructure.llm.ollama import check_context_length
 from llm_worker.infrastructure.persistence.llm_config_repository import load_llm_config
 from shared.kernel.errors import DomainError, Invalid
 from shared.kernel.ids import TenantId
@@ -34,6 +37,8 @@ _TOOLS = [
 ]
 _QUESTION = f"When is the shop open on Monday? Call {_TOOL}, then answer in one short sentence."
 _RESULT = '{"opens": "08:00", "closes": "17:00"}'
+_PADDING = "You answer the customers of a shop, politely and briefly. " * 400
+"""About 5,000 tokens, like a short chat. Groq's free plan passes a small test and fails chats."""
 
 
 class NoToolCall(Invalid):
@@ -51,12 +56,15 @@ class ModelProbe:
     keys: KeyRing
     caller: ModelCaller
     circuits: CircuitBreakerRegistry | None = None
+    factory: LLMFactory | None = None
 
     async def __call__(self, tenant_id: TenantId, config_name: str) -> ProbeOutcome:
         try:
             config = await self._config(tenant_id, config_name)
             self._close_own_breakers(config)
             used = RunRecord(attempts=await round_trip(self.caller, config))
+            if config.preset is Preset.OLLAMA and self.factory is not None:
+                await check_context_length(self.factory.client(config), config)
         except DatabaseUnavailable:
             raise
         except DomainError as error:
@@ -92,11 +100,12 @@ async def round_trip(caller: ModelCaller, config: LLMConfig) -> list[Attempt]:
     """
     attempts: list[Attempt] = []
     end = time.monotonic() + _TIMEOUT_SECONDS
+    padding = [SystemMessage(_PADDING)] if config.preset is Preset.GROQ else []
 
     async def ask(*messages: BaseMessage, must_call: bool = False) -> ModelReply:
         return await caller.call_recorded(
             [config],
-            [HumanMessage(_QUESTION), *messages],
+            [*padding, HumanMessage(_QUESTION), *messages],
             tools=_TOOLS if config.provider.is_remote else (),
             must_call=must_call,
             deadline=timedelta(seconds=end - time.monotonic()),

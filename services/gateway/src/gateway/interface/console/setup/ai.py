@@ -32,6 +32,10 @@ _NANOS: Final = 10**9
 _FAILURES: Final = {
     "model_key_invalid": ("api_key", N_("The provider does not accept this key.")),
     "model_quota_spent": ("api_key", N_("This key has no credit left. Top it up at the provider.")),
+    "model_context_too_long": (
+        "api_key",
+        N_("A chat is too large for this account or model. A free plan is often too small."),
+    ),
     "model_not_found": ("model", N_("The provider has no model with this name.")),
     "model_unavailable": ("provider", N_("The provider did not answer. Try again in a moment.")),
 }
