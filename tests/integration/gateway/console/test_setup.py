@@ -214,7 +214,7 @@ async def test_only_keys_that_the_provider_accepts_are_kept(rina, servers):
     await rina.post(url, data=form | {"secret_key": servers.midtrans.key})
 
     [account] = (await rina.rest("/v1/crm/payment-accounts"))["data"]
-    assert (await rina.rest("/setup"))["payment"]
+    assert not (await rina.rest("/setup"))["payment"]  # a test key takes play money
     page = (await rina.get(url)).text
     assert account["webhook_url"] in page
     assert servers.midtrans.key not in page

@@ -48,7 +48,7 @@ class SetupProgress:
     catalogue: bool
     """A product is on sale."""
     payment: bool
-    """Real customers get links of Midtrans or Xendit."""
+    """Real customers can pay, and never with play money."""
     test_order: bool
     """A test order was paid."""
     whatsapp: bool
@@ -59,5 +59,16 @@ class SetupProgress:
         return all(astuple(self))
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StandIns:
+    """The parts of a shop that would serve a real customer with a stand-in."""
+
+    demo_model: bool = False
+    play_money: bool = False
+    """A method that is switched on uses a payment account in test mode."""
+
+
 class SetupQueries(Protocol):
+    async def stand_ins(self, tenant_id: TenantId) -> StandIns: ...
+
     async def progress(self, tenant_id: TenantId) -> SetupProgress: ...

@@ -4,12 +4,12 @@ from datetime import timedelta
 
 from sqlalchemy import text
 
-from commerce_agent.domain.entities.channel import Channel
+from commerce_agent.domain.entities.channel import PLAYGROUND_SESSION, Channel
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.application.ports.setup import SetupProgress
+from gateway.application.ports.setup import SetupProgress, StandIns
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
@@ -23,18 +23,36 @@ _HAS_LINK = text(f"SELECT EXISTS (SELECT {_VALID})")
 _USE = text(f"DELETE {_VALID}")
 _HAS_SHOP = text("SELECT EXISTS (SELECT FROM tenants WHERE slug IS DISTINCT FROM :slug)")
 _SLUGS = text("SELECT slug FROM tenants WHERE starts_with(slug, :prefix)")
+_MODEL_PROVIDER = """
+    (SELECT l.provider FROM llm_configs l WHERE l.name = t.llm_config_name AND l.active
+     ORDER BY l.tenant_id NULLS LAST, l.version DESC LIMIT 1)
+"""
+_MANUAL_METHODS = "ARRAY['bank_transfer', 'qris', 'cash', 'cod']"
+# Real customers get the built-in sandbox only if it was asked for, and not `was_made_by_setup`.
+_PLAY_MONEY = f"""
+    (NOT coalesce(t.payment_settings->'methods' <@ to_jsonb({_MANUAL_METHODS}), false) AND EXISTS (
+        SELECT FROM payment_accounts a
+        WHERE a.tenant_id = t.id AND a.is_default AND NOT a.is_production AND NOT a.simulated_only
+          AND (a.provider <> 'sandbox' OR NOT EXISTS (
+              SELECT FROM channels n
+              WHERE n.tenant_id = t.id AND n.is_test AND n.session <> '{PLAYGROUND_SESSION}'))))
+"""  # noqa: S608 - constants
+_STAND_INS = text(
+    f"""
+    SELECT coalesce({_MODEL_PROVIDER} = 'offline', false) AS demo_model, {_PLAY_MONEY} AS play_money
+    FROM tenants t WHERE t.id = :tenant
+    """  # noqa: S608 - constants
+)
 _PROGRESS = text(
-    """
+    f"""
     SELECT concat(t.profile->>'about', t.profile->>'address') <> '' AS profile,
            coalesce(t.profile->>'hours' <> '' OR t.service->'week' <> '[]', false) AS hours,
-           coalesce((SELECT l.provider <> 'offline' FROM llm_configs l
-                     WHERE l.name = t.llm_config_name AND l.active
-                     ORDER BY l.tenant_id NULLS LAST, l.version DESC LIMIT 1), false) AS model,
+           coalesce({_MODEL_PROVIDER} <> 'offline', false) AS model,
            EXISTS (SELECT FROM products p WHERE p.tenant_id = t.id AND p.active) AS catalogue,
-           EXISTS (SELECT FROM payment_accounts a WHERE a.tenant_id = t.id AND a.is_default
-                   AND a.provider IN ('midtrans', 'xendit'))
-               OR coalesce(t.payment_settings->'methods'
-                           ?| ARRAY['bank_transfer', 'qris', 'cash', 'cod'], false) AS payment,
+           (EXISTS (SELECT FROM payment_accounts a WHERE a.tenant_id = t.id AND a.is_default
+                    AND a.is_production)
+               OR coalesce(t.payment_settings->'methods' ?| {_MANUAL_METHODS}, false))
+               AND NOT {_PLAY_MONEY} AS payment,
            EXISTS (SELECT FROM channels n
                    JOIN conversations c ON c.tenant_id = n.tenant_id AND c.channel_id = n.id
                    JOIN orders o ON o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id
@@ -43,7 +61,7 @@ _PROGRESS = text(
            EXISTS (SELECT FROM channels n WHERE n.tenant_id = t.id AND n.kind <> 'simulator'
                    AND n.active AND n.state = 'working') AS whatsapp
     FROM tenants t WHERE t.id = :tenant
-    """
+    """  # noqa: S608 - constants
 )
 
 
@@ -84,6 +102,11 @@ class SqlSetup:
             await uow.flush()
             await tx.commit()
         return True
+
+    async def stand_ins(self, tenant_id: TenantId) -> StandIns:
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(_STAND_INS, {"tenant": tenant_id})).mappings().one()
+        return StandIns(**row)
 
     async def progress(self, tenant_id: TenantId) -> SetupProgress:
         async with Transaction(self._database, tenant_id) as tx:

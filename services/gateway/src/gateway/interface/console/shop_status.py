@@ -1,11 +1,12 @@
-"""The status shown on every page: the counts in the navigation, and disconnected numbers."""
+"""The status shown on every page: the counts in the navigation, and the banners."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
 from commerce_agent.application.queries.channel_queries import ChannelRow
 from commerce_agent.domain.entities.channel import ChannelState
+from gateway.application.ports.setup import StandIns
 from gateway.container import Container
 from gateway.domain.entities.api_key import Caller
 from shared.kernel.ids import TenantId
@@ -18,6 +19,8 @@ class ShopStatus:
     counts: Mapping[str, int]
     """What waits for a person, by section."""
     disconnected: Sequence[ChannelRow]
+    stand_ins: StandIns = field(default_factory=StandIns)
+    """What real customers get. Nothing, while no number is connected."""
 
 
 async def load_status(container: Container, caller: Caller, tenant_id: TenantId) -> ShopStatus:
@@ -25,7 +28,12 @@ async def load_status(container: Container, caller: Caller, tenant_id: TenantId)
     helpdesk = container.desk_for(caller.viewer)
     needs_person = await helpdesk.inbox_queries.needs_person(tenant_id)
     channels = await container.channel_queries.list(tenant_id)
+    is_live = any(
+        each.active and not each.capabilities.simulated and each.state in _NOT_DOWN
+        for each in channels.data
+    )
     return ShopStatus(
+        stand_ins=await container.setup.queries.stand_ins(tenant_id) if is_live else StandIns(),
         counts={"inbox": needs_person, "tickets": await helpdesk.ticket_queries.to_do(tenant_id)},
         disconnected=[channel for channel in channels.data if is_disconnected(channel)],
     )

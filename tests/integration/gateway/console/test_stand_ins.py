@@ -1,0 +1,65 @@
+"""The banners and the checklist while real customers get the demo model or play money."""
+
+import json
+import re
+
+import pytest
+
+from shared.kernel.ids import new_id
+from tests.integration.gateway.conftest import a_channel
+from tests.support import rows
+
+
+async def connect_number(gateway_db, shop):
+    number = new_id()
+    await a_channel(gateway_db, shop, channel_id=number, kind="waha")
+    await gateway_db.execute("UPDATE channels SET state = 'working' WHERE id = $1", number)
+
+
+async def banners(http, headers, page="home"):
+    response = await http.get(f"/console/{page}", headers=headers)
+    assert response.status_code == 200
+    return re.findall(r'id="(demo-model|play-money)"', response.text)
+
+
+async def test_the_banners_show_only_while_a_number_is_connected(
+    http, owner, agent, gateway_db, shop
+):
+    await rows.a_payment_account(gateway_db, shop.id, is_default=True)
+    assert await banners(http, owner) == []
+
+    await connect_number(gateway_db, shop)
+
+    assert await banners(http, owner) == ["demo-model", "play-money"]
+    assert await banners(http, agent, "inbox") == ["demo-model", "play-money"]
+    await gateway_db.execute(
+        "UPDATE tenants SET llm_config_name = 'default-fast' WHERE id = $1", shop.id
+    )
+    assert await banners(http, owner) == ["play-money"]
+
+
+@pytest.mark.parametrize(
+    ("account", "methods", "is_play_money"),
+    [
+        ({}, ["link"], True),
+        ({}, ["cash", "bca_va"], True),
+        ({}, ["cash"], False),
+        ({"is_production": True}, ["link"], False),
+        ({"provider": "sandbox"}, ["cash", "link"], True),
+        ({"provider": "sandbox", "simulated_only": True}, ["cash", "link"], False),
+    ],
+)
+async def test_play_money_keeps_the_payment_step_open(
+    http, owner, gateway_db, shop, account, methods, is_play_money
+):
+    await connect_number(gateway_db, shop)
+    await rows.a_payment_account(gateway_db, shop.id, is_default=True, **account)
+    await gateway_db.execute(
+        "UPDATE tenants SET payment_settings = $2 WHERE id = $1",
+        *(shop.id, json.dumps({"methods": methods})),
+    )
+
+    checklist = (await http.get("/console/setup", headers=owner)).text
+
+    assert ("with a live key" in checklist) is is_play_money
+    assert ("play-money" in await banners(http, owner)) is is_play_money
