@@ -58,3 +58,29 @@ async def test_a_staff_answer_becomes_an_entry_in_one_click(http, owner, gateway
     assert "No unanswered questions" in (await http.get(f"{URL}/questions", headers=owner)).text
     assert "Answers it" in (await http.get(URL, params={"q": "kursi bayi"}, headers=owner)).text
     assert await gateway_db.fetchval("SELECT count(*) FROM sends WHERE kind = 'notice'") == 0
+
+
+async def a_question(gateway_db, shop):
+    chat, question = await rows.a_conversation(gateway_db, shop.id, shop.channel_id), new_id()
+    await gateway_db.execute(
+        "INSERT INTO knowledge_questions (tenant_id, id, conversation_id, question, topic)"
+        " VALUES ($1, $2, $3, 'Bisa jahit jumbo?', 'jahit jumbo')",
+        *(shop.id, question, chat.id),
+    )
+    return chat, question
+
+
+async def test_an_answer_with_one_customers_details_needs_a_confirmation(
+    http, owner, gateway_db, shop
+):
+    _, question = await a_question(gateway_db, shop)
+    url = f"{URL}/questions/{question}/answer"
+    form = {"title": "Bisa jahit jumbo?", "text": "Bisa, seperti HA-2612-0004. WA 081234567890"}
+    count = "SELECT count(*) FROM knowledge_entries WHERE tenant_id = $1"
+
+    warning = field_errors(await http.post(url, data=form, headers=owner))["text"]
+
+    assert "an order number, a phone number" in warning
+    assert await gateway_db.fetchval(count, shop.id) == 0
+    await http.post(url, data=form | {"is_for_everyone": "true"}, headers=owner)
+    assert await gateway_db.fetchval(count, shop.id) == 1

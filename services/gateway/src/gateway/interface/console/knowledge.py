@@ -3,8 +3,13 @@
 from typing import Annotated, Final
 
 from fastapi import Form, Query, Response, UploadFile
+from pydantic import Field
 
 from commerce_agent.domain.entities.knowledge import EntryKind
+from commerce_agent.domain.services.knowledge.personal_details import (
+    PersonalDetail,
+    find_personal_details,
+)
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
 from commerce_agent.domain.value_objects.read_failure import (
     MAX_FILE_BYTES,
@@ -41,6 +46,12 @@ _FAILURES: Final = {
     ReadFailure.PAGE_EMPTY: N_("The page has no text without JavaScript. Paste its text instead."),
 }
 
+_DETAILS: Final = {
+    PersonalDetail.ORDER_NUMBER: N_("an order number"),
+    PersonalDetail.PHONE_NUMBER: N_("a phone number"),
+    PersonalDetail.PAYMENT_LINK: N_("a payment link"),
+}
+
 
 class EntryForm(FormModel):
     title: str
@@ -54,9 +65,10 @@ class PageForm(FormModel):
 
 
 class AnswerForm(FormModel):
-    title: str
-    text: str
+    title: str = Field(max_length=10_000)
+    text: str = Field(max_length=10_000)
     send: bool = False
+    is_for_everyone: bool = False
 
 
 @router.get("")
@@ -123,6 +135,8 @@ async def answer_question(
     view: CurrentView, question_id: QuestionId, form: Annotated[AnswerForm, Form()]
 ) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
+    if not form.is_for_everyone:
+        _warn_of_personal_details(title=form.title, text=form.text)
     await view.container.knowledge.questions.answer(
         view.tenant_id,
         question_id,
@@ -170,3 +184,14 @@ async def delete_entry(view: CurrentView, entry_id: KnowledgeId) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     await view.container.knowledge.entries.remove(view.tenant_id, entry_id)
     return done(_("Deleted. The AI no longer uses it."), go_to=router.prefix)
+
+
+def _warn_of_personal_details(**fields: str) -> None:
+    for field, text in fields.items():
+        if found := find_personal_details(text):
+            message = _(
+                "This contains %(details)s, which the AI may tell any customer."
+                " Remove it, or confirm below.",
+                details=", ".join(_(_DETAILS[each]) for each in found),
+            )
+            raise FieldError(field, message)

@@ -1,0 +1,21 @@
+"""Details of one customer in a text that is about to become knowledge."""
+
+import pytest
+
+from commerce_agent.domain.services.knowledge.personal_details import find_personal_details
+
+
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [
+        ("Pembayaran pesanan *HA-2612-0004*: Rp196.000", ["order_number"]),
+        ("Hubungi Bu Rina di 0812-3456-7890", ["phone_number"]),
+        ("WA +62 812 3456 7890", ["phone_number"]),
+        ("Bayar di https://app.midtrans.com/snap/v4/redirection/abc", ["payment_link"]),
+        ("https://toko.example/pay/Zx81", ["payment_link"]),
+        ("Buka 08.00-17.00 mulai 01-12-2026, ukuran 38 39 40 41 42, Rp150.000 - 200.000", []),
+        ("Tabel ukuran ada di https://toko.example/ukuran", []),
+    ],
+)
+def test_details_are_told_from_ordinary_shop_facts(text, found):
+    assert find_personal_details(text) == found
