@@ -281,6 +281,7 @@ sends = Table(
     timestamp_column("ended_at"),
     Column("choices", JSONB(none_as_null=True)),
     timestamp_column("quiet_from"),
+    Column("is_generated", Boolean, nullable=False, server_default=text("false")),
     Column("failed_ids", ARRAY(Text), nullable=False, server_default=text("'{}'")),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),

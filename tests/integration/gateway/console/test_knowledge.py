@@ -1,11 +1,15 @@
 """The console's knowledge pages."""
 
+from functools import partial
+
 from commerce_agent.domain.value_objects.read_failure import ReadFailure
 from gateway.interface.console.knowledge import _FAILURES
 from shared.kernel.ids import new_id
+from tests.integration.gateway.conftest import a_key
 from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
 from tests.support import rows
 from tests.support.documents import a_picture
+from tests.support.stack import a_product
 
 URL = "/console/knowledge"
 
@@ -84,3 +88,22 @@ async def test_an_answer_with_one_customers_details_needs_a_confirmation(
     assert await gateway_db.fetchval(count, shop.id) == 0
     await http.post(url, data=form | {"is_for_everyone": "true"}, headers=owner)
     assert await gateway_db.fetchval(count, shop.id) == 1
+
+
+async def test_only_a_typed_reply_that_names_no_order_is_offered(http, owner, gateway_db, shop):
+    chat, _ = await a_question(gateway_db, shop)
+    product = await http.post(
+        f"/v1/crm/tenants/{shop.id}/products",
+        json=a_product("Gamis Jumbo", 196_000, stock=3),
+        headers=await a_key(gateway_db, shop),
+    )
+    form = {"product_id": product.json()["id"]}
+    sent = await http.post(f"/console/inbox/{chat.id}/product", data=form, headers=owner)
+    assert sent.status_code == 204, sent.text
+    say = partial(http.post, f"/console/inbox/{chat.id}/messages", headers=owner)
+    await say(data={"text": "Pembayaran pesanan HA-2612-0004: Rp196.000"})
+    assert "></textarea>" in (await http.get(f"{URL}/questions", headers=owner)).text
+
+    await say(data={"text": "Bisa."})
+
+    assert ">Bisa.</textarea>" in (await http.get(f"{URL}/questions", headers=owner)).text

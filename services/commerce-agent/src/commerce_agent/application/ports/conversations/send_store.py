@@ -36,6 +36,8 @@ class MessagePart:
     """Sent in place of the whole reply if the 24-hour window has closed by then."""
     choices: Choices | None = None
     """Buttons or a list below the text. A channel without buttons gets numbered lines."""
+    is_generated: bool = False
+    """True for a staff message that code wrote, such as payment details."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

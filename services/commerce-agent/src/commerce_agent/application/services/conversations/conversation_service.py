@@ -1,7 +1,7 @@
 """Staff actions on conversations: take over, reply, return to the AI, hand over."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 import orjson
@@ -101,12 +101,14 @@ class ConversationService:
         member_id: UserId | None = None,
         file: Mapping[str, Any] | None = None,
         keep_draft: bool = False,
+        is_generated: bool = False,
     ) -> tuple[SendId, ...]:
         """Send a staff reply, take the conversation over and mark pending messages as answered.
 
         ``reply_to`` is the WhatsApp id of a message to quote. ``member_id`` is the sender: their
         draft is cleared unless ``keep_draft``, and an unassigned conversation is assigned to them.
         ``file`` comes from `store_attachment`; a short text becomes its caption.
+        ``is_generated`` marks a text that code wrote.
 
         Raises:
             ConversationNotFound: there is no such conversation.
@@ -116,6 +118,7 @@ class ConversationService:
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
             parts = await _build_parts(uow, conversation, text, file, staff=actor)
+            parts = [replace(part, is_generated=is_generated) for part in parts]
             sent = await queue_staff_reply(
                 uow, conversation, parts, actor=actor, member_id=member_id, reply_to=reply_to
             )

@@ -36,11 +36,14 @@ _UNPROMPTED_AND_WAITING = """
 _ADD = Prepared(
     f"""
     INSERT INTO sends (tenant_id, channel_id, conversation_id, kind, reply_id, turn_id, author,
-                       owner_epoch, quiet_from, id, seq, body, media, reply_to, fallback, choices)
+                       owner_epoch, quiet_from, id, seq, body, media, reply_to, fallback, choices,
+                       is_generated)
     SELECT :tenant, :channel, :conversation, :kind, :reply, :turn, :author, :owner_epoch,
-           :quiet_from, b.id, b.seq, b.body, b.media, b.reply_to, b.fallback, b.choices
+           :quiet_from, b.id, b.seq, b.body, b.media, b.reply_to, b.fallback, b.choices,
+           b.is_generated
     FROM jsonb_to_recordset(:bubbles) AS b (
-        id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb, choices jsonb)
+        id uuid, seq bigint, body text, media jsonb, reply_to text, fallback jsonb, choices jsonb,
+        is_generated boolean)
     RETURNING created_at, EXISTS (SELECT FROM sends e WHERE {_UNPROMPTED_AND_WAITING}) AS is_held_up
     """,  # noqa: S608 - constants
     bubbles=JSONB,
@@ -136,6 +139,7 @@ class SqlSendStore:
                 "fallback": part.fallback
                 and {"body": part.fallback.body, "media": part.fallback.media},
                 "choices": part.choices and part.choices.to_json(),
+                "is_generated": part.is_generated,
             }
             for number, part in enumerate(bubbles)
         ]

@@ -1,6 +1,6 @@
 """SQL read models for the shop's knowledge."""
 
-from typing import Final
+from typing import Any, Final
 from uuid import UUID
 
 from sqlalchemy import RowMapping, func, select, text
@@ -14,6 +14,10 @@ from commerce_agent.application.queries.page import (
     validate_limit,
 )
 from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, KnowledgeEntry
+from commerce_agent.domain.services.knowledge.personal_details import (
+    PersonalDetail,
+    find_personal_details,
+)
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.infrastructure.persistence.knowledge.questions import STAFF_REPLIES
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
@@ -29,8 +33,7 @@ _EXCERPT_LENGTH: Final = 200
 # Of the first few staff messages the longest is taken, since the very first is often a greeting.
 _QUESTIONS: Final = text(
     f"""
-    SELECT q.*, (SELECT body FROM ({STAFF_REPLIES} ORDER BY seq LIMIT 3) AS first
-                 WHERE body <> '' ORDER BY length(body) DESC LIMIT 1) AS staff_answer
+    SELECT q.*, ARRAY({STAFF_REPLIES} ORDER BY seq LIMIT 3) AS replies
     FROM (
         SELECT * FROM (
             SELECT DISTINCT ON (topic) id, question, conversation_id, asked_at,
@@ -77,7 +80,7 @@ class SqlKnowledgeQueries:
         values = {"tenant": tenant_id, "before": before, "limit": validate_limit(limit) + 1}
         async with Transaction(self._database, tenant_id) as tx:
             found = await tx.connection.execute(_QUESTIONS, values)
-        rows = [QuestionRow(**row) for row in found.mappings()]
+        rows = [_question_row(**row) for row in found.mappings()]
         return page_of(rows, limit, lambda row: encode_cursor(question=row.id))
 
     async def count_questions(self, tenant_id: TenantId) -> int:
@@ -99,3 +102,13 @@ def _entry_row(row: RowMapping) -> EntryRow:
         updated_at=row["updated_at"],
         version=row["version"],
     )
+
+
+def _question_row(*, replies: list[str], **question: Any) -> QuestionRow:
+    """Offer the longest reply that is not about an order. A phone number may be the shop's."""
+    general = (
+        each
+        for each in replies
+        if set(find_personal_details(each)) <= {PersonalDetail.PHONE_NUMBER}
+    )
+    return QuestionRow(**question, staff_answer=max(general, key=len, default=None) or None)

@@ -16,8 +16,9 @@ from shared.kernel.ids import ConversationId, TenantId, new_id
 STAFF_REPLIES: Final = """
     SELECT body FROM sends WHERE tenant_id = :tenant AND conversation_id = q.conversation_id
       AND kind = 'staff' AND created_at >= q.asked_at
+      AND NOT is_generated AND media->>'type' IS DISTINCT FROM 'template'
 """
-"""What staff wrote to the customer after the question ``q``."""
+"""What staff typed to the customer after the question ``q``."""
 
 # the caller holds the conversation's lock
 _ADD: Final = sql(

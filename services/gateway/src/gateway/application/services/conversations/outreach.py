@@ -87,7 +87,7 @@ class Outreach:
             chat = await self.conversations.open(tenant_id, channel_id, phone=phone, name=name)
         except ConversationNotFound as error:
             raise ChatOfColleague from error
-        return chat.id, await self._send(tenant_id, chat.id, text, sender)
+        return chat.id, await self._send(tenant_id, chat.id, text, sender, is_generated=False)
 
     async def send_product(
         self,
@@ -165,6 +165,7 @@ class Outreach:
         sender: Caller,
         *,
         image: str | None = None,
+        is_generated: bool = True,
     ) -> Sequence[SendId]:
         return await self.conversations.send_as_staff(
             tenant_id,
@@ -174,4 +175,5 @@ class Outreach:
             member_id=sender.member_id,
             file={"type": "image", "path": image} if image else None,
             keep_draft=True,
+            is_generated=is_generated,
         )
