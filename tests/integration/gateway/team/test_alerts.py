@@ -140,6 +140,26 @@ async def test_a_hand_over_alerts_once_those_who_may_see_the_chat(platform, shop
     assert claims["aud"] == f"http://127.0.0.1:{platform.push.port}"
 
 
+async def test_the_push_contact_is_real_or_the_error_names_the_setting(platform, shop):
+    owner = await a_browser(platform, shop, "owner")
+
+    async def contact_with(email):
+        await platform.db.execute(
+            "UPDATE memberships SET email = $2 WHERE id = $1", owner.id, email
+        )
+        await owner.call("POST", "/test", {})
+        await platform.work()
+        token = owner.requests[-1].headers["authorization"].split(".")[1]
+        return orjson.loads(urlsafe_b64decode(token + "=="))["sub"]
+
+    assert await contact_with("rina@butikrina.id") == "mailto:rina@butikrina.id"
+
+    platform.push.script(Reply(403))
+    await contact_with("rina@butik.local")
+    [device] = (await owner.call("GET")).json()["devices"]
+    assert "PUBLIC_BASE_URL" in device["error"]
+
+
 async def test_assignments_mentions_and_replies_reach_the_member_concerned(platform, shop):
     chat = await a_handed_over_chat(platform, shop)
     await platform.db.execute("UPDATE tenants SET language = 'en' WHERE id = $1", shop.id)

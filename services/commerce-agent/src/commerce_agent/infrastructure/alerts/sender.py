@@ -1,9 +1,8 @@
 """The handler that writes one alert and sends it to a device or passes it to the messenger."""
 
 import asyncio
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from typing import Final
-from urllib.parse import urlsplit
 from uuid import UUID
 
 import orjson
@@ -15,6 +14,7 @@ from commerce_agent.domain.services.alert_texts import TEST_MARK, alert_text
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
 from commerce_agent.domain.value_objects.role import Role
+from commerce_agent.infrastructure.alerts.contact import NO_CONTACT, NO_CONTACT_ADVICE, find_contact
 from commerce_agent.infrastructure.alerts.web_push import push_request
 from commerce_agent.infrastructure.persistence.alerts.recipients import (
     Recipient,
@@ -39,6 +39,7 @@ from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
 
 _GONE: Final = (404, 410)
+_TOKEN_REJECTED: Final = (401, 403)
 _CUSTOMER: Final = """
     SELECT coalesce(nullif(customers.name, ''), customers.phone, '') FROM conversations
     JOIN customers ON customers.tenant_id = conversations.tenant_id
@@ -102,23 +103,19 @@ class AlertSender:
                 tx.finish_with_commit(claim)
                 await tx.commit()
                 return
+            contact = await find_contact(tx, self.base_url)
         subscription, vapid_key = push
         headers, body = await asyncio.to_thread(
             push_request,
             subscription,
             orjson.dumps(asdict(notification)),
             vapid_key=vapid_key,
-            contact=self._contact,
+            contact=contact,
         )
         result = await self.http.send(subscription.endpoint, headers, body)
+        if contact == NO_CONTACT and result.status in _TOKEN_REJECTED:
+            result = replace(result, error=f"{result.error} {NO_CONTACT_ADVICE}")
         await self._record(claim, alert.device_id, result)
-
-    @property
-    def _contact(self) -> str:
-        """VAPID requires an https or mailto URL."""
-        if self.base_url.startswith("https://"):
-            return self.base_url
-        return f"mailto:postmaster@{urlsplit(self.base_url).hostname}"
 
     async def _pass_to_messenger(
         self, tx: Transaction, member: Recipient, notification: Notification
