@@ -4,7 +4,9 @@ image:
   # Registry and account, with a trailing slash. Images are named <prefix>ai-platform-<service>.
   prefix: ""
   # Required: one version, such as v1.0.0, so that all pods match the migrated schema.
+  # Quote a tag that looks like a number: "1.10".
   tag: ""
+  # Names of Secrets with the registry's credentials: [regcred]
   pullSecrets: []
 
 # A Secret of yours whose keys become the services' variables: DATABASE_URL, MASTER_KEY,
@@ -20,6 +22,14 @@ settings:
   PUBLIC_BASE_URL: ""
   # Pods share no disk, so media must be in a bucket.
   MEDIA_S3_BUCKET: ""
+
+# These apply to every pod, including the migration's. They have the form of a pod's own fields.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+# For example the certificate authority of a managed PostgreSQL.
+extraVolumes: []
+extraVolumeMounts: []
 
 # Longer than WORKER_DRAIN_SECONDS, so that a stopping worker can finish its tasks.
 terminationGracePeriodSeconds: 40

@@ -19,24 +19,45 @@ labels:
 
 {{- define "ai-platform.image" -}}
 {{- $image := .root.Values.image -}}
+{{- if kindIs "float64" $image.tag }}
+{{- fail "Quote image.tag: YAML reads 1.10 as the number 1.1, which is another version" }}
+{{- end -}}
 {{ $image.prefix }}ai-platform-{{ .name }}:{{ required "Set image.tag to the version to run" $image.tag }}
 {{- end }}
 
 {{- define "ai-platform.pod" -}}
-serviceAccountName: {{ .root.Values.serviceAccountName }}
+serviceAccountName: {{ .root.Values.serviceAccountName | quote }}
 automountServiceAccountToken: false
 # Kubernetes' link variables, such as REDIS_PORT, could collide with settings
 enableServiceLinks: false
 {{- with .root.Values.image.pullSecrets }}
-imagePullSecrets: {{ toJson . }}
+imagePullSecrets:
+  {{- range . }}
+  - {{ kindIs "string" . | ternary (dict "name" .) . | toJson }}
+  {{- end }}
 {{- end }}
+{{- range $field, $value := pick .root.Values "nodeSelector" "tolerations" "affinity" }}
+{{- with $value }}
+{{ $field }}: {{ toJson . }}
+{{- end }}
+{{- end }}
+volumes:
+  - {name: tmp, emptyDir: {}}
+  {{- range .root.Values.extraVolumes }}
+  - {{ toJson . }}
+  {{- end }}
 securityContext:
   runAsNonRoot: true
   runAsUser: 10001
   seccompProfile: {type: RuntimeDefault}
 {{- end }}
 
-{{- define "ai-platform.containerSecurity" -}}
+{{- define "ai-platform.container" -}}
+volumeMounts:
+  - {name: tmp, mountPath: /tmp}
+  {{- range .root.Values.extraVolumeMounts }}
+  - {{ toJson . }}
+  {{- end }}
 securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true

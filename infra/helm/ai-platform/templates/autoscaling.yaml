@@ -1,6 +1,9 @@
 {{- range $name, $service := .Values.services }}
 {{- if and $.Values.autoscaling.enabled $service.queue }}
 {{- $this := dict "root" $ "name" $name }}
+{{- if gt (int $service.replicas) (int $service.maxReplicas) }}
+{{- fail (printf "Set services.%s.maxReplicas to at least its replicas" $name) }}
+{{- end }}
 ---
 apiVersion: keda.sh/v1alpha1
 kind: ScaledObject

@@ -1,6 +1,11 @@
 {{- $_ := required "Set settings.PUBLIC_BASE_URL to the gateway's public address" .Values.settings.PUBLIC_BASE_URL }}
 {{- $_ := required "Set settings.MEDIA_S3_BUCKET: pods share no disk" .Values.settings.MEDIA_S3_BUCKET }}
 {{- $fixed := dict "HTTP_HOST" "0.0.0.0" "HTTP_PORT" "8000" "METRICS_PORT" "9100" "RUN_DIR" "/tmp/run" }}
+{{- range $key, $value := $fixed }}
+{{- if ne (toString (dig $key $value $.Values.settings)) $value }}
+{{- fail (printf "Remove settings.%s: the chart needs it to be %s" $key $value) }}
+{{- end }}
+{{- end }}
 {{- range $name, $service := .Values.services }}
 {{- $this := dict "root" $ "name" $name }}
 ---
@@ -11,6 +16,11 @@ metadata:
 spec:
   {{- if not (and $.Values.autoscaling.enabled $service.queue) }}
   replicas: {{ $service.replicas }}
+  {{- else }}
+  {{- /* Keep the running size: an upgrade that removes the field resets it to 1. */}}
+  {{- with lookup "apps/v1" "Deployment" $.Release.Namespace (include "ai-platform.name" $this) }}
+  replicas: {{ .spec.replicas }}
+  {{- end }}
   {{- end }}
   strategy:
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
@@ -35,16 +45,14 @@ spec:
       containers:
         - name: {{ $name }}
           image: {{ include "ai-platform.image" $this }}
-          {{- include "ai-platform.containerSecurity" $this | nindent 10 }}
+          {{- include "ai-platform.container" $this | nindent 10 }}
           envFrom:
-            - secretRef: {name: {{ $.Values.secretName }}}
+            - secretRef: {name: {{ $.Values.secretName | quote }}}
           env:
             {{- range $key, $value := merge (deepCopy $fixed) $.Values.settings }}
             - {name: {{ $key }}, value: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}}
             {{- end }}
           resources: {{ toJson $service.resources }}
-          volumeMounts:
-            - {name: tmp, mountPath: /tmp}
           ports:
             - {name: metrics, containerPort: 9100}
           {{- if eq $name "gateway" }}
@@ -72,8 +80,6 @@ spec:
             exec: {command: [python, -m, shared.observability.healthcheck, {{ $name }}]}
             timeoutSeconds: 5
           {{- end }}
-      volumes:
-        - {name: tmp, emptyDir: {}}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -5,9 +5,11 @@ metadata:
   {{- include "ai-platform.metadata" $this | nindent 2 }}
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
-    helm.sh/hook-delete-policy: before-hook-creation
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   backoffLimit: 2
+  # `helm uninstall` does not remove hooks. A failed job stays for a day, for its logs.
+  ttlSecondsAfterFinished: 86400
   template:
     metadata:
       labels:
@@ -18,8 +20,8 @@ spec:
       containers:
         - name: migrate
           image: {{ include "ai-platform.image" (dict "root" . "name" "gateway") }}
-          {{- include "ai-platform.containerSecurity" $this | nindent 10 }}
+          {{- include "ai-platform.container" $this | nindent 10 }}
           command: [python, -m, shared.persistence.migrate]
           envFrom:
-            - secretRef: {name: {{ .Values.migrationSecretName }}}
+            - secretRef: {name: {{ .Values.migrationSecretName | quote }}}
           resources: {requests: {cpu: 100m, memory: 192Mi}, limits: {memory: 512Mi}}
