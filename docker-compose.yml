@@ -18,6 +18,7 @@ x-service: &service
     TRUSTED_PROXIES: ${TRUSTED_PROXIES:-${PUBLIC_DOMAIN:+172.16.0.0/12,192.168.0.0/16}}
     HTTP_HOST: 0.0.0.0
     HTTP_PORT: "8000"
+    HTTP_PUBLISHED_ADDRESS: "${HTTP_HOST:-127.0.0.1}:${HTTP_PORT:-8000}"
     RUN_DIR: /dev/shm/ai-platform
     MEDIA_DIR: /media
     # the owner role can bypass row-level security, so no service gets its password
@@ -36,13 +37,12 @@ x-service: &service
   security_opt: ["no-new-privileges:true"]
   logging: &logging {driver: local}
 
-x-gateway-image: &gateway-image
-  image: ${IMAGE_PREFIX:-}ai-platform-gateway:${IMAGE_TAG:-latest}
-  build: {context: ., args: {SERVICE: gateway}}
-
 services:
   gateway:
-    <<: [*gateway-image, *service]
+    <<: *service
+    # migrate and backup only name this image: parallel builds of one tag collide
+    image: &gateway-image ${IMAGE_PREFIX:-}ai-platform-gateway:${IMAGE_TAG:-latest}
+    build: {context: ., args: {SERVICE: gateway}}
     ports:
       - {host_ip: "${HTTP_HOST:-127.0.0.1}", published: "${HTTP_PORT:-8000}", target: 8000}
     volumes: [media:/media]
@@ -71,7 +71,7 @@ services:
   # Migrates the schema to the image's version and exits; the services wait for it. Commands that
   # need the owner's role run here too: docker compose run --rm migrate ai-platform audit
   migrate:
-    <<: *gateway-image
+    image: *gateway-image
     command: [python, -m, shared.persistence.migrate]
     environment:
       DATABASE_URL: *database-url
@@ -89,7 +89,7 @@ services:
   # Backup and restore (docs/backup.md). It runs only when named explicitly:
   #   docker compose run --rm -T backup > backup.zip
   backup:
-    <<: *gateway-image
+    image: *gateway-image
     profiles: [tools]
     command: [ai-platform, backup, --out, "-"]
     environment:
@@ -203,15 +203,27 @@ services:
   caddy:
     image: caddy:2
     profiles: [https]
-    command: [caddy, reverse-proxy, "--from=${PUBLIC_DOMAIN}", "--to=gateway:8000"]
-    ports: ["0.0.0.0:80:80", "0.0.0.0:443:443"]
+    command: [caddy, reverse-proxy, "--from=${PUBLIC_DOMAIN:-}", "--to=gateway:8000"]
+    # without a host address, Docker publishes on IPv4 and IPv6
+    ports: ["80:80", "443:443"]
     volumes: [caddy:/data]
-    depends_on: [gateway]
+    depends_on:
+      gateway: {condition: service_started}
+      require-public-domain: {condition: service_completed_successfully}
     networks:
       # WAHA reaches the public address directly, also where the router does not loop back
       default: {aliases: ["${PUBLIC_DOMAIN:-caddy}"]}
     restart: unless-stopped
     deploy: {resources: {limits: {memory: 256M}}}
+    logging: *logging
+
+  # Fails `up` if the profile https has no domain. A required variable would fail every profile.
+  require-public-domain:
+    image: caddy:2
+    profiles: [https]
+    command: [sh, -c, 'test -n "${PUBLIC_DOMAIN:+set}" || { echo "Set PUBLIC_DOMAIN in .env" >&2; exit 1; }']
+    network_mode: none
+    restart: "no"
     logging: *logging
 
   # Metrics, alert rules and a dashboard on http://127.0.0.1:3001. With METRICS_PORT=9100 in .env:

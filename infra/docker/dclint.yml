@@ -6,3 +6,5 @@ rules:
   service-keys-order: 0
   services-alphabetical-order: 0
   top-level-properties-order: 0
+  # Caddy is published on every IPv4 and IPv6 address
+  no-unbound-port-interfaces: 0

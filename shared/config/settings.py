@@ -213,6 +213,11 @@ class HttpSettings(Group):
     http_port: int = Field(default=8000, ge=0, le=65535)
     http_fast_path: bool = True
     """Answer valid WhatsApp webhooks and job submissions without ASGI. Responses are the same."""
+    http_keep_alive_seconds: Seconds = timedelta(seconds=130)
+    """How long an idle connection stays open. It must outlast a proxy's idle timeout (Caddy's is
+    two minutes), or the proxy sends a request into a closing connection and answers 502."""
+    http_published_address: Text = None
+    """The ``host:port`` at which a container's port is published. Compose sets it."""
     public_base_url: Text = None
     """The gateway's external URL, used to build webhook URLs."""
     trusted_proxies: Annotated[
@@ -239,6 +244,18 @@ class HttpSettings(Group):
         """The gateway's external URL, without a trailing slash."""
         here = f"http://{self.http_host}:{self.http_port}"
         return (self.public_base_url or here).rstrip("/")
+
+    @property
+    def browser_url(self) -> str:
+        """`base_url` for a link that a person opens: never a container's name or a wildcard."""
+        parts = urlsplit(self.base_url)
+        if parts.hostname not in ("gateway", "0.0.0.0"):  # noqa: S104
+            return self.base_url
+        host, _, port = (self.http_published_address or f":{parts.port or 80}").rpartition(":")
+        host = host.strip("[]")
+        if host in ("", "127.0.0.1", "0.0.0.0", "::"):  # noqa: S104
+            host = "localhost"
+        return f"http://[{host}]:{port}" if ":" in host else f"http://{host}:{port}"
 
 
 class BucketSettings(Group):

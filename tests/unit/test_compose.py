@@ -2,11 +2,14 @@
 what docs/operations/deploy.md promises. Its form is checked by `make check`."""
 
 import re
+import subprocess
 from typing import Any
 
 import pytest
 
-from shared.config.settings import PlatformSettings, QueueSettings
+from ai_platform.embedded.data_dir import DataDir
+from ai_platform.targets import browser_url
+from shared.config.settings import HttpSettings, PlatformSettings, QueueSettings
 from shared.persistence.roles import ROLES, SYSTEM_ROLES
 from tests.support.compose import OURS, ROOT, TEXT, VARIABLE, environment, load
 
@@ -85,6 +88,47 @@ def test_only_the_gateway_can_be_reached_from_outside(services: dict[str, Any]) 
 def test_one_domain_sets_the_public_address(given, url, trusts_docker) -> None:
     gateway = load(SECRETS | given)["services"]["gateway"]["environment"]
     assert (gateway["PUBLIC_BASE_URL"], bool(gateway["TRUSTED_PROXIES"])) == (url, trusts_docker)
+
+
+@pytest.mark.parametrize(
+    ("given", "url"),
+    [
+        ({}, "http://localhost:8000"),
+        ({"HTTP_PORT": "8123"}, "http://localhost:8123"),
+        ({"HTTP_HOST": "0.0.0.0", "HTTP_PORT": "81"}, "http://localhost:81"),
+        ({"HTTP_HOST": "192.168.1.20"}, "http://192.168.1.20:8000"),
+        ({"HTTP_HOST": "::1"}, "http://[::1]:8000"),
+        ({"HTTP_PORT": "8123", "PUBLIC_DOMAIN": "toko.example"}, "https://toko.example"),
+    ],
+)
+def test_links_for_people_lead_to_the_published_port(given, url, monkeypatch, tmp_path) -> None:
+    for name, value in load(SECRETS | given)["services"]["gateway"]["environment"].items():
+        monkeypatch.setenv(name, value or "")
+    assert HttpSettings().browser_url == browser_url(DataDir(tmp_path)) == url
+
+
+def test_each_image_of_ours_is_built_by_one_service(services: dict[str, Any]) -> None:
+    built = [each["image"] for each in services.values() if "build" in each]
+    ours = {each["image"] for each in services.values() if "ai-platform" in each["image"]}
+    assert sorted(built) == sorted(ours)
+
+
+def test_compose_warns_of_no_unset_variable() -> None:
+    assert {name for name, kind, _ in VARIABLE.findall(TEXT) if not kind} <= DEMANDED
+
+
+def test_caddy_listens_on_ipv6_too(services: dict[str, Any]) -> None:
+    assert services["caddy"]["ports"] == ["80:80", "443:443"]
+
+
+@pytest.mark.parametrize("domain", ["", "toko.example"])
+def test_https_does_not_start_without_a_domain(domain: str) -> None:
+    services = load(SECRETS | {"PUBLIC_DOMAIN": domain})["services"]
+    waits_for = services["caddy"]["depends_on"]["require-public-domain"]
+    assert waits_for == {"condition": "service_completed_successfully"}
+    ran = subprocess.run(services["require-public-domain"]["command"], capture_output=True)
+    expected = (0, b"") if domain else (1, b"Set PUBLIC_DOMAIN in .env\n")
+    assert (ran.returncode, ran.stderr) == expected
 
 
 def test_any_service_may_run_several_times(services: dict[str, Any]) -> None:

@@ -12,7 +12,7 @@ from pydantic import SecretStr
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir, RunningServer, default_data_dir
 from ai_platform.errors import CommandFailed
-from shared.config.settings import DatabaseSettings
+from shared.config.settings import DatabaseSettings, HttpSettings
 from shared.security.crypto import KeyRing
 
 if TYPE_CHECKING:
@@ -85,6 +85,12 @@ def base_url(data_dir: DataDir) -> str:
         port = os.environ.get("HTTP_PORT") or "8000"
         return os.environ.get("PUBLIC_BASE_URL") or f"http://127.0.0.1:{port}"
     return running_server(data_dir).base_url
+
+
+def browser_url(data_dir: DataDir) -> str:
+    """Return the server's URL for a link that a person opens. Raises as `base_url`."""
+    url = os.environ.get("PUBLIC_BASE_URL") or base_url(data_dir)
+    return HttpSettings(public_base_url=url).browser_url
 
 
 def find_target(path: Path | None) -> Target:

@@ -1,6 +1,5 @@
 """``ai-platform setup-link``."""
 
-import os
 from pathlib import Path
 
 import typer
@@ -21,11 +20,11 @@ def setup_link(data_dir: DataDirOption = None) -> None:
 
 
 async def _issue(data_dir: Path | None) -> str:
-    from ai_platform.targets import base_url, find_target
+    from ai_platform.targets import browser_url, find_target
     from gateway.application.services.setup.link import SetupLinks
     from gateway.infrastructure.persistence.setup import SqlSetup
 
     target = find_target(data_dir)
-    address = os.environ.get("PUBLIC_BASE_URL") or base_url(target.data_dir)
+    address = browser_url(target.data_dir)
     async with target.open() as database:
         return await SetupLinks(SqlSetup(database), address).issue()

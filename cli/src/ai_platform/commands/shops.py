@@ -49,7 +49,7 @@ def create(
     The owner's password is asked for, or read from a pipe. If it is empty, one is generated.
     """
     from ai_platform.shops import NewShop, create_shop
-    from ai_platform.targets import base_url, find_target
+    from ai_platform.targets import browser_url, find_target
 
     target = find_target(data_dir)
     chosen = _read_password()
@@ -68,7 +68,7 @@ def create(
     result = {
         "tenant_id": str(tenant_id),
         "slug": slug,
-        "console_url": f"{base_url(target.data_dir)}/console",
+        "console_url": f"{browser_url(target.data_dir)}/console",
         "email": owner,
         "password": None if chosen else shop.password,
         "api_key": api_key,

@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 from collections.abc import AsyncIterator, Iterator, Mapping
 from functools import partial
+from math import ceil
 from typing import Any
 
 import structlog
@@ -160,6 +161,7 @@ async def serve(
                 proxy_headers=False,
                 http=FastPathHttp if settings.http.http_fast_path else BoundedHttp,
                 ws="none",
+                timeout_keep_alive=ceil(settings.http.http_keep_alive_seconds.total_seconds()),
                 timeout_graceful_shutdown=_GRACE_SECONDS,
             )
         )

@@ -35,7 +35,7 @@ def build_setup(resources: Resources, pepper: SecretStr, others: Container) -> S
     # the operator named both servers, and inside a network they may have private addresses
     fetch = partial(_fetch, (*settings.outbound_hosts, urlsplit(base_url).hostname or ""))
     return SetupServices(
-        links=SetupLinks(store, base_url),
+        links=SetupLinks(store, settings.http.browser_url),
         opening=ShopOpening(
             store, SqlAccounts(resources.database), Passwords(), resources.keys, utc_now
         ),

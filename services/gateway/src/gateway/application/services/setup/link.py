@@ -6,7 +6,6 @@ import string
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Final
-from urllib.parse import urlsplit
 
 from gateway.application.ports.setup import SetupStore
 
@@ -27,7 +26,7 @@ class SetupLinks:
         """Return the URL of a new link."""
         token = "".join(secrets.choice(string.ascii_letters) for _ in range(_TOKEN_LENGTH))
         await self.store.replace_link(digest_of(token), LINK_LIFETIME)
-        return f"{_for_browser(self.base_url)}{SETUP_PATH}?token={token}"
+        return f"{self.base_url.rstrip('/')}{SETUP_PATH}?token={token}"
 
     async def issue_first(self, *, demo_slug: str | None = None) -> str | None:
         """Return a new link if the installation has no shop other than the demo."""
@@ -36,11 +35,3 @@ class SetupLinks:
 
 def digest_of(token: str) -> bytes:
     return hashlib.sha256(token.encode(errors="replace")).digest()
-
-
-def _for_browser(base_url: str) -> str:
-    """Replace a host that only containers know, or a wildcard address, with this machine."""
-    parts = urlsplit(base_url)
-    if parts.hostname in ("gateway", "0.0.0.0"):  # noqa: S104
-        return f"http://localhost:{parts.port or 80}"
-    return base_url.rstrip("/")
