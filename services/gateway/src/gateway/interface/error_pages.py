@@ -5,7 +5,7 @@ from typing import Final, get_args
 
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
-from starlette.responses import Response
+from starlette.responses import RedirectResponse, Response
 
 from commerce_agent.domain.value_objects.language import Language
 from gateway.interface import errors
@@ -17,6 +17,7 @@ from gateway.interface.i18n.translations import N_, _, use_language
 from gateway.interface.pages import page
 from shared.kernel.errors import DomainError
 
+_PAGES: Final = (b"/console/", b"/simulator/", b"/docs/")
 _SERVER_ERROR: Final = N_("Something went wrong on our side. Try again in a moment.")
 _BY_STATUS: Final = {
     404: N_("This page does not exist. The link may be mistyped or out of date."),
@@ -32,6 +33,8 @@ def install(app: FastAPI) -> None:
 
     async def handle(request: Request, error: Exception) -> Response:
         problem = _problem(request, error)
+        if problem.status == 404 and (address := _without_trailing_slash(request)):
+            return RedirectResponse(address)
         is_page = _wants_page(request)
         if not is_page and not _is_read_by_a_person(request):
             return errors.response(problem, request.scope)
@@ -51,6 +54,15 @@ def _problem(request: Request, error: Exception) -> Problem:
         field = {"pointer": f"#/{error.field}", "detail": error.message}
         return Problem(status=422, code="validation_failed", detail=error.message, errors=[field])
     return errors.internal_error()
+
+
+def _without_trailing_slash(request: Request) -> str | None:
+    """Return the address of a page that was typed with a slash at its end."""
+    path: bytes = request.scope["raw_path"]
+    if request.method != "GET" or not (path.startswith(_PAGES) and path.endswith(b"/")):
+        return None
+    query: bytes = request.scope["query_string"]
+    return (path.rstrip(b"/") + (query and b"?" + query)).decode("latin-1")
 
 
 def _wants_page(request: Request) -> bool:
