@@ -1,4 +1,4 @@
-"""Checks of the model configurations: retired models and unknown prices."""
+"""Checks of the model configurations: invalid rows, retired models and unknown prices."""
 
 from collections.abc import AsyncIterator, Iterator
 from datetime import date, timedelta
@@ -7,10 +7,16 @@ from importlib.util import find_spec
 from pydantic import SecretStr
 from sqlalchemy import select
 from sqlalchemy.exc import SQLAlchemyError
+from sqlalchemy.ext.asyncio import AsyncConnection
 
 from ai_platform.doctor.report import Finding, note, ok
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.infrastructure.persistence.llm_config_repository import own_configs_without_keys
+from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
+from llm_worker.infrastructure.persistence.invalid_rows import Loaded
+from llm_worker.infrastructure.persistence.llm_config_repository import inspect_own_configs
+from llm_worker.infrastructure.persistence.prompt_template_repository import (
+    SqlPromptTemplateRepository,
+)
 from llm_worker.infrastructure.price_list import is_deprecated, prices_of, retires_on
 from shared.config.settings import DatabaseSettings
 from shared.kernel.clock import utc_now
@@ -30,12 +36,21 @@ async def check_models(url: str) -> AsyncIterator[Finding]:
         yield note(_SUBJECT, "not checked: run doctor where the gateway or a worker is installed")
         return
     try:
-        configs = await _active_configs(url)
+        owners = await _inspect_all(url)
     except (DomainError, UnsafeRole, SQLAlchemyError, OSError, ValueError):
         yield note(_SUBJECT, "not checked: the database or its schema is not ready")
         return
     today = utc_now().date()
+    configs = [(owner, config) for owner, rows in owners for config in rows.valid]
     findings = [
+        note(
+            _SUBJECT,
+            f"the row {row.name} of {owner} in {row.table} is invalid and cannot be used"
+            f" until you correct or delete it: {row.reason}",
+        )
+        for owner, rows in owners
+        for row in rows.invalid
+    ] + [
         note(_SUBJECT, f"{config.name} of {owner} uses {config.model}, {problem}")
         for owner, config in configs
         for problem in problems_of(config, today)
@@ -61,14 +76,24 @@ def problems_of(config: LLMConfig, today: date) -> Iterator[str]:
         )
 
 
-async def _active_configs(url: str) -> list[tuple[str, LLMConfig]]:
-    """Return each configuration with its owner's name; row security allows one shop at a time."""
+async def _inspect_all(url: str) -> list[tuple[str, Loaded[LLMConfig]]]:
+    """Return each owner's name and rows; row security allows one shop at a time."""
     async with open_database(DatabaseSettings(database_url=SecretStr(url))) as database:
         async with system_transaction(database, SystemRole.OPERATOR) as connection:
-            found = [("the platform", c) for c in await own_configs_without_keys(connection, None)]
+            platform = await _inspect(connection, None)
             shops = (await connection.execute(select(tenants.c.id, tenants.c.name))).all()
+        found = [("the platform", platform)]
         for shop in shops:
             async with Transaction(database, TenantId(shop.id)) as tx:
-                own = await own_configs_without_keys(tx.connection, tx.tenant_id)
-            found += [(f'the shop "{shop.name}"', config) for config in own]
+                configs, invalid = await _inspect(tx.connection, tx.tenant_id)
+            own = [row for row in invalid if row not in platform.invalid]
+            found.append((f'the shop "{shop.name}"', Loaded(configs, own)))
     return found
+
+
+async def _inspect(connection: AsyncConnection, tenant_id: TenantId | None) -> Loaded[LLMConfig]:
+    """Return the owner's models, and the invalid models, templates and agents that it reads."""
+    configs, invalid = await inspect_own_configs(connection, tenant_id)
+    templates = await SqlPromptTemplateRepository(connection, tenant_id).inspect()
+    agents = await SqlAgentConfigRepository(connection, tenant_id).inspect()
+    return Loaded(configs, [*invalid, *templates.invalid, *agents.invalid])

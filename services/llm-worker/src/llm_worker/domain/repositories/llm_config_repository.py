@@ -38,7 +38,8 @@ class LLMConfigRepository(Protocol):
     async def list(self, *, inactive: bool = False) -> list[LLMConfig]:
         """Return the latest active version of every model available to the tenant, by name.
 
-        ``inactive`` adds the latest version of each model that has no active one.
+        ``inactive`` adds the latest version of each model that has no active one. Invalid rows
+        are left out.
         """
         ...
 

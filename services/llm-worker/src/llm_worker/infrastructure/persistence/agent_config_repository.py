@@ -4,10 +4,11 @@ from collections.abc import Sequence
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from llm_worker.domain.entities.agent_config import AgentConfig, AgentType
+from llm_worker.domain.entities.agent_config import AgentConfig, AgentType, InvalidAgentConfig
 from llm_worker.domain.repositories.agent_config_repository import AgentConfigNotFound
 from llm_worker.domain.repositories.published import PlatformRowsAreReadOnly
 from llm_worker.domain.value_objects.temperature import Temperature
+from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.published import Found, Key, PublishedRows
 from llm_worker.infrastructure.persistence.tables import agent_configs
 from shared.kernel.ids import TenantId
@@ -27,13 +28,17 @@ class SqlAgentConfigRepository:
         return _entity(found[0])
 
     async def list(self) -> list[AgentConfig]:
-        return [_entity(row) for row in await self._rows.published()]
+        return (await self.inspect()).valid
+
+    async def inspect(self) -> Loaded[AgentConfig]:
+        """Return the published rows, valid and invalid."""
+        return _load(await self._rows.published())
 
     async def versions(self, name: str, kind: AgentType) -> Sequence[AgentConfig]:
         found = await self._rows.versions(_key(name, kind))
         if not found:
             raise _not_found(name, kind)
-        return [_entity(row) for row in found]
+        return _load(found).valid
 
     async def save(self, agent: AgentConfig, *, publish: bool = True) -> AgentConfig:
         if agent.tenant_id != self._tenant_id:
@@ -69,8 +74,14 @@ def _not_found(name: str, kind: AgentType) -> AgentConfigNotFound:
     return AgentConfigNotFound(f"There is no agent {kind} named {name}")
 
 
+def _load(rows: Sequence[Found]) -> Loaded[AgentConfig]:
+    return load_rows(agent_configs.name, ((row["name"], row) for row in rows), _entity)
+
+
 def _entity(row: Found) -> AgentConfig:
     temperature = row["temperature"]
+    if row["type"] not in list(AgentType):
+        raise InvalidAgentConfig(f"{row['type']} is not a known agent type")
     return AgentConfig(
         name=row["name"],
         type=AgentType(row["type"]),

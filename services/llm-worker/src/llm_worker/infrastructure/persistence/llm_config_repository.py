@@ -1,7 +1,6 @@
 """Model configurations in PostgreSQL."""
 
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import suppress
 from datetime import timedelta
 from enum import StrEnum
 from functools import partial
@@ -30,6 +29,7 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
+from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.tables import llm_configs
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId, new_id
@@ -37,6 +37,7 @@ from shared.persistence.tables import tenants
 from shared.security.crypto import KeyRing, TenantCipher
 
 _Choice = TypeVar("_Choice", bound=StrEnum)
+_Entity = TypeVar("_Entity")
 
 _TABLE, _COLUMN = "llm_configs", "api_key_ciphertext"
 
@@ -93,19 +94,18 @@ class SqlLLMConfigRepository:
         return self._entity(found[0])
 
     async def list(self, *, inactive: bool = False) -> list[LLMConfig]:
-        return [self._entity(row) for row in await self._rows(_EVERY if inactive else _NEWEST)]
+        return _load(await self._rows(_EVERY if inactive else _NEWEST), self._entity).valid
 
     async def versions(self, name: str) -> Sequence[LLMConfigVersion]:
         found = await self._rows(_VERSIONS, name=name)
         if not found:
             raise _not_found(name)
-        return [
-            LLMConfigVersion(
+        return _load(
+            [row for row in found if row.tenant_id == found[0].tenant_id],
+            lambda row: LLMConfigVersion(
                 version=row.version, created_at=row.created_at, config=self._entity(row)
-            )
-            for row in found
-            if row.tenant_id == found[0].tenant_id
-        ]
+            ),
+        ).valid
 
     async def save(self, config: LLMConfig) -> int:
         if config.tenant_id != self._tenant_id:
@@ -191,16 +191,26 @@ async def load_llm_configs(
 async def own_configs_without_keys(
     connection: AsyncConnection, tenant_id: TenantId | None
 ) -> list[LLMConfig]:
-    """Return the active models that a tenant, or the platform, has saved itself, for inspection.
+    """Return the valid models of `inspect_own_configs`."""
+    return (await inspect_own_configs(connection, tenant_id)).valid
 
-    Keys stay encrypted and are replaced by a placeholder. Rows that break a rule are left out.
+
+async def inspect_own_configs(
+    connection: AsyncConnection, tenant_id: TenantId | None
+) -> Loaded[LLMConfig]:
+    """Return the active models that a tenant, or the platform, has saved itself.
+
+    Keys stay encrypted and are replaced by a placeholder.
     """
-    configs = []
-    for row in await connection.execute(_NEWEST, {"tenant": tenant_id}):
-        if row.tenant_id == tenant_id:
-            with suppress(DomainError):
-                configs.append(_with_key(row, row.api_key_ciphertext and ApiKey("sealed")))
-    return configs
+    found = await connection.execute(_NEWEST, {"tenant": tenant_id})
+    return _load(
+        [row for row in found if row.tenant_id == tenant_id],
+        lambda row: _with_key(row, row.api_key_ciphertext and ApiKey("sealed")),
+    )
+
+
+def _load(rows: Sequence[Row[Any]], entity: Callable[[Row[Any]], _Entity]) -> Loaded[_Entity]:
+    return load_rows(_TABLE, ((row.name, row) for row in rows), entity)
 
 
 def _cipher_from_row(row: Row[Any], tenant_id: TenantId, keys: KeyRing) -> TenantCipher:
@@ -243,7 +253,7 @@ def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
         price_cache_read_per_million=row.price_cache_read_per_million,
         price_cache_write_per_million=row.price_cache_write_per_million,
         fallbacks=tuple(row.fallbacks),
-        structured_output=StructuredOutput(row.structured_output),
+        structured_output=_parse_enum(StructuredOutput, row.structured_output, "structured output"),
         context_tokens=row.context_tokens,
         sees_images=row.sees_images,
         version=row.version,

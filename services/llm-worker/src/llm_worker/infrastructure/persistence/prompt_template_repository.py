@@ -10,6 +10,7 @@ from llm_worker.domain.repositories.published import (
     PlatformRowsAreReadOnly,
     VersionNotFound,
 )
+from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.published import Found, PublishedRows
 from llm_worker.infrastructure.persistence.tables import prompt_templates
 from shared.kernel.ids import TenantId
@@ -35,13 +36,17 @@ class SqlPromptTemplateRepository:
         raise VersionNotFound(version=version)
 
     async def list(self) -> list[PromptTemplate]:
-        return [_entity(row) for row in await self._rows.published()]
+        return (await self.inspect()).valid
+
+    async def inspect(self) -> Loaded[PromptTemplate]:
+        """Return the published rows, valid and invalid."""
+        return _load(await self._rows.published())
 
     async def versions(self, name: str) -> Sequence[PromptTemplate]:
         found = await self._rows.versions({"name": name})
         if not found:
             raise _not_found(name)
-        return [_entity(row) for row in found]
+        return _load(found).valid
 
     async def save(self, template: PromptTemplate, *, publish: bool = True) -> PromptTemplate:
         if template.tenant_id != self._tenant_id:
@@ -65,6 +70,10 @@ class SqlPromptTemplateRepository:
 
 def _not_found(name: str) -> PromptTemplateNotFound:
     return PromptTemplateNotFound(f"There is no template named {name}")
+
+
+def _load(rows: Sequence[Found]) -> Loaded[PromptTemplate]:
+    return load_rows(prompt_templates.name, ((row["name"], row) for row in rows), _entity)
 
 
 def _entity(row: Found) -> PromptTemplate:

@@ -17,14 +17,14 @@ from gateway.application.ports.llm_work import (
 from gateway.application.services.llm.breakers import ModelBreaker, breakers_of
 from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 from llm_worker.application.probe import ProbeOutcome
-from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.entities.llm_config import KeyNotAllowed, LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import (
     LLMConfigNotFound,
     LLMConfigVersion,
 )
 from llm_worker.interface.handlers import probe_handler
 from shared.cache.port import Cache
-from shared.kernel.errors import Conflict, Unavailable
+from shared.kernel.errors import Conflict, Invalid, Unavailable
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue, Task
 
@@ -169,10 +169,10 @@ class LLMConfigs:
 async def _find_own(
     work: LLMSettingsUnitOfWork, tenant_id: TenantId | None, name: str
 ) -> LLMConfig | None:
-    """Return the tenant's own active model of this name."""
+    """Return the tenant's own active model of this name. An invalid row may be replaced."""
     try:
         current = await work.models.get(name)
-    except LLMConfigNotFound:
+    except (LLMConfigNotFound, Invalid, KeyNotAllowed):
         return None
     return current if current.tenant_id == tenant_id else None
 

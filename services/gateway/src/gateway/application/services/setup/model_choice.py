@@ -8,7 +8,7 @@ from typing import Final
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from gateway.application.services.llm.configs import LLMConfigs
 from llm_worker.application.probe import ProbeOutcome
-from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.entities.llm_config import KeyNotAllowed, LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
@@ -93,11 +93,11 @@ class ModelChoice:
     configs: LLMConfigs
 
     async def current(self, tenant_id: TenantId) -> LLMConfig | None:
-        """Return the shop's model, or ``None`` if its configuration is gone."""
+        """Return the shop's model, or ``None`` if its configuration is gone or invalid."""
         name = (await self.tenants.get(tenant_id)).llm_config_name
         try:
             return await self.configs.get(tenant_id, name)
-        except LLMConfigNotFound:
+        except (LLMConfigNotFound, Invalid, KeyNotAllowed):
             return None
 
     async def connect(
