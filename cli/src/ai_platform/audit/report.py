@@ -6,12 +6,12 @@ from typing import Any
 from uuid import UUID
 
 import asyncpg
-from rich.console import Console
 from rich.table import Table
 
 from ai_platform.audit.audit import RULES, audit_database
 from ai_platform.audit.rules import Violation
 from ai_platform.errors import CommandFailed, root_cause
+from ai_platform.terminal import new_console
 from shared.persistence.connect import connect
 
 _MAX_SHOWN = 100
@@ -50,7 +50,7 @@ class Report:
         }
 
     def print(self) -> None:
-        console = Console(highlight=False)
+        console = new_console(highlight=False)
         scope = f"{len(RULES)} rules, {_counted(len(self.tenants), 'tenant')}"
         if not self.violations:
             console.print(f"[green]No violations found[/] ({scope}).")

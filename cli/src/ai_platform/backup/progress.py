@@ -5,7 +5,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from rich import progress as bars
-from rich.console import Console
+
+from ai_platform.terminal import new_console
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +27,7 @@ class Progress:
             bars.BarColumn(complete_style="green", finished_style="green"),
             bars.TaskProgressColumn(),
             bars.TimeRemainingColumn(elapsed_when_finished=True),
-            console=Console(stderr=True),
+            console=new_console(stderr=True),
             redirect_stdout=False,
         ) as bar:
             task = bar.add_task(label, total=total)

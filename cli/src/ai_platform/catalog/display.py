@@ -12,6 +12,7 @@ from rich.progress import TimeRemainingColumn as TimeLeft
 from rich.table import Table
 from rich.text import Text
 
+from ai_platform.terminal import new_console
 from commerce_agent.application.services.imports.report import FileWarning, NotRead
 from commerce_agent.application.services.imports.runner import ImportReport
 
@@ -31,7 +32,7 @@ class ImportProgress:
             TaskProgressColumn(),
             TextColumn("{task.fields[rows]:,} rows [red]{task.fields[failed]}[/]"),
             TimeLeft(),
-            console=Console(stderr=True),
+            console=new_console(stderr=True),
             disable=not sys.stderr.isatty(),
         )
         self._task = self._progress.add_task("import", total=None, rows=0, failed="")

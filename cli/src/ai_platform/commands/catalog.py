@@ -71,9 +71,8 @@ def import_file(
     context: typer.Context = None,  # type: ignore[assignment]
 ) -> None:
     """Import a file. Importing it again changes nothing. Exits with 1 if a row was left out."""
-    from rich.console import Console
-
     from ai_platform.catalog.display import ImportProgress, print_report, report_as_json
+    from ai_platform.terminal import new_console
     from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
     from commerce_agent.domain.services.imports.number_format import NumberFormat
 
@@ -99,7 +98,7 @@ def import_file(
     if as_json:
         typer.echo(json.dumps(report_as_json(report)))
     else:
-        print_report(report, Console())
+        print_report(report, new_console())
     if report.failed:
         raise typer.Exit(1)
 

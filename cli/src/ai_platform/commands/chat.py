@@ -39,18 +39,17 @@ def _running_url(path: Path | None) -> str:
 async def _chat(url: str, tenant: str | None, key: str | None) -> None:
     import time
 
-    from rich.console import Console
-
     from ai_platform.chat.client import SimulatorClient
     from ai_platform.chat.conversation import ReplyPoller, answer_lines
     from ai_platform.chat.terminal import Terminal
+    from ai_platform.terminal import new_console
 
     waiting = ReplyPoller(monotonic=time.monotonic)
     async with SimulatorClient(url, key) as client:
         shop = await client.shop(tenant)
         phone = await client.join(shop)
         if sys.stdin.isatty():
-            await Terminal(Console(), shop, phone, waiting).run()
+            await Terminal(new_console(), shop, phone, waiting).run()
             return
         if shop.is_offline:
             typer.echo(f"{shop.name}: the {shop.model_label} answers.", err=True)

@@ -46,16 +46,15 @@ def simulate(
     data_dir: DataDirOption = None,
 ) -> None:
     """Simulate customers in the running demo shop, with a live view."""
-    from rich.console import Console
-
     from ai_platform.demo.simulation import simulate
     from ai_platform.embedded import credentials
     from ai_platform.targets import base_url, data_dir_at
+    from ai_platform.terminal import new_console
 
     directory = data_dir_at(data_dir)
     known = credentials.load_demo(directory)
     key = known.api_key if known else None
-    run(simulate(base_url(directory), key, customers=customers, speed=speed, console=Console()))
+    run(simulate(base_url(directory), key, customers=customers, speed=speed, console=new_console()))
 
 
 def _facts(path: Path | None) -> dict[str, str]:

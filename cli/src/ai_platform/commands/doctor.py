@@ -23,14 +23,14 @@ def doctor(
 
 
 async def _examine(path: Path | None, host: str, port: int) -> bool:
-    from rich.console import Console
     from rich.markup import escape
 
     from ai_platform.doctor.checks import run_checks
     from ai_platform.doctor.report import State
     from ai_platform.targets import data_dir_at
+    from ai_platform.terminal import new_console
 
-    console = Console()
+    console = new_console()
     signs = {
         State.OK: "[green]ok    [/]",
         State.NOTE: "[yellow]note  [/]",

@@ -280,15 +280,16 @@ def _access(url: str | None, key: str | None, path: Path | None) -> tuple[str, s
 
 
 async def _watch(client: "JobsClient", job_id: str, *, as_json: bool) -> None:
-    from rich.console import Console
-
     from ai_platform.jobs.display import JobWatchDisplay
+    from ai_platform.terminal import new_console
 
     if as_json:
         job = await client.ended(job_id)
         typer.echo(json.dumps(job))
     else:
-        job = await JobWatchDisplay(client, Console(), Console(stderr=True)).until_ended(job_id)
+        job = await JobWatchDisplay(client, new_console(), new_console(stderr=True)).until_ended(
+            job_id
+        )
     if job["status"] != "COMPLETED":
         raise typer.Exit(1)
 

@@ -62,13 +62,12 @@ class _Model(NamedTuple):
 
 
 async def _play(folder: Path, chosen: _Model, repeat: int, only: str, *, verbose: bool) -> bool:
-    from rich.console import Console
-
     from ai_platform.errors import CommandFailed
     from ai_platform.scenarios.models import find_model, model_at
     from ai_platform.scenarios.report import Report
     from ai_platform.scenarios.run import open_scratch_environment, run_scenario
     from ai_platform.scenarios.scenario import read_folder
+    from ai_platform.terminal import new_console
     from shared.config.settings import ObservabilitySettings
     from shared.observability import logging
 
@@ -76,7 +75,7 @@ async def _play(folder: Path, chosen: _Model, repeat: int, only: str, *, verbose
     scenarios = [each for each in read_folder(folder) if only.lower() in each.label.lower()]
     if not scenarios:
         raise CommandFailed(f"No scenario in {folder} is called {only}")
-    report = Report(Console(highlight=False, soft_wrap=True), repeat, verbose)
+    report = Report(new_console(highlight=False, soft_wrap=True), repeat, verbose)
     async with open_scratch_environment() as environment:
         model = (
             model_at(chosen.base_url, chosen.name)

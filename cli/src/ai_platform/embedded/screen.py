@@ -5,11 +5,11 @@ import shutil
 import sys
 from datetime import timedelta
 
-from rich.console import Console
 from rich.markup import escape
 
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.options import UpOptions
+from ai_platform.terminal import new_console
 
 
 class Screen:
@@ -19,7 +19,7 @@ class Screen:
     """
 
     def __init__(self) -> None:
-        self._console = Console()
+        self._console = new_console()
         self._is_open = True
 
     def note(self, line: str) -> None:

@@ -11,6 +11,7 @@ from rich.status import Status
 from rich.table import Table
 
 from ai_platform.jobs.client import FINAL, JobsClient
+from ai_platform.terminal import new_console
 
 Json = dict[str, Any]
 
@@ -32,7 +33,7 @@ _SIGNS = {"COMPLETED": "✓", "FAILED": "✗", "CANCELLED": "∅"}
 def screen() -> Console:
     """Return the console for tables. Piped output gets a wide one, so that nothing is cut."""
     wide = None if sys.stdout.isatty() else _PIPE_WIDTH
-    return Console(width=wide, highlight=False)
+    return new_console(width=wide, highlight=False)
 
 
 def plain_table() -> Table:

@@ -4,7 +4,6 @@ import sys
 from types import TracebackType
 from typing import Self
 
-from rich.console import Console
 from rich.progress import (
     BarColumn,
     MofNCompleteColumn,
@@ -16,6 +15,7 @@ from rich.progress import (
 )
 
 from ai_platform.jobs.batch import BatchCounts
+from ai_platform.terminal import new_console
 
 
 class BatchProgress:
@@ -30,7 +30,7 @@ class BatchProgress:
             TimeElapsedColumn(),
             TextColumn("[dim]left[/]"),
             TimeRemainingColumn(),
-            console=Console(stderr=True),
+            console=new_console(stderr=True),
             disable=not sys.stderr.isatty(),
         )
         self._task = self._progress.add_task(
