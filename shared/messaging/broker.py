@@ -18,6 +18,7 @@ from aio_pika.exceptions import CONNECTION_EXCEPTIONS
 
 from shared.messaging.cancellation import cancel_and_wait
 from shared.messaging.topology import BROKER_TIMEOUT_SECONDS
+from shared.observability.repeats import RepeatLimit
 
 BROKER_ERRORS = (*CONNECTION_EXCEPTIONS, TimeoutError)
 _HEARTBEAT_SECONDS = 10
@@ -52,6 +53,7 @@ async def maintain_session(
     The session has its own task because a closing connection cancels its pending calls, which must
     not be mistaken for cancellation of this loop.
     """
+    repeats = RepeatLimit()
     while True:
         running = asyncio.create_task(session(), name=name)
         try:
@@ -60,10 +62,11 @@ async def maintain_session(
             await cancel_and_wait([running])
         error = asyncio.CancelledError() if running.cancelled() else running.exception()
         expected = isinstance(error, (*BROKER_ERRORS, SessionLost, asyncio.CancelledError))
-        log.warning(
-            "broker_session_ended",
-            session=name,
-            error=type(error).__name__,
-            exc_info=None if expected else error,
-        )
+        if repeats.allows(type(error)):
+            log.warning(
+                "broker_session_ended",
+                session=name,
+                error=type(error).__name__,
+                exc_info=None if expected else error,
+            )
         await asyncio.sleep(rng.uniform(0.5, 1.5))

@@ -8,10 +8,11 @@ import json
 import logging
 import re
 import sys
-from collections.abc import Callable, Mapping, MutableMapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, MutableMapping, Sequence
 from contextvars import ContextVar
 from datetime import UTC, datetime
 from functools import lru_cache, partial
+from traceback import walk_tb
 from typing import Any
 from uuid import UUID
 
@@ -19,6 +20,7 @@ import orjson
 import structlog
 
 from shared.config.settings import ObservabilitySettings
+from shared.observability.repeats import RepeatLimit
 
 REQUEST_ID: ContextVar[str | None] = ContextVar("request_id", default=None)
 """Added to every log line while it is set.
@@ -68,13 +70,22 @@ def configure(service: str, settings: ObservabilitySettings) -> None:
         cache_logger_on_first_use=True,
     )
     handler = logging.StreamHandler(sys.stderr)
+    repeats = RepeatLimit()
+    handler.addFilter(lambda record: repeats.allows(record.name, record.lineno, _cause(record)))
     handler.setFormatter(
         structlog.stdlib.ProcessorFormatter(
             processors=[structlog.stdlib.ProcessorFormatter.remove_processors_meta, renderer],
             foreign_pre_chain=[_library_line, *shared],
+            pass_foreign_args=True,
         )
     )
     logging.basicConfig(handlers=[handler], level=max(level, logging.WARNING), force=True)
+
+
+def _cause(record: logging.LogRecord) -> Hashable:
+    """Return the place where a record's exception was raised, if it has one."""
+    frames = record.exc_info and list(walk_tb(record.exc_info[2]))
+    return (frames[-1][0].f_code, frames[-1][1]) if frames else None
 
 
 def _json(event: Any, *, default: Callable[[Any], Any]) -> str:
@@ -158,10 +169,17 @@ def _exception_type(_: Any, __: str, event: MutableMapping[str, Any]) -> Mutable
 
 
 def _library_line(_: Any, __: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
-    """Reduce a library's log record to its logger and level: its text may hold private data."""
+    """Reduce a library's log record to its origin: its text may hold private data.
+
+    A format string is kept without its arguments. A text without arguments may have been formatted
+    already, so it is dropped.
+    """
     record = event.get("_record")
     if record is not None:
         event["event"] = "library_message"
         event["logger"] = record.name
+        event["source"] = f"{record.filename}:{record.lineno} {record.funcName}"
+        if event.pop("positional_args", None) and isinstance(record.msg, str):
+            event["format"] = record.msg
         event["exc_info"] = record.exc_info
     return event
