@@ -22,7 +22,7 @@ class DomainEvent:
     def body(self) -> dict[str, Any]:
         """Return the event's own fields as JSON values."""
         kind: type = type(self)
-        return {name: _json_value(getattr(self, name)) for name in _own_fields(kind)}
+        return {name: json_value(getattr(self, name)) for name in _own_fields(kind)}
 
 
 @cache
@@ -30,7 +30,8 @@ def _own_fields(kind: type) -> list[str]:
     return [each.name for each in fields(kind) if each.name not in ("tenant_id", "occurred_at")]
 
 
-def _json_value(value: Any) -> Any:
+def json_value(value: Any) -> Any:
+    """Return an id or a time as text, and any other value unchanged."""
     if isinstance(value, UUID):
         return str(value)
     if isinstance(value, datetime):

@@ -51,6 +51,7 @@ class DelayedTaskPublisher:
         await self.tx.enqueue(task)
         log.info(
             "scheduling_retry",
+            detail="Scheduling retry",
             job_id=str(job_id),
             delay_seconds=delay.total_seconds(),
             **(log_fields or {}),

@@ -13,6 +13,7 @@ from sqlalchemy import text
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.defaults.channel import DefaultChannel
 from gateway.application.services.defaults.payment_account import DefaultPaymentAccount
@@ -94,6 +95,7 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             idempotency=SqlIdempotencyStore(database, resources.ciphers, pepper),
             readiness=_readiness(settings, database, cache),
             addresses=resources.addresses,
+            unit_of_work=partial(SqlUnitOfWork, database),
             media=resources.media,
             knowledge=build_knowledge(resources),
             broadcasts=build_broadcasts(resources),

@@ -80,6 +80,7 @@ from commerce_agent.application.services.whatsapp_templates.chat_templates impor
 from commerce_agent.application.services.whatsapp_templates.template_service import (
     WhatsAppTemplateService,
 )
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.value_objects.role import Viewer
 from gateway.application.ports.audit_log import AuditLog
 from gateway.application.ports.idempotency import IdempotencyStore
@@ -308,6 +309,7 @@ class Container(AuthServices, WebhookServices, JobServices, ConversationServices
     idempotency: IdempotencyStore
     readiness: ReadinessService
     addresses: PublicAddresses
+    unit_of_work: UnitOfWorkFactory = added_service()
     setup: SetupServices = added_service()
     media: MediaStore
     knowledge: KnowledgeServices = added_service()

@@ -36,6 +36,7 @@ async def test_a_retry_is_due_after_a_rung_of_the_ladder(
     assert logs == [
         {
             "event": "scheduling_retry",
+            "detail": "Scheduling retry",
             "job_id": str(job_id),
             "delay_seconds": taken,
             "log_level": "info",

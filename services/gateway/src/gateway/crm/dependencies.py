@@ -5,6 +5,7 @@ which is far slower. The tenant dependencies call `current_caller` directly rath
 ``Depends``, because every dependency adds overhead.
 """
 
+from collections.abc import AsyncIterator
 from typing import Annotated, cast
 
 from fastapi import Depends, Request
@@ -52,6 +53,12 @@ from commerce_agent.application.services.tickets.boards import (
     TicketTemplateService,
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.repositories.customer_repository import CustomerRepository
+from commerce_agent.domain.repositories.order_repository import OrderRepository
+from commerce_agent.domain.repositories.payment_repository import PaymentRepository
+from commerce_agent.domain.repositories.product_repository import ProductRepository
+from commerce_agent.domain.repositories.tenant_repository import TenantRepository
 from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.public_urls import PublicAddresses
@@ -176,6 +183,40 @@ class OperatorOnly:
 
 
 Operator = Annotated[Caller, Depends(OperatorOnly())]
+
+
+async def _unit_of_work(request: Request) -> AsyncIterator[UnitOfWork]:
+    """Open a transaction of the caller's tenant, and commit it unless the endpoint raises."""
+    caller = await current_caller(request)
+    if caller.tenant_id is None:
+        raise TenantHidden
+    async with get_container(request).unit_of_work(caller.tenant_id) as uow:
+        yield uow
+        await uow.commit()
+
+
+# With the scope "function" the commit precedes the response, so a failed one is reported.
+_RequestWork = Annotated[UnitOfWork, Depends(_unit_of_work, scope="function")]
+
+
+async def get_tenant_repository(uow: _RequestWork) -> TenantRepository:
+    return uow.tenants
+
+
+async def get_customer_repository(uow: _RequestWork) -> CustomerRepository:
+    return uow.customers
+
+
+async def get_product_repository(uow: _RequestWork) -> ProductRepository:
+    return uow.products
+
+
+async def get_order_repository(uow: _RequestWork) -> OrderRepository:
+    return uow.orders
+
+
+async def get_payment_repository(uow: _RequestWork) -> PaymentRepository:
+    return uow.payments
 
 
 async def get_tenant_service(request: Request) -> TenantService:

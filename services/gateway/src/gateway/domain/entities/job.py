@@ -1,7 +1,7 @@
 """The job aggregate: one LLM request and its life cycle."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Any, Literal, TypeAlias
@@ -19,8 +19,9 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import validate_json_object
 from gateway.domain.value_objects.prompt import Prompt
+from shared.kernel.clock import utc_now
 from shared.kernel.errors import Conflict, Invalid, NotFound
-from shared.kernel.events import Aggregate
+from shared.kernel.events import Aggregate, json_value
 from shared.kernel.ids import TenantId
 
 
@@ -36,7 +37,7 @@ class InvalidJob(Invalid):
     message = "The job has an invalid field."
 
 
-class IllegalJobTransition(Conflict):
+class IllegalJobTransition(Conflict, ValueError):
     code = "illegal_job_transition"
     message = "The job's current status does not allow this action."
 
@@ -132,7 +133,7 @@ class Job(Aggregate):
         prompt: Prompt,
         config_name: str,
         template_name: str,
-        at: datetime,
+        at: datetime | None = None,
         pipeline: Pipeline = Pipeline.SINGLE,
         context: Mapping[str, Any] | None = None,
         variables: Mapping[str, Any] | None = None,
@@ -153,6 +154,7 @@ class Job(Aggregate):
             InvalidJob: a name, number, URL or the deadline is out of range.
             InvalidData: context, variables or metadata is too large or not plain JSON.
         """
+        at = at or utc_now()
         _check_range("priority", priority, -_MAX_PRIORITY, _MAX_PRIORITY)
         _check_range("max_retries", max_retries, 0, MAX_RETRIES_LIMIT)
         if not timedelta(seconds=1) <= deadline <= MAX_DEADLINE:
@@ -229,6 +231,12 @@ class Job(Aggregate):
     def can_retry(self) -> bool:
         return self.retry_count < self.max_retries
 
+    def to_dict(self) -> dict[str, Any]:
+        """Return the job's fields as JSON values."""
+        values = {each.name: getattr(self, each.name) for each in fields(self) if each.init}
+        values["prompt"] = self.prompt.content
+        return {name: json_value(value) for name, value in values.items()}
+
     def start(self, *, at: datetime) -> int:
         """Start a run and return its number, the fencing token for its writes."""
         self._transition_to(JobStatus.PROCESSING, at)
@@ -237,8 +245,11 @@ class Job(Aggregate):
         self.started_at = self.started_at or at
         return self.run
 
-    def complete(self, result: str, agent_type: AgentRole = "main", *, at: datetime) -> None:
+    def complete(
+        self, result: str, agent_type: AgentRole = "main", *, at: datetime | None = None
+    ) -> None:
         """Store the result. ``agent_type`` is the agent that produced it."""
+        at = at or utc_now()
         self._transition_to(JobStatus.COMPLETED, at)
         self.result, self.agent_type, self.error = result, agent_type, None
         self._record(
@@ -256,7 +267,12 @@ class Job(Aggregate):
         )
 
     def mark_for_retry(
-        self, delay_seconds: float, *, at: datetime, error: str, counts: bool = True
+        self,
+        delay_seconds: float,
+        *,
+        at: datetime | None = None,
+        error: str | None = None,
+        counts: bool = True,
     ) -> None:
         """Schedule a retry, no later than the deadline.
 
@@ -266,6 +282,7 @@ class Job(Aggregate):
         Raises:
             RetriesExhausted: ``max_retries`` is reached; nothing was changed.
         """
+        at = at or utc_now()
         if counts and not self.can_retry and self.status is JobStatus.PROCESSING:
             raise RetriesExhausted(retry_count=self.retry_count)
         self._transition_to(JobStatus.RETRYING, at)

@@ -94,6 +94,10 @@ class JobRepository(Protocol):
 
     async def find(self, job_id: JobId) -> Job | None: ...
 
+    async def get_by_id(self, job_id: JobId) -> Job | None:
+        """An alias of `find`."""
+        ...
+
     async def find_all(self, job_ids: Collection[JobId]) -> Sequence[Job]:
         """Return the jobs that exist, in no particular order."""
         ...

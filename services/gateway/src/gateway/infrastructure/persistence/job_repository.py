@@ -111,6 +111,8 @@ class SqlJobRepository:
     async def find(self, job_id: JobId) -> Job | None:
         return await self._one(job_id)
 
+    get_by_id = find
+
     async def find_all(self, job_ids: Collection[JobId]) -> Sequence[Job]:
         wanted = {"tenant": self.tenant_id, "ids": list(job_ids)}
         found = await self._tx.connection.execute(_FIND_ALL, wanted)

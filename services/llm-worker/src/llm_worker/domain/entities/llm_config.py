@@ -110,6 +110,11 @@ class LLMConfig:
             self._check_key_source()
 
     @property
+    def model_name(self) -> ModelName:
+        """An alias of ``model``."""
+        return self.model
+
+    @property
     def address(self) -> str:
         """The base URL for calls: ``base_url`` if set, otherwise the provider's.
 

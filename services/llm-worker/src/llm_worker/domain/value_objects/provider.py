@@ -55,6 +55,8 @@ class ProviderType(StrEnum):
         return _OWN_KEY_VARIABLES.get(self)
 
 
+Provider = ProviderType
+
 _OWN_BASE_URLS = {
     ProviderType.OPENAI: "https://api.openai.com/v1",
     ProviderType.ANTHROPIC: "https://api.anthropic.com",

@@ -5,7 +5,7 @@ State is per process and deliberately not persisted: a restarted worker tries th
 
 import time
 from collections import OrderedDict
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Coroutine
 from dataclasses import dataclass
 from datetime import timedelta
 from enum import Enum
@@ -142,8 +142,8 @@ class CircuitBreaker:
         """Close the circuit and clear its failures. Calls in flight no longer affect it."""
         self._transition(CircuitState.CLOSED)
 
-    async def call(self, coro_factory: Callable[[], Awaitable[T]]) -> T:
-        """Await ``coro_factory()`` if the circuit allows a call.
+    async def call(self, coro_factory: Callable[[], Awaitable[T]] | Awaitable[T]) -> T:
+        """Await ``coro_factory()``, or the awaitable itself, if the circuit allows a call.
 
         Raises:
             CircuitOpenError: the circuit rejects the call; retry after ``retry_after``.
@@ -152,10 +152,12 @@ class CircuitBreaker:
             generation = self._enter()
         except CircuitOpenError:
             self._counts["refused"] += 1
+            if isinstance(coro_factory, Coroutine):
+                coro_factory.close()  # Python would warn that it was never awaited
             raise
         self._counts["calls"] += 1
         try:
-            result = await coro_factory()
+            result = await (coro_factory() if callable(coro_factory) else coro_factory)
         except Exception as error:
             self._record_error(generation, error)
             raise
