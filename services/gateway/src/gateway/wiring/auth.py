@@ -52,7 +52,7 @@ def build_auth(resources: Resources, pepper: SecretStr) -> AuthServices:
             sessions=SqlSessions(database),
             links=SqlPasswordLinks,
             keys=resources.keys,
-            base_url=settings.http.base_url,
+            base_url=settings.http.browser_url,
             sends_email=settings.email.smtp_host is not None,
         ),
         alert_settings=SqlAlertSettings(
