@@ -14,7 +14,6 @@ from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.events.conversation_events import SendProgressed
 from shared.channels.attention import Attention
-from shared.channels.errors import SendRefused
 from shared.channels.events import StatusEvent
 from shared.kernel.errors import Conflict
 
@@ -54,7 +53,7 @@ async def apply_receipt(
         chat=None,
         from_me=True,
         level=level,
-        error_code=SendRefused.code if level < 0 else None,
+        error_code=Attention.NOT_DELIVERED.value if level < 0 else None,
     )
     if level >= 0 and (sends := await uow.sends.acknowledge(channel.id, native_id, level)):
         return sends
