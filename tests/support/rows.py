@@ -307,7 +307,13 @@ async def a_payment(
 
 
 async def money(
-    db: TestDatabase, tenant_id: TenantId, order_id: UUID, *, account: str, **columns: Any
+    db: TestDatabase,
+    tenant_id: TenantId,
+    order_id: UUID,
+    *,
+    account: str,
+    raw: str = "{}",
+    **columns: Any,
 ) -> UUID:
     """A payment that its provider has confirmed, with its entries; ``allocated`` pays the order."""
     payment_id = await a_payment(db, tenant_id, order_id=order_id, **columns)
@@ -315,8 +321,9 @@ async def money(
         "INSERT INTO payment_events (tenant_id, id, payment_id, question, asked_at, reference,"
         " state, amount, currency, provider_id, is_production, raw) SELECT tenant_id, id, id,"
         " 'status', created_at, reference, 'paid', amount, currency, 'trx-1', is_production,"
-        " '{}' FROM payments WHERE id = $1",
+        " $2 FROM payments WHERE id = $1",
         payment_id,
+        raw,
     )
     # one statement: the database compares a payment with its entries at every commit
     await db.execute(

@@ -28,6 +28,8 @@ def migrated_columns(release, table, row):
             return {"model", "price_in_per_million", "price_out_per_million"}  # retired seed models
         if table == "conversations" and row["address"] == CHATS["paid"]:
             return {"state"}  # it was left in `payment` after its order was paid
+    if "WULAN" in str(row):  # what release 0.2 left of an erased customer
+        return {"body", "refund_reason"}
     return {"version_num"} if table == "alembic_version" else set()
 
 
@@ -39,6 +41,7 @@ async def test_the_migrations_keep_every_row_and_column(release, old_data_dir):
         after = await read_rows(url)
     assert before["alembic_version"] == [{"version_num": release.schema}]
     assert sum(map(len, before.values())) > 200
+    assert ("WULAN" in str(before), "WULAN" in str(after)) == (release is RELEASE_0_2, False)
     assert before.keys() <= after.keys()
     for table, rows in before.items():
         for row in rows:

@@ -7,6 +7,8 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.infrastructure.persistence.reports.totals import remove_facts
+from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.jobs import ERASED_TEXT, STAFF_ASSISTANT_TEMPLATE
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.kinds import is_private
@@ -30,39 +32,79 @@ _FILES: Final = text(
     SELECT media->>'path' FROM sends
     WHERE tenant_id = :tenant AND conversation_id = ANY(:conversations)
       AND media->>'path' IS NOT NULL
+    UNION
+    SELECT path FROM payment_proofs WHERE tenant_id = :tenant AND order_id IN (
+        SELECT id FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)
     ORDER BY path
     """
 )
-# The hash is preserved, so a redelivered webhook is still recognised as a duplicate.
+# Includes former numbers, unless another customer has them now.
+_NUMBERS: Final = text(
+    """
+    SELECT split_part(address, '@', 1) FROM (
+        SELECT unnest(CAST(:addresses AS text[]))
+        UNION SELECT substr(phone, 2) || '@c.us' FROM customers
+        WHERE tenant_id = :tenant AND id = :customer
+        UNION SELECT address FROM conversations
+        WHERE tenant_id = :tenant AND id = ANY(:conversations)
+        UNION SELECT sender FROM messages
+        WHERE tenant_id = :tenant AND conversation_id = ANY(:conversations) AND direction = 'in'
+    ) known (address) WHERE address <> '' AND address NOT IN (
+        SELECT address FROM customer_aliases WHERE tenant_id = :tenant AND customer_id <> :customer)
+    """
+)
+# The hash is preserved, so a redelivered webhook is still recognised as a duplicate. One that is
+# about to be processed is a new message; one whose task was given up would stay for ever.
 _CLEAR_WEBHOOK_BODIES: Final = """
-    UPDATE inbox_events SET body = '' WHERE tenant_id = :tenant AND state <> 'received'
-      AND (id IN (SELECT inbox_id FROM messages WHERE tenant_id = :tenant
-                  AND conversation_id = ANY(:conversations))
-           OR EXISTS (SELECT FROM unnest(CAST(:numbers AS text[])) AS n
-                      WHERE position(convert_to(n, 'UTF8') IN body) > 0))
+    WITH cleared AS (
+        UPDATE inbox_events
+        SET body = '', headers = '{}', processed_at = coalesce(processed_at, platform_now()),
+            state = CASE state WHEN 'received' THEN 'ignored' ELSE state END
+        WHERE tenant_id = :tenant
+          AND (state <> 'received' OR CAST(id AS text) IN (
+               SELECT key FROM dead_letters WHERE tenant_id = :tenant AND redriven_at IS NULL))
+          AND (id IN (SELECT inbox_id FROM messages WHERE tenant_id = :tenant
+                      AND conversation_id = ANY(:conversations))
+               OR EXISTS (SELECT FROM unnest(CAST(:numbers AS text[])) AS n
+                          WHERE position(convert_to(n, 'UTF8') IN body) > 0))
+        RETURNING id
+    )
+    DELETE FROM dead_letters
+    WHERE tenant_id = :tenant AND key IN (SELECT CAST(id AS text) FROM cleared)
 """
 _CLEAR_FREE_TEXT: Final = """
-    WITH theirs AS (
-        UPDATE tickets SET subject = 'Forgotten', description = '', checklist = '[]',
-                           system_text = NULL,
-                           customer_id = NULL, conversation_id = NULL, version = version + 1
-        WHERE tenant_id = :tenant
-          AND (customer_id = :customer OR conversation_id = ANY(:conversations))
-        RETURNING id
-    ), bought AS (
+    WITH bought AS (
         UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1,
+            called_off = jsonb_set(called_off, '{reason}', '""', false),
             adjustments = jsonb_set(jsonb_set(adjustments, '{discount,reason}', '"-"', false),
                                     '{shipping_fee,reason}', '"-"', false)
         WHERE tenant_id = :tenant AND customer_id = :customer
         RETURNING id
     ), noted AS (
         UPDATE order_lines SET note = ''
-        WHERE tenant_id = :tenant AND order_id IN (SELECT id FROM bought) AND note <> ''
+        WHERE tenant_id = :tenant AND order_id IN (TABLE bought) AND note <> ''
     ), paid AS (
-        UPDATE payments SET note = '', reversal_reason = '', version = version + 1
-        WHERE tenant_id = :tenant AND order_id IN (SELECT id FROM bought) AND account_id IS NULL
+        UPDATE payments
+        SET note = '', refund_reason = '', reversal_reason = '', version = version + 1
+        WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
+        RETURNING id
+    ), theirs AS (
+        UPDATE tickets SET subject = 'Forgotten', description = '', checklist = '[]',
+                           system_text = NULL,
+                           customer_id = NULL, conversation_id = NULL, version = version + 1
+        WHERE tenant_id = :tenant
+          AND (customer_id = :customer OR conversation_id = ANY(:conversations)
+               OR order_id IN (TABLE bought) OR payment_id IN (TABLE paid))
+        RETURNING id
+    ), given_up AS (  -- these can still be redriven
+        UPDATE dead_letters SET detail = ''
+        WHERE tenant_id = :tenant AND EXISTS (
+            SELECT FROM (TABLE bought UNION ALL TABLE paid UNION ALL TABLE theirs) subject
+            WHERE strpos(key, CAST(subject.id AS text)) > 0)
     )
-    SELECT forget_words(ARRAY(SELECT id FROM theirs), ARRAY(SELECT id FROM bought))
+    SELECT forget_words(ARRAY(TABLE theirs), ARRAY(TABLE bought)),
+           erase_history(:conversations, ARRAY(TABLE bought)),
+           erase_provider_responses(ARRAY(TABLE paid))
 """
 # The gateway erases these jobs' texts unless it crashes. An old one may name a merged conversation.
 _CLEAR_ASSISTANT_JOBS: Final = f"""
@@ -73,6 +115,16 @@ _CLEAR_ASSISTANT_JOBS: Final = f"""
       AND (metadata->>'conversation_id' = ANY(:keys) OR deadline_at < platform_now())
 """  # noqa: S608 - constants
 _IN_CONVERSATIONS: Final = "conversation_id = ANY(:conversations)"
+# An alert by WhatsApp names the customer, and ends in a link to their conversation or order.
+_IS_THEIR_TASK: Final = f"""
+    (key = ANY(:keys) OR ordering_key = ANY(:keys)
+     OR key IN (SELECT CAST(id AS text) FROM messages
+                WHERE tenant_id = :tenant AND {_IN_CONVERSATIONS})
+     OR kind = '{WHATSAPP_ALERT_TASK}' AND EXISTS (
+         SELECT FROM unnest(CAST(:conversations AS uuid[]) || ARRAY(
+             SELECT id FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)) subject
+         WHERE strpos(payload->>'text', CAST(subject AS text)) > 0))
+"""  # noqa: S608 - constants
 _DELETE_ROWS: Final = tuple(
     f"DELETE FROM {table} WHERE tenant_id = :tenant AND {which}"  # noqa: S608 - our own names
     for table, which in (
@@ -86,6 +138,13 @@ _DELETE_ROWS: Final = tuple(
             "order_id IN (SELECT id FROM orders WHERE tenant_id = :tenant"
             " AND customer_id = :customer)",
         ),
+        ("queue_messages", _IS_THEIR_TASK),
+        ("dead_letters", _IS_THEIR_TASK),
+        (
+            "early_events",
+            "EXISTS (SELECT FROM jsonb_object_keys(body) chat"
+            " WHERE split_part(chat, '@', 1) = ANY(:numbers))",
+        ),
         ("turns", _IN_CONVERSATIONS),
         ("notes", _IN_CONVERSATIONS),
         ("drafts", _IN_CONVERSATIONS),
@@ -93,12 +152,10 @@ _DELETE_ROWS: Final = tuple(
         ("conversation_labels", _IN_CONVERSATIONS),
         ("messages", _IN_CONVERSATIONS),
         ("sends", _IN_CONVERSATIONS),
-        ("queue_messages", "key = ANY(:keys)"),
-        ("dead_letters", "key = ANY(:keys)"),
         ("conversations", "id = ANY(:conversations)"),
         ("import_runs", "kind = 'customers'"),  # any uploaded contact list may name them
-        ("simulator_messages", "address = ANY(:addresses)"),
-        ("simulator_customers", "address = ANY(:addresses)"),
+        ("simulator_messages", "split_part(address, '@', 1) = ANY(:numbers)"),
+        ("simulator_customers", "split_part(address, '@', 1) = ANY(:numbers)"),
         ("voucher_misses", "customer_id = :customer"),
         ("broadcast_recipients", "customer_id = :customer"),
         ("customer_aliases", "customer_id = :customer"),
@@ -115,6 +172,7 @@ _DELETE_CUSTOMER: Final = """
     DELETE FROM customers WHERE tenant_id = :tenant AND id = :customer
       AND NOT EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer)
 """
+_AUDIT: Final = "SELECT audit_write(:tenant, 'customer.erased', :customer, '', '{}')"
 _ERASE_STATEMENTS: Final = [
     text(each)
     for each in (
@@ -124,6 +182,7 @@ _ERASE_STATEMENTS: Final = [
         *_DELETE_ROWS,
         _ANONYMISE_CUSTOMER,
         _DELETE_CUSTOMER,
+        _AUDIT,
     )
 ]
 
@@ -143,17 +202,18 @@ async def erase_customer_data(
     Returns:
         The paths of the chat attachments, or ``None`` if an open order or send blocked the erasure.
     """
-    params = {
+    params: dict[str, object] = {
         "tenant": tenant_id,
         "customer": customer_id,
         "conversations": list(conversations),
         "keys": [str(each) for each in conversations],
         "addresses": list(addresses),
-        "numbers": [address.partition("@")[0] for address in addresses],
     }
     if (await connection.execute(_BUSY, params)).scalar_one():
         return None
     files = (await connection.execute(_FILES, params)).scalars().all()
+    params["numbers"] = (await connection.execute(_NUMBERS, params)).scalars().all()
     for statement in _ERASE_STATEMENTS:
         await connection.execute(statement, params)
+    await remove_facts(connection, tenant_id, conversations)  # they quote searches
     return [path for path in files if is_private(path)]

@@ -3,8 +3,9 @@
 import asyncio
 import time
 from collections.abc import Sequence
-from datetime import date, timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Final
+from uuid import UUID
 
 from sqlalchemy import select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -24,9 +25,11 @@ _LOCK_RETRY_SECONDS: Final = 0.05
 _HAS_CHANGES = text("SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id = :tenant)")
 # The lock lets one refresh run per shop. Plans are made for each batch, because a plan that was
 # cached while the shop was empty would scan all of it.
+_LOCK: Final = "hashtextextended('reports ' || CAST(:tenant AS uuid), 0)"
+_AWAIT_LOCK = text(f"SELECT pg_advisory_xact_lock({_LOCK})")
 _BEGIN = text(
-    """
-    SELECT pg_try_advisory_xact_lock(hashtextextended('reports ' || CAST(:tenant AS uuid), 0)),
+    f"""
+    SELECT pg_try_advisory_xact_lock({_LOCK}),
            set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true),
            set_config('plan_cache_mode', 'force_custom_plan', true)
     """
@@ -146,6 +149,16 @@ class SqlReportTotals:
         }
         async with Transaction(self._database, tenant_id) as tx:
             return {row.key: row.value for row in await tx.connection.execute(_BY_KEY, values)}
+
+
+async def remove_facts(
+    connection: AsyncConnection, tenant_id: TenantId, subjects: Sequence[UUID]
+) -> None:
+    """Take deleted conversations out of the totals now, instead of at the next refresh."""
+    since = [datetime.fromtimestamp(0, UTC)] * len(subjects)
+    values = {"tenant": tenant_id, "ids": subjects, "since": since, "zone": "UTC"}
+    for statement in (_AWAIT_LOCK, _SUBTRACT_OLD_FACTS, _DELETE_EMPTY_TOTALS):
+        await connection.execute(statement, values)
 
 
 async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> int | None:
