@@ -229,6 +229,13 @@ async def _refuse_unsafe_role(engine: AsyncEngine) -> None:
         )
 
 
+def actor_setting() -> str:
+    """Return the command that names the current actor to the audit log, if there is one."""
+    actor = AUDIT_ACTOR.get()
+    # hex needs no quoting
+    return f"SET LOCAL app.actor = '{to_json(actor).encode().hex()}'; " if actor else ""
+
+
 @asynccontextmanager
 async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[AsyncConnection]:
     """Yield a pooled connection in a transaction that rolls back unless it is committed.
@@ -240,8 +247,7 @@ async def connection(engine: AsyncEngine, settings: str = "") -> AsyncIterator[A
         DatabaseUnavailable: the server is unreachable.
         Contended: the transaction conflicted with another one.
     """
-    if (actor := AUDIT_ACTOR.get()) is not None:  # for the audit triggers; hex needs no quoting
-        settings = f"SET LOCAL app.actor = '{to_json(actor).encode().hex()}'; {settings}"
+    settings = actor_setting() + settings
     opened = await _acquire(engine, lambda driver: driver.begin(settings))
     try:
         yield opened

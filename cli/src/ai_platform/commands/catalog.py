@@ -84,7 +84,8 @@ def import_file(
             encoding=encoding,
         )
         with file.open("rb") as opened, ImportProgress() as progress:
-            async with _shop(data_dir, tenant, customers=_is_customers(context)) as (sheets, shop):
+            customers = _is_customers(context)
+            async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, _):
                 return await sheets.import_file(
                     shop,
                     opened,
@@ -113,6 +114,8 @@ def export_file(
 ) -> None:
     """Export all records to a file that `import` can read."""
     from commerce_agent.application.ports.imports.sheets import SheetFormat
+    from gateway.domain.entities.audit_entry import ExportKind
+    from gateway.infrastructure.persistence.audit_log import SqlAuditLog
 
     extension = file.suffix.lower().removeprefix(".")
     if extension not in set(SheetFormat):
@@ -120,8 +123,10 @@ def export_file(
     customers = _is_customers(context)
 
     async def work() -> None:
-        async with _shop(data_dir, tenant, customers=customers) as (sheets, shop):
+        async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, database):
             with file.open("wb") as opened:
+                what = ExportKind.CUSTOMERS if customers else ExportKind.PRODUCTS
+                await SqlAuditLog(database).record_export(shop, what)
                 async for part in sheets.export_file(shop, SheetFormat(extension)):
                     opened.write(part)
 
@@ -136,7 +141,7 @@ def _is_customers(context: typer.Context | None) -> bool:
 @asynccontextmanager
 async def _shop(
     path: Path | None, tenant: str | None, *, customers: bool
-) -> AsyncIterator["tuple[CatalogueSheets | CustomerSheets, TenantId]"]:
+) -> AsyncIterator["tuple[CatalogueSheets | CustomerSheets, TenantId, Database]"]:
     from functools import partial
 
     from ai_platform.targets import find_target
@@ -157,6 +162,7 @@ async def _shop(
             if customers
             else CatalogueSheets(files, imports, SqlProductQueries(database), utc_now),
             await _tenant(database, tenant),
+            database,
         )
 
 

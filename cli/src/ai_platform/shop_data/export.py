@@ -12,6 +12,7 @@ from ai_platform.errors import CommandFailed
 from ai_platform.shop_data.schema import Shop, shop_tables
 from shared.media.folder import ListedMediaStore
 from shared.persistence.connect import quote_name
+from shared.persistence.database import actor_setting
 from shared.persistence.migrate import MIGRATION_LOCK
 from shared.version import VERSION
 
@@ -49,11 +50,21 @@ async def export_shop(
     """
     if shop.is_being_deleted:
         raise CommandFailed(f"{shop.slug} is being deleted, so its data is no longer complete")
+    await _record_export(connection, shop)
     with ZipFile(output, "w", ZIP_DEFLATED) as archive:
         manifest = await _write_tables(connection, shop, archive)
         files = 0 if media is None else await _write_media(media, shop, archive)
         archive.writestr("manifest.json", json.dumps(manifest | {"files": files}, indent=2))
     return Exported(rows=sum(manifest["rows"].values()), files=files)
+
+
+async def _record_export(connection: asyncpg.Connection, shop: Shop) -> None:
+    async with connection.transaction():
+        if actor := actor_setting():
+            await connection.execute(actor)
+        await connection.execute(
+            "SELECT audit_write($1, 'shop_data.exported', NULL, '', '{}')", shop.id
+        )
 
 
 async def _write_tables(

@@ -17,6 +17,7 @@ from commerce_agent.application.services.tenants.tenant_service import TenantSer
 from commerce_agent.domain.entities.tenant import TenantBeingDeleted
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.audit_actor import ActorKind, AuditActor, Via, acting_as
 from shared.kernel.clock import utc_now
 from shared.media.folder import MediaFolder, MediaNotWritten
 from shared.security.crypto import KeyRing
@@ -69,6 +70,16 @@ async def test_an_export_has_every_table_and_file_of_one_shop(test_database, sto
     assert json.loads(files["tables/orders.jsonl"])["total"] == 45_000
     assert files[f"media/{story.tenant}/chats/a.jpg"] == b"photo"
     assert str(other.id) not in str(files)
+
+
+async def test_an_export_is_in_the_shops_audit_log(test_database):
+    tenant = await rows.a_tenant(test_database)
+
+    with acting_as(AuditActor(kind=ActorKind.OPERATOR, name="dewi", via=Via.CLI)):
+        await export(test_database, tenant)
+
+    query = "SELECT tenant_id, actor, via FROM audit_log WHERE action = 'shop_data.exported'"
+    assert list(map(tuple, await test_database.fetch(query))) == [(tenant, "dewi", "cli")]
 
 
 async def test_an_export_has_no_secret(test_database):

@@ -6,11 +6,11 @@ from gateway.interface.console.audit_log.sentences import ACTIONS, THINGS
 
 NOT_AUDITED = {
     # conversations and customers, which the log must not hold
-    "conversations", "conversation_labels", "customers", "customer_aliases", "drafts", "messages",
+    "conversations", "conversation_labels", "customer_aliases", "drafts", "messages",
     "message_anomalies", "notes", "participants", "sends", "follow_ups", "turns", "turn_steps",
     "broadcasts", "broadcast_recipients", "simulator_customers", "simulator_messages",
     # everyday work and content, with no effect on access or money
-    "labels", "quick_replies", "search_synonyms", "whatsapp_templates", "alert_preferences",
+    "labels", "quick_replies", "search_synonyms", "whatsapp_templates",
     "push_subscriptions", "knowledge_entries", "knowledge_passages", "knowledge_questions",
     "knowledge_terms", "knowledge_uploads", "tickets", "ticket_boards", "ticket_comments",
     "ticket_events", "ticket_numbers", "ticket_templates", "jobs", "job_attempts", "job_batches",

@@ -211,6 +211,16 @@ async def test_the_composer_shows_the_window_and_sends_a_template_outside_it(clo
     assert (window["applies"], window["is_open"]) == (True, True)
 
 
+async def test_a_chat_without_a_window_has_an_empty_notice(cloud):
+    waha = await rows.a_channel(cloud.db, cloud.shop.id, session="other")
+    chat = await rows.a_conversation(cloud.db, cloud.shop.id, waha, address="6281299990000@c.us")
+    _, agent = await console_member(cloud.db, cloud.shop, "agent")
+
+    notice = await cloud.http.get(f"/console/inbox/{chat.id}/window", headers=agent)
+
+    assert (notice.status_code, notice.text.strip()) == (200, "")
+
+
 async def test_an_owner_creates_and_assigns_a_template_in_the_console(cloud):
     _, owner = await console_member(cloud.db, cloud.shop)
     post = partial(cloud.http.post, headers=owner)

@@ -7,7 +7,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.value_objects.alert import AlertKind, AlertPreferences, PushSubscription
-from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.ids import CustomerId, UserId
 from commerce_agent.domain.value_objects.language import Language
 from shared.kernel.errors import Conflict, Forbidden, NotFound
 from shared.kernel.ids import TenantId
@@ -65,6 +65,10 @@ class AlertSettings(Protocol):
         language: Language | None = None,
     ) -> AlertPreferences:
         """Replace a member's choices. Raises `BadPhone`, `AlertPhoneNotAllowed`."""
+        ...
+
+    async def customer_with(self, tenant_id: TenantId, phone: str | None) -> CustomerId | None:
+        """Return the customer whose messages the shop ignores while this is an alert number."""
         ...
 
     async def devices(self, tenant_id: TenantId, member_id: UserId) -> Sequence[Device]:

@@ -1,4 +1,4 @@
-"""Reading the audit log. Database triggers write it."""
+"""The audit log. Database triggers write it, except for exports, which change no row."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -6,7 +6,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.application.queries.page import Page
-from gateway.domain.entities.audit_entry import AuditCategory, AuditEntry
+from gateway.domain.entities.audit_entry import AuditCategory, AuditEntry, ExportKind
 from shared.kernel.audit_actor import ActorKind
 from shared.kernel.ids import TenantId
 
@@ -30,4 +30,11 @@ class AuditLog(Protocol):
         self, tenant_id: TenantId, which: AuditFilter, *, limit: int, cursor: str | None = None
     ) -> Page[AuditEntry]:
         """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
+        ...
+
+    async def record_export(self, tenant_id: TenantId, what: ExportKind, name: str = "") -> None:
+        """Record an export by the current actor. Call it before any data is handed out.
+
+        ``name`` is a report's. Filters are left out, because a search may name a customer.
+        """
         ...

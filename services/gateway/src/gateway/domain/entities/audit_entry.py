@@ -18,15 +18,29 @@ class AuditCategory(StrEnum):
     PRICES = "prices"
     DISCOUNTS = "discounts"
     PAYMENTS = "payments"
+    DATA = "data"
+
+
+class ExportKind(StrEnum):
+    """What an export holds: the kind of its entry."""
+
+    CUSTOMERS = "customers"
+    ORDERS = "orders"
+    PRODUCTS = "products"
+    REPORT = "report"
+    SHOP_DATA = "shop_data"
 
 
 CATEGORY_BY_KIND: Final = {
     **dict.fromkeys(("session", "recovery_code"), AuditCategory.SIGN_INS),
-    **dict.fromkeys(("member", "password_link", "two_factor"), AuditCategory.MEMBERS),
+    **dict.fromkeys(
+        ("member", "password_link", "two_factor", "alert_phone"), AuditCategory.MEMBERS
+    ),
     **dict.fromkeys(("api_key", "signing_secret"), AuditCategory.KEYS),
     **dict.fromkeys(("price", "product_options"), AuditCategory.PRICES),
     **dict.fromkeys(("voucher", "order_discount"), AuditCategory.DISCOUNTS),
     **dict.fromkeys(("payment", "refund"), AuditCategory.PAYMENTS),
+    **dict.fromkeys(("customer", *ExportKind), AuditCategory.DATA),
 }
 """All other kinds are settings."""
 

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, func, or_, select, tuple_
+from sqlalchemy import ColumnElement, Row, func, or_, select, text, tuple_
 
 from commerce_agent.application.queries.page import (
     Page,
@@ -19,6 +19,7 @@ from gateway.domain.entities.audit_entry import (
     CATEGORY_BY_KIND,
     AuditCategory,
     AuditEntry,
+    ExportKind,
     FieldChange,
 )
 from gateway.infrastructure.persistence.tables import audit_log as log
@@ -26,6 +27,8 @@ from shared.kernel.audit_actor import ActorKind, AuditActor, Via
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
+
+_WRITE = text("SELECT audit_write(:tenant, :action, NULL, :subject, '{}')")
 
 
 class SqlAuditLog:
@@ -52,9 +55,15 @@ class SqlAuditLog:
             entries, limit, lambda entry: encode_cursor(logged_at=entry.created_at, id=entry.id)
         )
 
+    async def record_export(self, tenant_id: TenantId, what: ExportKind, name: str = "") -> None:
+        entry = {"tenant": tenant_id, "action": f"{what}.exported", "subject": name}
+        async with Transaction(self._database, tenant_id) as tx:
+            await tx.connection.execute(_WRITE, entry)
+            await tx.commit()
 
-def _parse_time(text: str) -> datetime:
-    return datetime.fromisoformat(text).astimezone(UTC)
+
+def _parse_time(value: str) -> datetime:
+    return datetime.fromisoformat(value).astimezone(UTC)
 
 
 def _conditions(which: AuditFilter) -> Iterator[ColumnElement[bool]]:

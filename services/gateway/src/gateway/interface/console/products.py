@@ -21,9 +21,11 @@ from commerce_agent.domain.services.imports.weights import read_grams
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import InvalidProductImage
 from gateway.domain.entities.api_key import Right, Scope
+from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
+from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.downloads import sheet_download
 from gateway.interface.i18n.translations import _
 
@@ -91,6 +93,7 @@ async def products_page(
 @router.get("/export")
 async def export_products(view: CurrentView, format: SheetFormat = SheetFormat.XLSX) -> Response:
     view.caller.require_right(Right.EXPORT)
+    await audit_export(view.request, view.caller, view.tenant_id, ExportKind.PRODUCTS)
     content = view.container.catalogue_sheets.export_file(view.tenant_id, format)
     return sheet_download(content, "products", format)
 

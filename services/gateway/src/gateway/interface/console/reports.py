@@ -9,9 +9,11 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.reports.report_service import Reports
 from commerce_agent.domain.value_objects.period import BadPeriod, Interval, Period
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.report_controller import REPORTS, download
+from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_
 from shared.kernel.errors import NotFound
@@ -63,6 +65,7 @@ async def export_report(
     if name not in REPORTS:
         raise NotFound
     reports = await _open(view, first, last, limit=_MAX_EXPORTED_ROWS)
+    await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, name)
     return await download(view.container.reports, reports, name, SheetFormat.CSV)
 
 

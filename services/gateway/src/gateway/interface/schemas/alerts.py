@@ -52,6 +52,10 @@ class DeviceResponse(ResponseBody):
 class AlertSettingsResponse(ResponseBody):
     kinds: list[AlertKind]
     phone: str | None
+    phone_customer_id: UUID | None = Field(
+        default=None,
+        description="A warning: `phone` is this customer's number, so their messages are ignored.",
+    )
     public_key: str = Field(description="The `applicationServerKey` to subscribe a browser with.")
     devices: list[DeviceResponse]
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass, fields
 from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import delete, select, text
+from sqlalchemy import delete, func, select, text
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.application.ports.alerts import (
@@ -21,7 +21,7 @@ from commerce_agent.domain.value_objects.alert import (
     BadPushSubscription,
     PushSubscription,
 )
-from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.domain.value_objects.ids import CustomerId, UserId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.phone import parse_phone
 from commerce_agent.domain.value_objects.role import Role
@@ -90,6 +90,13 @@ class SqlAlertSettings:
             await self._save(tx, member_id, language, muted=muted, phone=number)
             await tx.commit()
         return AlertPreferences(kinds=frozenset(kinds), phone=number)
+
+    async def customer_with(self, tenant_id: TenantId, phone: str | None) -> CustomerId | None:
+        if phone is None:
+            return None
+        async with Transaction(self.database, tenant_id) as tx:
+            found = await tx.connection.scalar(select(func.customer_with_phone(tenant_id, phone)))
+        return None if found is None else CustomerId(found)
 
     async def devices(self, tenant_id: TenantId, member_id: UserId) -> Sequence[Device]:
         query = (

@@ -118,6 +118,12 @@ FIELDS: Final = {
     "origin": N_("Shop location"),
     "is_fallback": N_("For all other addresses"),
     "custom_tools": N_("Custom tools"),
+    "parameters": N_("Arguments"),
+    "timeout_seconds": N_("Time limit in seconds"),
+    "auth_header": N_("Authentication header"),
+    "auth": N_("Value of the header"),
+    "amount_words": N_("Amounts that the AI may pass on"),
+    "link_hosts": N_("Websites that the AI may link to"),
 }
 
 VALUES: Final = {

@@ -15,6 +15,7 @@ CATEGORIES: Final = {
     AuditCategory.PRICES: N_("Prices"),
     AuditCategory.DISCOUNTS: N_("Vouchers and discounts"),
     AuditCategory.PAYMENTS: N_("Payments and refunds"),
+    AuditCategory.DATA: N_("Exports, erasures and consent"),
 }
 ACTIONS: Final = {
     "session.created": N_("%(name)s signed in."),
@@ -29,6 +30,16 @@ ACTIONS: Final = {
     "refund.recorded": N_("%(actor)s recorded a refund of %(amount)s for order %(name)s."),
     "refund.completed": N_("The provider refunded %(amount)s for order %(name)s."),
     "refund.dropped": N_("The requested refund of %(amount)s for order %(name)s was not made."),
+    "customers.exported": N_("%(actor)s exported the customer list."),
+    "orders.exported": N_("%(actor)s exported orders."),
+    "products.exported": N_("%(actor)s exported the products."),
+    "report.exported": N_("%(actor)s exported the report “%(name)s”."),
+    "shop_data.exported": N_("%(actor)s exported all of the shop's data."),
+    "customer.erased": N_("%(actor)s erased a customer."),
+    "customer.consent_given": N_("%(actor)s recorded that a customer wants offers."),
+    "customer.consent_withdrawn": N_("%(actor)s recorded that a customer wants no more offers."),
+    "customer.opted_out": N_("%(actor)s stopped the notifications to a customer."),
+    "customer.opted_in": N_("%(actor)s resumed the notifications to a customer."),
 }
 _FAILURES: Final = {
     "wrong_password": N_("Somebody entered a wrong password for %(name)s."),
@@ -56,6 +67,8 @@ THINGS: Final = {
     "budget": N_("the AI budget"),
     "webhook": N_("the webhook to %(name)s"),
     "notification": N_("the customer notification “%(name)s”"),
+    "custom_tool": N_("the AI tool “%(name)s”"),
+    "alert_phone": N_("the alert number of %(name)s"),
     "price": N_("the price of %(name)s"),
     "product_options": N_("the options of %(name)s"),
     "voucher": N_("the voucher %(name)s"),
@@ -85,7 +98,10 @@ def sentence(entry: AuditEntry) -> str:
         return _(text, actor=actor, name=name, amount=amount)
     known = THINGS.get(entry.kind)
     thing = _(known, name=name) if known else f"{words(entry.kind)} {entry.subject}".strip()
-    return _(_VERBS.get(verb, _VERBS["updated"]), actor=actor, thing=thing)
+    said = _(_VERBS.get(verb, _VERBS["updated"]), actor=actor, thing=thing)
+    if entry.kind == "alert_phone" and "customer_id" in details:
+        return said + " " + _("It is the number of a customer, whose messages are then ignored.")
+    return said
 
 
 def origin(actor: AuditActor) -> list[str]:

@@ -14,8 +14,10 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
+from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.downloads import sheet_download
 from shared.kernel.clock import utc_now
 
@@ -81,6 +83,7 @@ async def export(
     view: CurrentView, which: Filter, format: SheetFormat = SheetFormat.CSV
 ) -> Response:
     view.caller.require_right(Right.EXPORT)
+    await audit_export(view.request, view.caller, view.tenant_id, ExportKind.ORDERS)
     content = view.container.order_export.export_file(view.tenant_id, which, format)
     return sheet_download(content, f"orders-{utc_now().astimezone(view.zone):%Y-%m-%d}", format)
 

@@ -43,10 +43,12 @@ class DeviceForm(FormModel):
 @router.get("")
 async def alerts_page(view: CurrentView) -> Response:
     alerts, member = view.container.alert_settings, view.session.session.user_id
+    preferences = await alerts.preferences(view.tenant_id, member)
     return await view.page(
         "console/settings/alerts.html",
         kinds=KINDS,
-        preferences=await alerts.preferences(view.tenant_id, member),
+        preferences=preferences,
+        ignored_customer=await alerts.customer_with(view.tenant_id, preferences.phone),
         devices=await alerts.devices(view.tenant_id, member),
         public_key=await alerts.public_key(view.tenant_id),
     )
@@ -54,14 +56,17 @@ async def alerts_page(view: CurrentView) -> Response:
 
 @router.post("")
 async def save_preferences(view: CurrentView, form: Annotated[PreferencesForm, Form()]) -> Response:
+    alerts = view.container.alert_settings
     with errors_on("phone", BadPhone):
-        await view.container.alert_settings.set_preferences(
+        saved = await alerts.set_preferences(
             view.tenant_id,
             view.session.session.user_id,
             kinds=form.kinds,
             phone=form.phone,
             language=current_language.get(),
         )
+    if await alerts.customer_with(view.tenant_id, saved.phone):
+        return done(_("Saved, but this is a customer's number: their messages are now ignored."))
     return done(_("Saved"))
 
 

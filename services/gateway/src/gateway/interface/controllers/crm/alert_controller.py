@@ -43,6 +43,7 @@ async def get_alert_settings(
     return AlertSettingsResponse(
         kinds=[kind for kind in AlertKind if kind in preferences.kinds],
         phone=preferences.phone,
+        phone_customer_id=await alerts.customer_with(tenant, preferences.phone),
         public_key=await alerts.public_key(tenant),
         devices=[DeviceResponse.model_validate(device) for device in devices],
     )

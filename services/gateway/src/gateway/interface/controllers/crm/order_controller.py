@@ -21,8 +21,10 @@ from gateway.crm.dependencies import (
     get_container,
 )
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.downloads import sheet_download, sheet_responses
 from gateway.interface.schemas.common import (
     Cursor,
@@ -117,6 +119,7 @@ async def export_orders(
 ) -> StreamingResponse:
     """Export placed orders, one row each. Drafts and test orders are left out."""
     caller.require_right(Right.EXPORT)
+    await audit_export(request, caller, tenant, ExportKind.ORDERS)
     content = get_container(request).order_export.export_file(tenant, which, format)
     return sheet_download(content, "orders", format)
 

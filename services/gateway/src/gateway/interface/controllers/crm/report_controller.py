@@ -12,9 +12,11 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.reports import bill_figures, figures
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.period import Interval
-from gateway.crm.dependencies import PathTenant, get_container
+from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.downloads import sheet_download, sheet_responses
 from gateway.interface.schemas.reports import RankingResponse, SeriesResponse
 from shared.kernel.ids import TenantId
@@ -108,6 +110,7 @@ def _add_route(name: str, kind: ReportKind) -> None:
     )
     async def get_report(
         request: Request,
+        caller: CurrentCaller,
         tenant: Annotated[TenantId, Depends(PathTenant(Scope.REPORTS_READ))],
         first: Annotated[
             date | None,
@@ -124,6 +127,7 @@ def _add_route(name: str, kind: ReportKind) -> None:
         service = get_container(request).reports
         reports = await service.open(tenant, first, last, interval=interval, limit=limit)
         if format is not None:
+            await audit_export(request, caller, tenant, ExportKind.REPORT, name)
             return await download(service, reports, name, format)
         report = await kind.read(reports)
         return {

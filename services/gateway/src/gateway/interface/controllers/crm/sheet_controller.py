@@ -19,8 +19,10 @@ from gateway.crm.dependencies import (
     get_customer_sheets,
 )
 from gateway.domain.entities.api_key import Right, Scope
+from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.downloads import sheet_download, sheet_responses
 from gateway.interface.http.uploads import file_body, spooled_body
 from gateway.interface.schemas.sheets import ImportResponse
@@ -111,12 +113,14 @@ def _add_routes(
         responses=sheet_responses(),
     )
     async def export_file(
+        request: Request,
         tenant: Annotated[TenantId, Depends(PathTenant(read))],
         files: Annotated[Sheets, Depends(sheets)],
         caller: CurrentCaller,
         format: SheetFormat = SheetFormat.CSV,
     ) -> StreamingResponse:
         caller.require_right(Right.EXPORT)
+        await audit_export(request, caller, tenant, ExportKind(name))
         return sheet_download(files.export_file(tenant, format), name, format)
 
 
