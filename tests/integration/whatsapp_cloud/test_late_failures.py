@@ -159,13 +159,20 @@ async def test_a_failed_notification_reopens_a_resolved_chat(shop, is_accepted):
 
 @pytest.mark.parametrize(
     ("words", "reasons"),
-    [("gamis ukuran L masih ada?", [["arrived_late"]]), ("makasih", []), ("STOP", [])],
+    [("gamis ukuran L masih ada?", [["arrived_late"]]), ("oke", [["arrived_late"]]), ("STOP", [])],
 )
 async def test_a_message_that_is_hours_late_needs_a_person_if_it_needs_a_reply(
     shop, words, reasons
 ):
     assert await shop.chat(text(words, timestamp=str(int(time.time()) - 3 * 3600))) == []
     assert await needing_person(shop) == reasons
+
+
+async def test_late_thanks_do_not_reopen_a_resolved_chat(shop):
+    await shop.chat(text("halo"))
+    await act(shop, "PATCH", status="resolved")
+    await shop.chat(text("makasih", timestamp=str(int(time.time()) - 3 * 3600)))
+    assert await needing_person(shop) == []
 
 
 async def test_a_hand_over_that_staff_leave_unanswered_still_needs_a_person(shop):

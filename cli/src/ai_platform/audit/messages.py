@@ -95,6 +95,25 @@ RULES = (
                   AND o.conversation_id = c.id AND o.direction = 'out' AND o.sent_at > m.sent_at)
             UNION ALL
             SELECT m.tenant_id, ARRAY['message:' || m.id, 'conversation:' || c.id],
+                   CASE m.answered_how WHEN 'handed_over' THEN 'no member answered its hand-over'
+                        ELSE 'it could not be read' END || ', and the chat does not need a person'
+            FROM messages m
+            JOIN unattended c ON c.tenant_id = m.tenant_id AND c.id = m.conversation_id
+            WHERE m.direction = 'in' AND m.revoked_at IS NULL
+              AND (m.answered_how = 'handed_over' AND (c.owner = 'ai' OR c.waiting_since IS NULL)
+                   OR m.answered_how = 'nothing_to_answer' AND m.kind = 'message'
+                      AND m.content_type = 'unknown' AND m.body IS NULL)
+              AND (c.attended_at IS NULL OR c.attended_at < m.received_at)
+              AND NOT EXISTS (
+                  SELECT FROM sends s WHERE s.tenant_id = m.tenant_id
+                  AND s.conversation_id = c.id AND s.created_at >= m.received_at
+                  AND (s.kind = 'staff' OR m.answered_how <> 'handed_over'))
+              AND NOT EXISTS (
+                  SELECT FROM messages o WHERE o.tenant_id = m.tenant_id
+                  AND o.conversation_id = c.id AND o.id <> m.id AND o.sent_at >= m.sent_at
+                  AND (o.direction = 'out' OR m.answered_how <> 'handed_over'))
+            UNION ALL
+            SELECT m.tenant_id, ARRAY['message:' || m.id, 'conversation:' || c.id],
                    'it waits for staff, and the chat does not need a person'
             FROM messages m
             JOIN unattended c ON c.tenant_id = m.tenant_id AND c.id = m.conversation_id

@@ -14,7 +14,7 @@ from commerce_agent.application.tasks.broadcasts import BROADCAST_TASK
 from commerce_agent.application.tasks.email import EMAIL_TASK
 from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
 from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTIFICATION_TASK
-from commerce_agent.application.tasks.payments import CHECK_TASK
+from commerce_agent.application.tasks.payments import CHECK_TASK, INSTRUCTIONS_TASK
 from commerce_agent.application.tasks.turns import TURN_TASK
 from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.channels.attention import AWAITED_SEND_SQL, Attention
@@ -28,6 +28,7 @@ _OUTGOING_TASKS: Final = [
     "send",
     TURN_TASK,
     BROADCAST_TASK,
+    INSTRUCTIONS_TASK,
     FOLLOW_UP_TASK,
     DUE_FOLLOW_UP_TASK,
     CALLBACK,

@@ -8,8 +8,8 @@ from alembic import op
 revision = "0078"
 down_revision = "0077"
 
-# Staff changed the number if no address has it, if an event says so, or if the customer never wrote
-# from another. Numbers are stored without the trunk prefix 0 that an address may have.
+# Staff changed the number if no address has it, if an event says so, or if the customer wrote only
+# from it. Numbers are stored without the trunk prefix 0 that an address may have.
 EDITED = """
     INSERT INTO moves
     SELECT k.tenant_id, k.id, n.address, true
@@ -24,11 +24,10 @@ EDITED = """
         ELSE NOT own.has_it OR (k.tenant_id, k.id::text) IN (
             SELECT tenant_id, body->>'customer_id' FROM domain_events
             WHERE name = 'customer.updated' AND body->'fields' @> '"phone"'
-        ) OR NOT EXISTS (
-            SELECT FROM conversations c
+        ) OR (
+            SELECT bool_and(m.sender = n.address) FROM conversations c
             JOIN messages m ON m.tenant_id = c.tenant_id AND m.conversation_id = c.id
-            WHERE c.tenant_id = k.tenant_id AND c.customer_id = k.id
-              AND m.direction = 'in' AND m.sender <> n.address)
+            WHERE c.tenant_id = k.tenant_id AND c.customer_id = k.id AND m.direction = 'in')
     END
 """
 # Meta reported a change: the chat had the new number, and the profile kept the former one.

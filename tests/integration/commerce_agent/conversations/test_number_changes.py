@@ -67,3 +67,11 @@ async def test_a_hidden_address_with_a_new_number_releases_the_former_one(desk: 
         (NEW, "+6281300000102", ["halo", "nomor baru"]),
         (CUSTOMER, f"+{CUSTOMER.removesuffix('@c.us')}", ["orang lain"]),
     ]
+
+
+async def test_a_delayed_message_does_not_bring_a_former_number_back(desk: Desk) -> None:
+    now = int(utc_now().timestamp())
+    await writes(desk, "nomor baru", chat=LID, alternate=NEW, at=now)
+    await writes(desk, "pesan lama", chat=CUSTOMER, alternate=LID, at=now - 600)
+
+    assert await chats(desk) == [(NEW, "+6281300000102", ["nomor baru", "pesan lama"])]

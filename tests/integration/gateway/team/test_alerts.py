@@ -111,6 +111,7 @@ async def a_handed_over_chat(platform, shop):
     async with SqlUnitOfWork(platform.agent.work.database, shop.id) as uow:
         conversation = await uow.conversations.get(chat)
         conversation.hand_over(HandOver(reason="complaint", summary=""), at=await uow.now())
+        conversation.attend(at=await uow.now())
         conversation.settle(oldest_waiting=None)
         await uow.commit()
     assert await platform.work() == []

@@ -47,6 +47,7 @@ async def a_person_answered_with_a_message_that_came_in(story: Story) -> set[str
 @plant("message-answered-by-nothing")
 async def it_was_handed_over_and_nobody_said_so(story: Story) -> set[str]:
     lonely = await story.one_more_message(answered_how="handed_over")
+    await story.db.execute("UPDATE conversations SET attended_at = 'infinity'")
     return {f"message:{lonely}"}
 
 
@@ -111,3 +112,22 @@ async def a_message_waits_for_staff_who_cannot_see_it(story: Story) -> set[str]:
     waiting = await story.one_more_message(answered_how=None)
     await story.owner_changes("conversation.taken_over", 30, owner_epoch=2)
     return {f"message:{waiting}", f"conversation:{story.conversation.id}"}
+
+
+@plant("message-lost")
+async def the_ai_has_a_chat_back_that_no_member_answered(story: Story) -> set[str]:
+    await story.db.execute("UPDATE messages SET answered_how = 'handed_over'")
+    await story.db.execute("UPDATE sends SET kind = 'notice'")
+    return {f"message:{story.message}", f"conversation:{story.conversation.id}"}
+
+
+@plant("message-lost")
+async def an_unreadable_message_is_only_stored(story: Story) -> set[str]:
+    stub = await story.one_more_message(
+        answered_how="nothing_to_answer",
+        content_type="unknown",
+        body=None,
+        sent_at=story.at(50),
+        received_at=story.at(50),
+    )
+    return {f"message:{stub}", f"conversation:{story.conversation.id}"}

@@ -19,6 +19,8 @@ EVERYTHING = phrases("""
     don't text me again | can you stop texting me? | no more messages | take me off your list
     I don't want to receive messages anymore | stop promo. jangan chat lagi
     stop kak, saya tidak tertarik | Mohon nomor saya dihapus dari daftar | matikan notifikasinya
+    Stop promo dan jangan chat lagi | stop semua pesan termasuk promo | jangan ganggu
+    leave me alone
 """)
 OFFERS = phrases("""
     stop promo | STOP PROMO ya | Berhenti promosi | Berhenti berlangganan promo | STOP_PROMOTIONS
@@ -27,7 +29,7 @@ OFFERS = phrases("""
     bisa stop promonya? | hentikan iklan | stop promo dulu | saya tidak mau terima promo
     Stop promotions | no more offers please | stop sending me ads
     unsubscribe from the newsletter | I don't want any more promos
-    I'm not interested in your offers anymore
+    I'm not interested in your offers anymore | saya tidak mau promo | stop iklannya
 """)
 OTHER_TALK = phrases("""
     kapan promonya berhenti? | promonya sudah berhenti ya | promo berhenti?
@@ -64,6 +66,10 @@ def test_questions_and_shop_talk_stop_nothing(text):
     [
         ("Stop promo ya. Pesanan saya kapan dikirim?", StopScope.MARKETING),
         ("saya sudah bilang jangan kirim promo lagi capek", StopScope.MARKETING),
+        ("kok masih dikirimi promo? stop promo", StopScope.MARKETING),
+        ("promo mulu, stop", StopScope.MARKETING),
+        ("Kenapa chat terus sih. Tolong stop kirim pesan", StopScope.ALL),
+        ("kenapa spam terus? STOP", StopScope.ALL),
         ("Salah sambung, jangan hubungi saya lagi", StopScope.ALL),
     ],
 )

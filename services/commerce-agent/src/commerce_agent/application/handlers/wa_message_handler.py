@@ -27,7 +27,7 @@ from commerce_agent.application.services.inbound.marketing_preferences import (
 )
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.number_state import (
-    follow_account,
+    apply_account_event,
     follow_delivery,
     follow_messaging_limit,
 )
@@ -262,7 +262,7 @@ class WAMessageHandler:
             case AckEvent():
                 return await self.changes.acknowledge(uow, channel, event)
             case SessionStatusEvent() if channel.business_account_id:
-                return await follow_account(uow, channel, event)
+                return await apply_account_event(uow, channel, event)
             case SessionStatusEvent():
                 return await _session_status(uow, channel, event)
             case MessagingLimitEvent():

@@ -156,9 +156,11 @@ class Conversation(Aggregate):
     def settle(self, *, oldest_waiting: datetime | None) -> None:
         """Update the wait times after some messages were dealt with.
 
-        ``first_unanswered_at`` never moves back before the last return to the AI.
+        ``first_unanswered_at`` never moves back before the last return to the AI, and only
+        staff end the wait after a hand-over.
         """
-        self.waiting_since = oldest_waiting
+        if not self.is_hand_over_unanswered:
+            self.waiting_since = oldest_waiting
         if oldest_waiting is None:
             self.first_unanswered_at = None
         else:

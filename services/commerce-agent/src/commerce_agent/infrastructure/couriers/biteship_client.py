@@ -77,7 +77,7 @@ class BiteshipClient:
         await self._ask("GET", "/v1/couriers")
 
     async def rates(self, parcel: Parcel, couriers: Sequence[str]) -> list[Rate]:
-        """Fetch the rates. COD fees take a second lookup, whose failure only rules out COD."""
+        """Fetch the rates. COD fees take a second lookup, whose rejection only rules out COD."""
         rates = await self._rates(parcel, couriers)
         fees = [each.fee for each in rates if each.cod_fee is not None]
         if not (parcel.may_be_cod and fees):
@@ -89,7 +89,9 @@ class BiteshipClient:
                 destination_cash_on_delivery=parcel.value + min(fees),
                 destination_cash_on_delivery_type="7_days",
             )
-        except CouriersUnavailable:
+        except CouriersUnavailable as error:
+            if "reason" not in error.data:  # an outage says nothing about COD
+                raise
             with_cod = []
         cod_fees = {each.code: each.cod_fee for each in with_cod}
         return [replace(each, cod_fee=cod_fees.get(each.code)) for each in rates]

@@ -187,13 +187,14 @@ _ENDPOINTS_WITH_EVENTS = _sweep(
     ORDER BY p.tenant_id, p.id LIMIT :most
     """
 )
-_ALERT_SENDERS_WITH_EVENTS = _sweep(
+# Retried at once after a dead letter, because an alert is dropped after an hour.
+_ALERT_SENDERS_WITH_EVENTS = text(
     """
     SELECT s.tenant_id FROM alert_senders s
     WHERE EXISTS (SELECT FROM domain_events e WHERE e.tenant_id = s.tenant_id
                   AND (e.tx, e.id) > (s.seen_tx, s.seen_id)
                   AND e.tx < pg_snapshot_xmin(pg_current_snapshot()))
-      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = s.tenant_id
+      AND NOT EXISTS (SELECT FROM queue_messages q WHERE q.tenant_id = s.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'alert.dispatch')
     ORDER BY s.tenant_id LIMIT :most
     """

@@ -103,7 +103,15 @@ def task_routes(
         REPAIR_TASK: Route(handle=repair.handle),
         EXPIRE_TASK: Route(handle=holds.handle, give_up=_joined(join, holds.give_up)),
         CHECK_TASK: Route(handle=payments.handle, give_up=_joined(join, payments.give_up)),
-        **({INSTRUCTIONS_TASK: Route(handle=instructions.handle)} if instructions else {}),
+        **(
+            {
+                INSTRUCTIONS_TASK: Route(
+                    handle=instructions.handle, give_up=_joined(join, instructions.give_up)
+                )
+            }
+            if instructions
+            else {}
+        ),
         RECONCILE_TASK: Route(handle=reconciliation.handle),
         **{
             f"inbox.{provider}": Route(

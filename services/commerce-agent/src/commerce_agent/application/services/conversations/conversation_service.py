@@ -251,8 +251,8 @@ async def queue_staff_reply(
     reply_id = ReplyId(new_id())
     conversation.take_over(actor=actor, at=at, member=member_id)
     await schedule_return_to_ai(uow, conversation, at=at)
-    conversation.settle(oldest_waiting=None)
     conversation.attend(at=at)
+    conversation.settle(oldest_waiting=None)
     conversation.unread = 0
     await uow.messages.settle(
         conversation.id, MessageResolution.PERSON, by=reply_id, with_unclaimed=True

@@ -257,8 +257,11 @@ async def _fire_due_timers(uow: UnitOfWork, conversation: Conversation, *, at: d
     if conversation.snoozed_until is not None and conversation.snoozed_until <= at:
         conversation.move(ConversationStatus.OPEN, actor=PLATFORM, at=at)
     if conversation.ai_returns_at is not None and conversation.ai_returns_at <= at:
-        if conversation.is_hand_over_unanswered and conversation.status is ConversationStatus.OPEN:
-            conversation.need_attention(Attention.NOT_ANSWERED, at=at)
+        if conversation.is_hand_over_unanswered:
+            if conversation.status is ConversationStatus.OPEN:
+                conversation.need_attention(Attention.NOT_ANSWERED, at=at)
+            elif not conversation.attention:  # staff have snoozed it or put it on hold
+                conversation.attend(at=at)
         if conversation.owner is not Owner.AI:
             await return_conversation(uow, conversation, actor=PLATFORM, at=at)
         conversation.ai_returns_at = None

@@ -4,6 +4,7 @@ The messenger reads a conversation's address when it sends, so queued and resent
 """
 
 from collections.abc import Sequence
+from datetime import datetime
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
@@ -44,7 +45,7 @@ async def apply_edited_phone(uow: UnitOfWork, customer: Customer) -> None:
         conversation.redirected_at = now
 
 
-async def follow_account(
+async def move_customer(
     uow: UnitOfWork, customer: Customer, *, former: Sequence[str], current: Sequence[str]
 ) -> None:
     """Move a customer whose account WhatsApp reports at new addresses, which they already have."""
@@ -53,6 +54,15 @@ async def follow_account(
     if phone_addresses((*former, *current)):
         customer.follow_number(first_phone(numbers[:1]), at=await uow.now())
     await _leave(uow, customer, former, to=(numbers or remaining)[0])
+
+
+async def wrote_after(uow: UnitOfWork, customers: Sequence[Customer], moment: datetime) -> bool:
+    """Check whether one of the customers has written since, which outdates an earlier report."""
+    within = await uow.now() - moment
+    for chat in await uow.conversations.of_customers([each.id for each in customers]):
+        if await uow.messages.last_customer_message_at(chat.id, within=within):
+            return True
+    return False
 
 
 async def _leave(

@@ -1,7 +1,9 @@
 """Resolves WhatsApp addresses to a customer."""
 
+from datetime import datetime
+
 from commerce_agent.application.ports.inbound.intake import IncomingChat
-from commerce_agent.application.services.customers.number_changes import follow_account
+from commerce_agent.application.services.customers.number_changes import move_customer, wrote_after
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.alias_rules import first_phone, former_addresses
@@ -15,13 +17,15 @@ async def find_or_create_customer(
     *,
     push_name: str | None = None,
     chat: IncomingChat | None = None,
+    as_of: datetime | None = None,
 ) -> Customer:
     """Find or create the customer with these WhatsApp addresses, which belong to one person.
 
     Unknown addresses are added to the customer. If the addresses match several customers, these are
-    merged into the oldest. A known hidden address with a new number is a change of number.
-    ``push_name`` names a customer who has no name yet. Changes are flushed, so that other rows can
-    reference the customer. ``chat`` saves reading what it already has.
+    merged into the oldest. A known hidden address with a new number is a change of number,
+    unless the customer has written since ``as_of``. ``push_name`` names a customer who has no name
+    yet. Changes are flushed, so that other rows can reference the customer. ``chat`` saves reading
+    what it already has.
     """
     known = chat.customers if chat else await uow.customers.find_by_addresses(addresses)
     phone = None if known and known[0].phone else first_phone(addresses)
@@ -40,6 +44,9 @@ async def find_or_create_customer(
         uow.customers.add(customer)
     else:
         former = former_addresses(known, addresses)
+        moved = [each for each in known if not set(former).isdisjoint(each.addresses)]
+        if moved and as_of and await wrote_after(uow, moved, as_of):
+            return moved[0]
         customer, *others = known
         for other in others:
             await uow.merge_customers(customer, other)
@@ -47,7 +54,7 @@ async def find_or_create_customer(
             customer.add_address(address)
         customer.phone = customer.phone or phone
         if former:
-            await follow_account(uow, customer, former=former, current=addresses)
+            await move_customer(uow, customer, former=former, current=addresses)
         if push_name and customer.name is None:
             customer.introduce(push_name, at=await uow.now())
     await uow.flush()

@@ -1,12 +1,11 @@
 """Customers who move their WhatsApp account to a new number or user id."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 
-from commerce_agent.application.services.customers.number_changes import follow_account
+from commerce_agent.application.services.customers.number_changes import move_customer, wrote_after
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
-from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.alias_rules import addresses_of
 from shared.channels.events import AddressChangedEvent
 
@@ -25,7 +24,8 @@ async def follow_address_change(
     if not leaving:
         return ignored("unknown_address")
     customer, *others = known
-    if customer not in leaving and await _wrote_since(uow, leaving, event.sent_at):
+    since = event.sent_at and event.sent_at - timedelta(seconds=1)  # Meta's times are whole seconds
+    if customer not in leaving and since and await wrote_after(uow, leaving, since):
         return ignored("duplicate")  # the previous number has a new owner by now
     former = list(previous)
     for each in leaving:
@@ -35,16 +35,6 @@ async def follow_address_change(
         await uow.merge_customers(customer, other)
     for address in current:
         customer.add_address(address)
-    await follow_account(uow, customer, former=former, current=current)
+    await move_customer(uow, customer, former=former, current=current)
     conversation = await uow.conversations.open(channel.id, customer.id, address=event.chat)
     return stored_result(conversation.id)
-
-
-async def _wrote_since(uow: UnitOfWork, customers: list[Customer], moment: datetime | None) -> bool:
-    if moment is None:
-        return False
-    within = await uow.now() - moment + timedelta(seconds=1)  # Meta's times are whole seconds
-    for chat in await uow.conversations.of_customers([each.id for each in customers]):
-        if await uow.messages.last_customer_message_at(chat.id, within=within):
-            return True
-    return False

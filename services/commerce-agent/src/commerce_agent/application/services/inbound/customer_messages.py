@@ -83,7 +83,12 @@ class CustomerMessageIngestor:
         if chat.is_known_id:
             return await self._handle_known_id(uow, channel, arrival, event, addresses)
         customer = await find_or_create_customer(
-            uow, channel.tenant_id, addresses, push_name=event.push_name, chat=chat
+            uow,
+            channel.tenant_id,
+            addresses,
+            push_name=event.push_name,
+            chat=chat,
+            as_of=event.sent_at,
         )
         locked = chat.conversation or await uow.conversations.create(
             channel.id, customer.id, address=addresses[0]
@@ -188,6 +193,8 @@ class CustomerMessageIngestor:
         needs_reply = message.answered_how is None
         if needs_reply and not is_revoked:
             conversation.record_inbound(sent_at=message.sent_at, now=now)
+            if not incoming.channel.capabilities.history:  # the customer was asked to write again
+                conversation.drop_attention(Attention.UNREADABLE)
             await reopen_resolved_tickets(uow, conversation, event.text, at=now)
             await schedule_turn(uow, conversation, self.buffer, now=now)
             if not is_courtesy(event.text):
@@ -257,9 +264,10 @@ async def open_conversation(
     conversation = locked or await uow.conversations.open(
         channel.id, customer.id, address=addresses[0]
     )
-    conversation.address = reply_address(
-        addresses[0], customer.addresses, present=conversation.address
-    )
+    if addresses[0] in customer.addresses:  # a delayed message may name a former number
+        conversation.address = reply_address(
+            addresses[0], customer.addresses, present=conversation.address
+        )
     return conversation
 
 
@@ -305,7 +313,13 @@ def _why_no_reply(incoming: _Incoming, keywords: Keywords) -> str | None:
         return "blocked"
     if keywords.need_no_reply:
         return "keyword"
-    return "thanks" if is_courtesy(incoming.event.text) else None
+    return "thanks" if _is_final_thanks(incoming) else None
+
+
+def _is_final_thanks(incoming: _Incoming) -> bool:
+    """Check for a bare thank-you in a resolved chat. In an open one, "oke" may confirm an order."""
+    is_resolved = incoming.conversation.status is ConversationStatus.RESOLVED
+    return is_resolved and is_courtesy(incoming.event.text)
 
 
 async def _attention_for(
@@ -325,17 +339,13 @@ async def _attention_for(
 
 
 def _initial_resolution(incoming: _Incoming, *, is_keyword: bool) -> MessageResolution | None:
-    """Return why the message needs no AI reply, or ``None`` if it needs one.
-
-    A bare thank-you ("makasih") does not reopen a resolved conversation.
-    """
-    channel, _, event, conversation, customer, now = incoming
+    """Return why the message needs no AI reply, or ``None`` if it needs one."""
+    channel, _, event, _, customer, now = incoming
     if channel.restored_at is not None and incoming.sent_at < channel.restored_at:
         return MessageResolution.RECOVERED  # it may have been answered after the restored backup
     if is_recovered(sent_at=incoming.sent_at, now=now, from_history=event.recovered_hint):
         return MessageResolution.RECOVERED
     if customer.blocked:
         return MessageResolution.REFUSED
-    is_over = conversation.status is ConversationStatus.RESOLVED and is_courtesy(event.text)
-    needs_none = is_over or is_keyword or not event.answerable
+    needs_none = _is_final_thanks(incoming) or is_keyword or not event.answerable
     return MessageResolution.NOTHING_TO_ANSWER if needs_none else None

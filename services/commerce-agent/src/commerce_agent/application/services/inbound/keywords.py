@@ -21,8 +21,8 @@ from commerce_agent.application.services.inbound.stop_requests import (
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.services.intents.marketing_consent import parse_marketing_keyword
-from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
+from commerce_agent.domain.services.intents.marketing_consent import is_subscribe_keyword
+from commerce_agent.domain.services.intents.opt_out import is_opt_in_keyword
 from commerce_agent.domain.value_objects.stop_request import StopRequest
 from shared.channels.events import MessageEvent
 
@@ -55,8 +55,8 @@ async def read_keywords(
 ) -> Keywords:
     """Read the keywords of a message that is not stored yet."""
     return Keywords(
-        wants_notifications=parse_opt_keyword(event.text, opted_out=customer.opted_out),
-        wants_marketing=parse_marketing_keyword(event.text),
+        wants_notifications=(customer.opted_out and is_opt_in_keyword(event.text)) or None,
+        wants_marketing=is_subscribe_keyword(event.text) or None,
         stop=read_stop_request(event),
         rating=await find_rating_answer(uow, conversation, event, sent_at=sent_at),
     )

@@ -19,7 +19,7 @@ async def follow_delivery(uow: UnitOfWork, channel: Channel, status: StatusEvent
         channel.recover(as_of=send.claimed_at, at=await uow.now())
 
 
-async def follow_account(
+async def apply_account_event(
     uow: UnitOfWork, channel: Channel, event: SessionStatusEvent
 ) -> IngestResult:
     """Apply the start or the end of a problem to the numbers that it concerns."""

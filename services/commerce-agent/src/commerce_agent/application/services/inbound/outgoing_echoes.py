@@ -59,7 +59,9 @@ class OutgoingMessageIngestor:
         """
         echo = await self._echo_by_id(uow, channel, event)
         if echo is None:
-            customer = await find_or_create_customer(uow, channel.tenant_id, addresses)
+            customer = await find_or_create_customer(
+                uow, channel.tenant_id, addresses, as_of=event.sent_at
+            )
             conversation = await open_conversation(uow, channel, customer, addresses)
             echo = await self._echo_by_text(uow, conversation, event)
             if echo is None:

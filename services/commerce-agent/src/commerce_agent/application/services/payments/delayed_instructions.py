@@ -72,6 +72,13 @@ class DelayedInstructions:
         if conversation is not None:
             await self.announcements.conversation_changed(claim.tenant_id, conversation.id)
 
+    async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
+        """Call staff, because the customer was told that the details follow. The caller commits."""
+        order_id = OrderId(UUID(claim.key))
+        conversation = await uow.conversations.find_by_order(order_id)
+        if conversation is not None and is_changeable(order := await uow.orders.get(order_id)):
+            await escalate_no_way_to_pay(uow, order, conversation)
+
     async def _is_wanted(self, tenant_id: TenantId, order_id: OrderId) -> bool:
         """Check that the order awaits payment and is not being changed. Raises `Postpone`."""
         async with self.uow(tenant_id) as uow:

@@ -37,8 +37,12 @@ def parse_marketing_keyword(text: str | None) -> bool | None:
     """
     if parse_stop_request(text) is not None:
         return False
+    return is_subscribe_keyword(text) or None
+
+
+def is_subscribe_keyword(text: str | None) -> bool:
     words = re.sub(r"[\W_]+", " ", text or "").strip().lower()
-    return True if words in _SUBSCRIBE and "?" not in (text or "") else None
+    return words in _SUBSCRIBE and "?" not in (text or "")
 
 
 def invitation_text(language: str, *, shop: str) -> str:

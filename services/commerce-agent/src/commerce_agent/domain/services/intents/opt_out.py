@@ -29,8 +29,11 @@ def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:
     """
     if (request := parse_stop_request(text)) is not None:
         return False if request.scope is StopScope.ALL else None
-    word = re.sub(r"\W+", " ", text or "").strip().lower()
-    return True if opted_out and word in _IN else None
+    return True if opted_out and is_opt_in_keyword(text) else None
+
+
+def is_opt_in_keyword(text: str | None) -> bool:
+    return re.sub(r"\W+", " ", text or "").strip().lower() in _IN
 
 
 def opt_confirmation_text(language: str, *, wanted: bool) -> str:

@@ -23,7 +23,7 @@ _CLASSES: Final = {
     "want": "mau mo ingin pengen usah perlu butuh minat tertarik want wish need like interested",
     "send": "kirim krm ngirim kasih share send",
     "receive": "terima nerima menerima dapat dapet receive get",
-    "contact": "chat wa whatsapp hubungi kontak ganggu contact message messaging text bother",
+    "contact": "chat wa sms whatsapp hubungi kontak ganggu contact message messaging text bother",
     "messages": "messages notif notifikasi notification broadcast bc blast spam nyepam ginian",
     # these mean messages only after "send": "pesan" is also "to order"
     "content": "pesan psn info kabar these update anything",
@@ -44,6 +44,10 @@ _CLASSES: Final = {
 }
 _PHRASES: Final = {
     r"stop ?[kc]onta[kc]t?(?:nya)?\b(?! (?:saya|aku|me)\b)": "socket",
+    r"(?:termasuk|including) \w+": "",
+    r"semua pesan(?!an)": "messages",
+    r"stop it\b": "stop",
+    r"leave me alone": "dont contact me",
     r"opt (?:me )?out": "optout",
     r"take (?:me|my number) off": "remove me from",
     r"turn off": "matikan",
@@ -84,6 +88,8 @@ _ALONE: Final = (
     r"(?:want )?(?:stop )+",
     r"(?:want )?(?:stop|cancel) subscription (?:again )?",
     r"{decline} subscription {topic}",
+    r"{decline} {subject}",
+    r"dont contact ",
     r"(?:stop|dont) send (?:me )?(?:again |content )+(?:me )?",
     r"remove (?:me )+",
 )
@@ -105,6 +111,7 @@ _CLASS_OF: Final = {
 _IS_CERTAIN: Final = _compile(_CERTAIN).fullmatch
 _IS_REQUEST: Final = _compile(_CERTAIN + _ALONE).fullmatch
 _HAS_NO_MORE_OFFERS: Final = re.compile(r"dont (?:send |me |content )+(?:offers )+again ").search
+_IS_COMPLAINT: Final = re.compile(r"(?:offers|messages|contact) (?:me )?again ").search
 _IS_INVERTED: Final = re.compile(rf"{_SUBJECT}stop ").fullmatch
 
 
@@ -114,17 +121,29 @@ def parse_stop_request(text: str | None) -> StopRequest | None:
     if len(plain) > _MAX_LENGTH:
         return None
     plain = re.sub(r"(?<=stop)[.,\s]+(?=promo|offers)", " ", re.sub("['\u2019]", "", plain))
+    plain = re.sub(r"\b(?:dan|and) (?=jangan|jgn|dont|do not|stop)", ", ", plain)
     clauses = [
-        (classes, "?" in ending)
+        (classes, ending)
         for words, ending in _CLAUSE.findall(plain)
         if _shape(classes := _classify(words)) not in ("", "not want ")  # "stop, gak minat"
     ]
-    is_whole = all(_is_request(*clause, alone=True) for clause in clauses)
+    is_whole = all(_is_request(classes, "?" in ending, alone=True) for classes, ending in clauses)
     scopes = set()
-    for classes, is_question in clauses:
-        if "if" in classes:  # what follows is a condition or a question
-            break
-        if is_whole or _is_request(classes, is_question, alone=False):
+    complaint: list[str] = []  # such as "promo mulu", after which a bare "stop" is clear
+    is_conditional = False
+    for classes, ending in clauses:
+        is_question = "?" in ending
+        if _IS_COMPLAINT(_shape(classes)) and not _is_request(classes, is_question, alone=True):
+            complaint = classes
+        if is_conditional or "if" in classes:  # the rest of the sentence depends on it
+            is_conditional = ending.strip() == "," and complaint is not classes
+        elif (
+            complaint
+            and _shape(classes) == "stop "
+            and _is_request(classes, is_question, alone=True)
+        ):
+            scopes.add(StopScope.MARKETING if "offers" in complaint else StopScope.ALL)
+        elif is_whole or _is_request(classes, is_question, alone=False):
             if "offers" in classes:
                 scopes.add(StopScope.MARKETING)
             elif _is_request(classes, is_question, alone=False):
@@ -165,5 +184,6 @@ def _classify(clause: str) -> list[str]:
 
 def _class_of(word: str) -> str:
     stem = match[1] if (match := _AFFIXES.fullmatch(word)) else word
-    forms = (word, word.removesuffix("nya"), word.removeprefix("di"), stem, f"{stem}i", f"{stem}e")
+    bare = (word.removesuffix("nya"), word.removesuffix("ya"), word.removeprefix("di"))
+    forms = (word, *bare, stem, f"{stem}i", f"{stem}e")
     return next((_CLASS_OF[form] for form in forms if form in _CLASS_OF), "other")

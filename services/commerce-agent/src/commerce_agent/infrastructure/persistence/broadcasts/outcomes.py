@@ -2,6 +2,8 @@
 
 from typing import Final
 
+from shared.channels.errors import SendHeld
+
 WITH_SEND: Final = """
     LEFT JOIN LATERAL (SELECT * FROM sends WHERE tenant_id = r.tenant_id AND id = r.send_id
                        OFFSET 0) s ON true
@@ -9,11 +11,11 @@ WITH_SEND: Final = """
 """A lookup by key, however wrong the statistics of a new broadcast's rows are."""
 
 # The messenger ends an unresolved send as 'failed'. A later echo or receipt proves that it went.
-STATUS: Final = """
+STATUS: Final = f"""
     CASE WHEN r.skip_reason IS NOT NULL OR s.state = 'cancelled' THEN 'skipped'
          WHEN r.send_id IS NULL THEN 'waiting'
          WHEN s.state IN ('pending', 'sending') THEN 'sending'
-         WHEN s.state = 'sent' AND s.error_code = 'held_for_review' THEN 'sending'
+         WHEN s.state = 'sent' AND s.error_code = '{SendHeld.code}' THEN 'sending'
          WHEN s.state = 'sent' THEN CASE WHEN s.ack < 0 THEN 'failed' ELSE 'sent' END
          WHEN s.state = 'unknown' OR s.error_code IN ('unknown_outcome', 'restored')
               OR (s.error_code = 'attempts_spent' AND s.claim_no > 0)

@@ -50,6 +50,7 @@ from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, no
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, NEEDS_PERSON_SQL
 from commerce_agent.infrastructure.persistence.turns.snapshot import MESSAGE_ORDER_SQL
 from shared.channels.attention import Attention
+from shared.channels.errors import SendHeld
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import ACTIVITY
@@ -76,7 +77,7 @@ _THREAD = f"""
            coalesce(s.media, CASE WHEN s.choices->>'numbered' = 'true'
                              THEN jsonb_build_object('choices', s.choices->'options') END,
                     '{{{{}}}}'),
-           CASE WHEN s.state = 'sent' AND s.error_code = 'held_for_review' THEN 'sending'
+           CASE WHEN s.state = 'sent' AND s.error_code = '{SendHeld.code}' THEN 'sending'
                 ELSE s.state END,
            s.ack, coalesce(s.native_id, s.echoed_id), s.reply_to, s.reply_id, s.author,
            s.error_code, CASE s.state WHEN 'failed' THEN s.error_detail END,

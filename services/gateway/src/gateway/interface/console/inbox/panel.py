@@ -6,7 +6,7 @@ from uuid import UUID
 from fastapi import Form, Request, Response
 from pydantic import Field
 
-from commerce_agent.domain.entities.customer import PhoneTaken
+from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
 from commerce_agent.domain.entities.ticket import IllegalTicketTransition, TicketDraft, TicketLinks
 from commerce_agent.domain.value_objects.ids import LabelId, TicketId
 from commerce_agent.domain.value_objects.phone import BadPhone
@@ -59,7 +59,7 @@ async def edit_customer(
 ) -> Response:
     read.view.require(Scope.CUSTOMERS_WRITE)
     conversation = await read.conversation(conversation_id)
-    with errors_on("phone", BadPhone, PhoneTaken):
+    with errors_on("phone", BadPhone, PhoneTaken, PhoneRequired):
         await customers.update(
             read.tenant_id,
             conversation.customer_id,
