@@ -62,7 +62,7 @@ async def maintain_session(
             await cancel_and_wait([running])
         error = asyncio.CancelledError() if running.cancelled() else running.exception()
         expected = isinstance(error, (*BROKER_ERRORS, SessionLost, asyncio.CancelledError))
-        if repeats.allows(type(error)):
+        if repeats.allows(type(error).__name__):
             log.warning(
                 "broker_session_ended",
                 session=name,
