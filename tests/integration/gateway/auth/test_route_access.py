@@ -133,6 +133,8 @@ async def test_a_tenant_in_a_new_routes_path_must_be_the_callers(
     async def as_uuid(tenant_id: UUID) -> str:
         return str(tenant_id)
 
+    router.get("/new/query")(as_text)
+
     async def plain(request: Request):
         return JSONResponse(request.path_params["tenant_id"])
 
@@ -146,6 +148,9 @@ async def test_a_tenant_in_a_new_routes_path_must_be_the_callers(
     )
 
     async with running(settings_for(gateway_db)) as http:
+        url = f"/new/query?tenant_id={shop.id}"
+        assert (await http.get(url, headers=key)).json() == str(shop.id)
+        is_problem(await http.get(url, headers=strangers[0]), 404, "tenant_not_found")
         for kind in ("text", "nested", "uuid", "starlette"):
             for url in (f"/new/{shop.id}/{kind}", f"/new/{shop.slug}/{kind}"):
                 assert (await http.get(url, headers=key)).json() == str(shop.id)

@@ -10,6 +10,7 @@ from commerce_agent.domain.services.knowledge.personal_details import find_perso
     [
         ("Pembayaran pesanan *HA-2612-0004*: Rp196.000", ["order_number"]),
         ("Hubungi Bu Rina di 0812-3456-7890", ["phone_number"]),
+        ("Totalnya Rp196.000, transfer ke BCA 1234567890 ya Bu Rina", ["account_number"]),
         ("WA +62 812 3456 7890", ["phone_number"]),
         ("Bayar di https://app.midtrans.com/snap/v4/redirection/abc", ["payment_link"]),
         ("https://toko.example/pay/Zx81", ["payment_link"]),

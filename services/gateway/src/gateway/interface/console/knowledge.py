@@ -50,6 +50,7 @@ _DETAILS: Final = {
     PersonalDetail.ORDER_NUMBER: N_("an order number"),
     PersonalDetail.PHONE_NUMBER: N_("a phone number"),
     PersonalDetail.PAYMENT_LINK: N_("a payment link"),
+    PersonalDetail.ACCOUNT_NUMBER: N_("an account or tracking number"),
 }
 
 

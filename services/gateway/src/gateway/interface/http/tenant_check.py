@@ -14,14 +14,17 @@ TENANT_PARAMETER: Final = "tenant_id"
 def check_path_tenant(request: Request, caller: Caller, route: Dependant | None = None) -> None:
     """Raise `TenantHidden` unless the path names the caller's tenant, and replace a slug by the id.
 
-    An operator may name any tenant if one of the route's dependencies admits operators.
+    The query is checked too, because FastAPI reads a parameter from there if the path lacks it. An
+    operator may name any tenant if one of the route's dependencies admits operators.
     """
-    named = request.path_params.get(TENANT_PARAMETER)
-    if named is None or (caller.is_operator and route and _admits_operators(route)):
+    in_path = request.path_params.get(TENANT_PARAMETER)
+    named = [*([in_path] if in_path else ()), *request.query_params.getlist(TENANT_PARAMETER)]
+    if not named or (caller.is_operator and route and _admits_operators(route)):
         return
-    if not caller.belongs_to(str(named)):
+    if not all(caller.belongs_to(str(each)) for each in named):
         raise TenantHidden
-    request.path_params[TENANT_PARAMETER] = str(caller.tenant_id)
+    if in_path:
+        request.path_params[TENANT_PARAMETER] = str(caller.tenant_id)
 
 
 def _admits_operators(dependant: Dependant) -> bool:

@@ -13,7 +13,7 @@ from commerce_agent.domain.services.guardrails.visible_text import visible_text
 
 _ORDER_NUMBER: Final = re.compile(r"\b\d*[A-Z][A-Z0-9]*-\d{4}-\d{4,}\b", re.IGNORECASE)
 _PAYMENT_LINK: Final = re.compile(r"midtrans|xendit|xen\.to|\b(?:pay|payment|checkout|invoice)s?\b")
-_MIN_PHONE_DIGITS: Final = 9
+_MIN_DIGITS: Final = 9
 """More than a date or "08.00-17.00" has."""
 
 
@@ -21,16 +21,19 @@ class PersonalDetail(StrEnum):
     ORDER_NUMBER = "order_number"
     PHONE_NUMBER = "phone_number"
     PAYMENT_LINK = "payment_link"
+    ACCOUNT_NUMBER = "account_number"
 
 
 def find_personal_details(text: str) -> list[PersonalDetail]:
     """List the kinds of detail that a text contains."""
     text = visible_text(text)
-    phones = (each.value for each in find_long_numbers(text) if each.kind is ContactKind.PHONE)
+    rest, order_numbers = _ORDER_NUMBER.subn(" ", text)
+    numbers = {each.kind for each in find_long_numbers(rest) if len(each.value) >= _MIN_DIGITS}
     links = [each.value for each in find_addresses(text)]
     found = {
-        PersonalDetail.ORDER_NUMBER: _ORDER_NUMBER.search(text) is not None,
-        PersonalDetail.PHONE_NUMBER: any(len(each) >= _MIN_PHONE_DIGITS for each in phones),
+        PersonalDetail.ORDER_NUMBER: order_numbers > 0,
+        PersonalDetail.PHONE_NUMBER: ContactKind.PHONE in numbers,
         PersonalDetail.PAYMENT_LINK: any(map(_PAYMENT_LINK.search, links)),
+        PersonalDetail.ACCOUNT_NUMBER: ContactKind.ACCOUNT in numbers,
     }
     return [detail for detail, is_there in found.items() if is_there]

@@ -14,10 +14,7 @@ from commerce_agent.application.queries.page import (
     validate_limit,
 )
 from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, KnowledgeEntry
-from commerce_agent.domain.services.knowledge.personal_details import (
-    PersonalDetail,
-    find_personal_details,
-)
+from commerce_agent.domain.services.knowledge.personal_details import find_personal_details
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.infrastructure.persistence.knowledge.questions import STAFF_REPLIES
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
@@ -105,10 +102,6 @@ def _entry_row(row: RowMapping) -> EntryRow:
 
 
 def _question_row(*, replies: list[str], **question: Any) -> QuestionRow:
-    """Offer the longest reply that is not about an order. A phone number may be the shop's."""
-    general = (
-        each
-        for each in replies
-        if set(find_personal_details(each)) <= {PersonalDetail.PHONE_NUMBER}
-    )
+    """Offer the longest reply that has no details of one customer."""
+    general = (each for each in replies if not find_personal_details(each))
     return QuestionRow(**question, staff_answer=max(general, key=len, default=None) or None)
