@@ -6,7 +6,7 @@ import pytest
 
 from ai_platform.audit.audit import audit_database
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
-from tests.support.meta_webhooks import change, status, text
+from tests.support.meta_webhooks import change, message, status, text
 
 TEMPORARY, FINAL = 131000, 131053
 
@@ -99,8 +99,8 @@ async def test_messages_that_fail_together_are_sent_again_in_order(shop):
     await shop.notify()
     await shop.send_all()
 
-    for message in reversed(shop.meta.sent):
-        await report(shop, message, error=TEMPORARY)
+    for sent in reversed(shop.meta.sent):
+        await report(shop, sent, error=TEMPORARY)
     assert await needing_person(shop) == []
     await run_for(shop, 15)
 
@@ -166,6 +166,15 @@ async def test_a_message_that_is_hours_late_needs_a_person_if_it_needs_a_reply(
 ):
     assert await shop.chat(text(words, timestamp=str(int(time.time()) - 3 * 3600))) == []
     assert await needing_person(shop) == reasons
+
+
+async def test_an_unavailable_message_needs_a_person_until_its_content_follows(shop):
+    stub = message("unsupported", {}, errors=[{"code": 131060}])
+    await shop.chat(stub)
+    assert await needing_person(shop) == [["unreadable"]]
+
+    assert await shop.chat(text("halo", id=stub["id"]))
+    assert await needing_person(shop) == []
 
 
 async def test_late_thanks_do_not_reopen_a_resolved_chat(shop):

@@ -1,5 +1,6 @@
 """Messages go to a customer's current number, whether staff or Meta changed it."""
 
+import time
 from types import SimpleNamespace
 
 import pytest
@@ -136,6 +137,17 @@ async def test_a_number_that_meta_reports_replaces_the_former_one(shop):
         (f"+{NEW}", [f"{NEW}@c.us"]),
         (f"+{PHONE}", [f"{PHONE}@c.us"]),
     ]
+
+
+async def test_a_message_from_before_the_change_is_answered_at_the_new_number(shop):
+    await shop.chat(text("halo", from_user_id=USER_ID))
+    await shop.post(change(messages=[system(type="user_changed_number", wa_id=NEW)]))
+
+    earlier = str(int(time.time()) - 300)
+    replies = await shop.chat(text("masih ada?", from_user_id=USER_ID, timestamp=earlier))
+
+    assert {reply.json["to"] for reply in replies} == {f"+{NEW}"}
+    assert await customers(shop) == [(f"+{NEW}", [f"{NEW}@c.us"])]
 
 
 @pytest.mark.parametrize("former_number", [None, PHONE])

@@ -64,7 +64,8 @@ RULES = (
         query="""
             WITH told AS (
                 SELECT id, tenant_id, name, CASE
-                    WHEN name = 'conversation.message_received' THEN body->>'message_id'
+                    WHEN name = 'conversation.message_received'
+                        THEN concat(body->>'message_id', nullif(body->>'was_unreadable', 'false'))
                     WHEN name IN ('conversation.replied', 'conversation.staff_replied')
                         THEN body->>'reply_id'
                     WHEN name IN ('send.sent', 'send.failed', 'send.cancelled')

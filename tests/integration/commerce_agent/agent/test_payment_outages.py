@@ -105,7 +105,8 @@ async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at, 
     async with recap_at(fake, "bca_va", "link", "cash") as desk:
         fake.fault("/expire", Status(503))
         fake.outage = outage
-        assert "Bisa juga tunai saat ambil" in await say(desk, "ya")
+        placed = await say(desk, "ya")
+        assert ("Bisa juga tunai saat ambil" in placed, "coba sebentar" in placed) == (True, False)
         assert "Cara bayar: tunai" in await say(desk, "bayar tunai aja deh")
         assert "Bayar tunai di toko" in await say(desk, "ya")
 

@@ -91,7 +91,8 @@ class Shop:
         address = f"{phone}@c.us"
         profile = dict.fromkeys(("name", "note"), word)
         customer = await rows.a_customer(self.db, self.id, address=address, **profile)
-        await self.db.execute("UPDATE customers SET address = $2 WHERE id = $1", customer, word)
+        places = "UPDATE customers SET address = $2, former_addresses = ARRAY[$2] WHERE id = $1"
+        await self.db.execute(places, customer, word)
         chat = await self.chat(customer, address, word)
         order, payment = await self.order(customer, word)
         for link in ({"conversation_id": chat.id}, {"order_id": order}, {"payment_id": payment}):

@@ -20,7 +20,9 @@ EVERYTHING = phrases("""
     I don't want to receive messages anymore | stop promo. jangan chat lagi
     stop kak, saya tidak tertarik | Mohon nomor saya dihapus dari daftar | matikan notifikasinya
     Stop promo dan jangan chat lagi | stop semua pesan termasuk promo | jangan ganggu
-    leave me alone
+    leave me alone | Selamat siang, saya ingin berhenti berlangganan. Terima kasih
+    Mohon untuk tidak menghubungi saya lagi | tolong nomor saya dihapus aja
+    stop broadcast nya min | Assalamualaikum, berhenti langganan
 """)
 OFFERS = phrases("""
     stop promo | STOP PROMO ya | Berhenti promosi | Berhenti berlangganan promo | STOP_PROMOTIONS
@@ -30,6 +32,9 @@ OFFERS = phrases("""
     Stop promotions | no more offers please | stop sending me ads
     unsubscribe from the newsletter | I don't want any more promos
     I'm not interested in your offers anymore | saya tidak mau promo | stop iklannya
+    stop sending me discounts | I don't want your promotions | ogah dapet promo lagi
+    nggak minat promonya, jangan dikirim lagi | jangan kirim katalog lagi
+    info diskon gak usah dikirim lagi
 """)
 OTHER_TALK = phrases("""
     kapan promonya berhenti? | promonya sudah berhenti ya | promo berhenti?
@@ -42,7 +47,8 @@ OTHER_TALK = phrases("""
     sudah berhenti kak | Balas STOP untuk berhenti | langganan promo | batalkan promo | ya kak
     I don't get notifications | don't add more | remove my promo | take my number
     near the bus stop | don't stop the offers | how do I unsubscribe? | don't send it yet
-    no more stock? | ga usah kak | hapus dari keranjang
+    no more stock? | ga usah kak | hapus dari keranjang | gak usah diskon | selamat siang
+    jangan kirim katalog | malas keluar | gak dapet diskon
 """)
 
 

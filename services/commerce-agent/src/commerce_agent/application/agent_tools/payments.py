@@ -160,7 +160,7 @@ class PaymentTools:
         offer = PaymentOffer(settings=settings, alternatives=tuple(methods))
         text = fallback_text(order, offer, context.language, is_outage=is_outage)
         block = Block(name=f"payment {order.number}", text=text)
-        data: dict[str, object] = {"error": {"code": error.code, "message": _FALLBACK_NOTE}}
+        data: dict[str, object] = {"payment": error.code, "note": _FALLBACK_NOTE}
         outcome = _outcome(context, order, data, block, state=ConversationState.PAYMENT)
         return outcome if methods else replace(outcome, facts=(STAFF_NOTIFIED,))
 

@@ -25,6 +25,8 @@ class MessageReceived(ConversationEvent):
     message_id: UUID
     direction: str
     recovered: bool = False
+    was_unreadable: bool = False
+    """True for the second event of a message that first arrived without its content."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -1,6 +1,7 @@
 """Repository interface for customers."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.customer import Customer
@@ -23,6 +24,14 @@ class CustomerRepository(Protocol):
         Several results are one person who first wrote from different addresses. The addresses stay
         locked until the transaction ends, so two concurrent first messages create one customer.
         """
+        ...
+
+    async def record_move(self, customer: Customer, former: Sequence[str], *, at: datetime) -> None:
+        """Store the addresses that the customer's account left at ``at``, for the next method."""
+        ...
+
+    async def find_former_owner(self, addresses: Sequence[str], *, at: datetime) -> Customer | None:
+        """Find the customer who had one of these addresses at ``at`` and has left it since."""
         ...
 
     async def has_address(self, address: str) -> bool:

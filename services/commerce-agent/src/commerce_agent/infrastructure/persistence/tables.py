@@ -48,14 +48,20 @@ customers = Table(
     Column("marketing_consent_source", Text),
     timestamp_column("marketing_consent_at"),
     timestamp_column("marketing_withdrawn_at"),
+    Column("former_addresses", ARRAY(Text)),
+    timestamp_column("moved_at"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
     Index("ix_customers_tenant_id_phone", "tenant_id", "phone"),
     lookup_index("ix_customers_marketing_withdrawn", "marketing_withdrawn_at"),
+    lookup_index("ix_customers_moved", "moved_at"),
 )
-"""Customers. ``total_orders`` and ``total_spent`` are updated together with their paid orders."""
+"""Customers. ``total_orders`` and ``total_spent`` are updated together with their paid orders.
+
+``former_addresses`` were theirs until ``moved_at``, when their WhatsApp account last moved.
+"""
 
 customer_aliases = Table(
     "customer_aliases",

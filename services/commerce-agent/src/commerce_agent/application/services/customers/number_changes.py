@@ -46,7 +46,12 @@ async def apply_edited_phone(uow: UnitOfWork, customer: Customer) -> None:
 
 
 async def move_customer(
-    uow: UnitOfWork, customer: Customer, *, former: Sequence[str], current: Sequence[str]
+    uow: UnitOfWork,
+    customer: Customer,
+    *,
+    former: Sequence[str],
+    current: Sequence[str],
+    moved_at: datetime | None,
 ) -> None:
     """Move a customer whose account WhatsApp reports at new addresses, which they already have."""
     remaining = [each for each in (*current, *customer.addresses) if each not in former]
@@ -54,6 +59,7 @@ async def move_customer(
     if phone_addresses((*former, *current)):
         customer.follow_number(first_phone(numbers[:1]), at=await uow.now())
     await _leave(uow, customer, former, to=(numbers or remaining)[0])
+    await uow.customers.record_move(customer, former, at=moved_at or await uow.now())
 
 
 async def wrote_after(uow: UnitOfWork, customers: Sequence[Customer], moment: datetime) -> bool:

@@ -1,6 +1,7 @@
 """Resolves WhatsApp addresses to a customer."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
+from typing import Final
 
 from commerce_agent.application.ports.inbound.intake import IncomingChat
 from commerce_agent.application.services.customers.number_changes import move_customer, wrote_after
@@ -8,6 +9,9 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.alias_rules import first_phone, former_addresses
 from shared.kernel.ids import TenantId
+
+_MOVE_TIME: Final = timedelta(seconds=30)
+"""A newer message cannot predate a change of number, so new customers need no further query."""
 
 
 async def find_or_create_customer(
@@ -23,11 +27,15 @@ async def find_or_create_customer(
 
     Unknown addresses are added to the customer. If the addresses match several customers, these are
     merged into the oldest. A known hidden address with a new number is a change of number,
-    unless the customer has written since ``as_of``. ``push_name`` names a customer who has no name
-    yet. Changes are flushed, so that other rows can reference the customer. ``chat`` saves reading
-    what it already has.
+    unless the customer has written since ``as_of``. Addresses that a customer has left since then
+    still find that customer. ``push_name`` names a customer who has no name yet. Changes are
+    flushed, so that other rows can reference the customer. ``chat`` saves reading what it has.
     """
     known = chat.customers if chat else await uow.customers.find_by_addresses(addresses)
+    if not known and as_of and (chat.now if chat else await uow.now()) - as_of > _MOVE_TIME:
+        former_owner = await uow.customers.find_former_owner(addresses, at=as_of)
+        if former_owner is not None:
+            return former_owner
     phone = None if known and known[0].phone else first_phone(addresses)
     if not known and phone is not None:
         # Staff may have added the customer by phone number only.
@@ -54,7 +62,7 @@ async def find_or_create_customer(
             customer.add_address(address)
         customer.phone = customer.phone or phone
         if former:
-            await move_customer(uow, customer, former=former, current=addresses)
+            await move_customer(uow, customer, former=former, current=addresses, moved_at=as_of)
         if push_name and customer.name is None:
             customer.introduce(push_name, at=await uow.now())
     await uow.flush()

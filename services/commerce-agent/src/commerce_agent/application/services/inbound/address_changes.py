@@ -35,6 +35,6 @@ async def follow_address_change(
         await uow.merge_customers(customer, other)
     for address in current:
         customer.add_address(address)
-    await move_customer(uow, customer, former=former, current=current)
+    await move_customer(uow, customer, former=former, current=current, moved_at=event.sent_at)
     conversation = await uow.conversations.open(channel.id, customer.id, address=event.chat)
     return stored_result(conversation.id)

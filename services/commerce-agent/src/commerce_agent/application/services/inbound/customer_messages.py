@@ -183,6 +183,7 @@ class CustomerMessageIngestor:
                 message_id=message_id,
                 direction="in",
                 recovered=message.answered_how is MessageResolution.RECOVERED,
+                was_unreadable=replaces is not None,
             )
         )
 

@@ -39,6 +39,7 @@ _CLASSES: Final = {
     "": """
         ya y yah iya deh sih nih lah ah ok oke kak ka kk kakak min admin gan sis bang mas mbak pak
         bu bos halo hai maaf makasih thanks thx sudah udah sekarang semua ini ke untuk dan
+        selamat pagi siang sore malam assalamualaikum permisi good morning afternoon evening nya
         sini woy i id im hi hello sorry you u your this the a all any to in of with and now just
         """,
 }
@@ -46,6 +47,11 @@ _PHRASES: Final = {
     r"stop ?[kc]onta[kc]t?(?:nya)?\b(?! (?:saya|aku|me)\b)": "socket",
     r"(?:termasuk|including) \w+": "",
     r"semua pesan(?!an)": "messages",
+    r"(kirim\w*|sending(?: me| us)?|terima|dap[ae]t|info) (?:diskon|discounts?)": r"\1 promo",
+    r"(?<=kirim )katalog(?= lagi)": "promo",
+    r"ogah|males": "gak mau",
+    r"(?:mohon|tolong|harap)(?: untuk)? tidak": "jangan",
+    r"(?:nomor|nomer) (?:saya|aku) dihapus": "hapus nomor",
     r"stop it\b": "stop",
     r"leave me alone": "dont contact me",
     r"opt (?:me )?out": "optout",

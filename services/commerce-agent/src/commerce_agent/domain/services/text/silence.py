@@ -24,6 +24,7 @@ _PHRASE: Final = re.compile(
     rf"|(?:{_ACTION} ){{2,}}subscribe{_CHANNEL}|subscribe to (?:my|our|the|this) channel"
     r"|(?:sub(?:title)?s?(?: indo(?:nesia)?)?|captions?|captioning|transcri(?:bed|ption)"
     r"|translated|terjemahan|diterjemahkan|takarir) (?:by|oleh)(?: \w+){1,6}"
+    rf"|{_THANKS}(?: {_THANKS}){{3,}}|ご視聴ありがとうございました|시청해 ?주셔서 감사합니다"
     r"|(?:www )?amara org(?: community)?|blank audio|no (?:audio|speech)"
     r")\b"
 )

@@ -43,7 +43,7 @@ _NUMBERS: Final = text(
     """
     SELECT split_part(address, '@', 1) FROM (
         SELECT unnest(CAST(:addresses AS text[]))
-        UNION SELECT substr(phone, 2) || '@c.us' FROM customers
+        UNION SELECT unnest(former_addresses || (substr(phone, 2) || '@c.us')) FROM customers
         WHERE tenant_id = :tenant AND id = :customer
         UNION SELECT address FROM conversations
         WHERE tenant_id = :tenant AND id = ANY(:conversations)
@@ -164,7 +164,7 @@ _DELETE_ROWS: Final = tuple(
 _ANONYMISE_CUSTOMER: Final = """
     UPDATE customers SET name = NULL, phone = NULL, address = NULL, language = NULL, note = NULL,
                          marketing_consent_source = NULL, marketing_consent_at = NULL,
-                         marketing_withdrawn_at = NULL,
+                         marketing_withdrawn_at = NULL, former_addresses = NULL, moved_at = NULL,
                          version = version + 1
     WHERE tenant_id = :tenant AND id = :customer
 """

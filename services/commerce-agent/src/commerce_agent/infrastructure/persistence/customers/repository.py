@@ -1,6 +1,7 @@
 """SQL storage for customers and their WhatsApp addresses."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import bindparam, func, select, text, update
@@ -121,6 +122,18 @@ class SqlCustomerRepository:
             customer_aliases.c.address.in_(wanted),
         )
         return tuple(await self._select(customers.c.id.in_(owners)))
+
+    async def record_move(self, customer: Customer, former: Sequence[str], *, at: datetime) -> None:
+        await self._connection.execute(
+            update(customers)
+            .filter_by(tenant_id=self._tenant_id, id=customer.id)
+            .values(former_addresses=list(former), moved_at=at)
+        )
+
+    async def find_former_owner(self, addresses: Sequence[str], *, at: datetime) -> Customer | None:
+        had_one = customers.c.former_addresses.overlap(list(addresses))
+        found = await self._select((customers.c.moved_at > at) & had_one)
+        return found[0] if found else None
 
     async def has_address(self, address: str) -> bool:
         values = {"tenant": self._tenant_id, "address": address}
