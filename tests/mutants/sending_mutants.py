@@ -10,8 +10,28 @@ STILL_SENDING = (
 )
 POSTPONED = 'assert await desk.send(await desk.claim_bubble()) == "postponed"'
 BROADCASTS = "tests/integration/commerce_agent/broadcasts/test_running.py"
+LATE_FAILURES = "tests/integration/whatsapp_cloud/test_late_failures.py"
+AGENT = "services/commerce-agent/src/commerce_agent"
 
 SENDING = (
+    Mutant(
+        name="resend-overtakes",
+        breaks="a failed message is sent again after a later one went out",
+        file=f"{AGENT}/infrastructure/persistence/conversations/send_status_sql.py",
+        old="AND l.seq > s.seq AND",
+        new="AND false AND",
+        tests=(f"{LATE_FAILURES}::test_nothing_is_sent_again_after_a_later_message",),
+        says='assert shop.meta.texts() == [reply.text, "Pesanan siap"]',
+    ),
+    Mutant(
+        name="late-failure-calls-no-person",
+        breaks="a reply that fails after it was accepted is lost in silence",
+        file=f"{AGENT}/application/services/inbound/send_statuses.py",
+        old="if has_failed and send.id in undelivered:",
+        new="if False:",
+        tests=(f"{LATE_FAILURES}::test_a_final_failure_needs_a_person_while_the_ai_goes_on",),
+        says="assert await audit_database(connection) == []",
+    ),
     Mutant(
         name="follow-up-unchecked-at-the-claim",
         breaks="a queued follow-up is sent after a purchase, a takeover or an opt-out",
