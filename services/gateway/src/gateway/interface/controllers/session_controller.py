@@ -12,10 +12,10 @@ from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.members import PasswordLinkRedemption, PasswordResetRequest
 from gateway.interface.schemas.sessions import (
-    Confirmation,
     LanguageChange,
     NewSessionResponse,
     PasswordChange,
+    PasswordConfirmation,
     SessionCreate,
     StaffSessionResponse,
 )
@@ -117,7 +117,9 @@ async def change_password(
 
 
 @own.put("/v1/sessions/current/confirmation", status_code=204, responses=errors(429))
-async def confirm_session(body: Confirmation, request: Request, caller: CurrentCaller) -> None:
+async def confirm_session(
+    body: PasswordConfirmation, request: Request, caller: CurrentCaller
+) -> None:
     """Give your password again, and your code if you have two-step sign-in.
 
     For five minutes, this session can then do what returned 403 `confirmation_required`. Returns

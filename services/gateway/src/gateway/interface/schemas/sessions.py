@@ -31,7 +31,7 @@ class PasswordAndCode(RequestBody):
     code: str = Field(max_length=50)
 
 
-class Confirmation(RequestBody):
+class PasswordConfirmation(RequestBody):
     password: str = Field(max_length=1000)
     code: str | None = Field(default=None, max_length=50, description="For two-step sign-in.")
 
