@@ -27,10 +27,11 @@ LOAD = text(
                  WHERE m.tenant_id = s.tenant_id AND m.conversation_id = s.conversation_id
                  AND m.direction = 'in' AND m.kind = 'message' AND m.revoked_at IS NULL
                  ORDER BY m.received_at DESC LIMIT 5) AS unread,
-           EXISTS (SELECT FROM sends e WHERE e.tenant_id = s.tenant_id
-                   AND e.conversation_id = s.conversation_id AND e.seq = s.seq - 1
-                   AND e.state = 'sent' AND coalesce(e.ack, 0) < 2
-                   AND e.ended_at > platform_now() - interval '3 seconds') AS follows_unconfirmed
+           -- not EXISTS, which the planner may answer from a hash of all the shop's sends
+           (SELECT count(*) > 0 FROM sends e WHERE e.tenant_id = s.tenant_id
+            AND e.conversation_id = s.conversation_id AND e.seq = s.seq - 1
+            AND e.state = 'sent' AND coalesce(e.ack, 0) < 2
+            AND e.ended_at > platform_now() - interval '3 seconds') AS follows_unconfirmed
     FROM sends s
     JOIN conversations c ON c.tenant_id = s.tenant_id AND c.id = s.conversation_id
     JOIN channels ch ON ch.tenant_id = s.tenant_id AND ch.id = s.channel_id
