@@ -80,7 +80,7 @@ async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
         await page.locator("#picked").set_input_files(a_file("menu.pdf", PDF))
         await page.get_by_label("Write a message").fill("Ini menunya")
         await page.keyboard.press("Enter")
-        await page.get_by_text("Not delivered").wait_for(timeout=PATIENCE)
+        await page.get_by_text("Not delivered", exact=True).wait_for(timeout=PATIENCE)
         assert _files(waha) == []
 
         await page.get_by_role("button", name="Send again").click()

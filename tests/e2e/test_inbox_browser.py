@@ -21,7 +21,8 @@ FILL_THREAD = """
     INSERT INTO messages (tenant_id, id, channel_id, conversation_id, direction, native_id, sender,
                           content_type, body, answered_how, sent_at, received_at)
     SELECT tenant_id, gen_random_uuid(), channel_id, id, 'in', 'old' || n, address, 'text',
-           'lama ' || n, 'recovered', now() - n * interval '1 hour', now() - n * interval '1 hour'
+           'lama ' || n, 'nothing_to_answer', now() - n * interval '1 hour',
+           now() - n * interval '1 hour'
     FROM conversations, generate_series(1, 55) n WHERE id = $1
 """
 

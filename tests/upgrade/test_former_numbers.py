@@ -15,7 +15,7 @@ async def test_chats_move_to_the_current_number_and_merged_customers_keep_both(p
         tenant = await rows.a_tenant(db)
         channel = await rows.a_channel(db, tenant)
 
-        async def a_chat(phone, address, *others, wrote=True):
+        async def a_chat(phone, address, *others, sender=None):
             consent = {
                 "marketing_consent_source": "chat",
                 "marketing_consent_at": await db.fetchval("SELECT now()"),
@@ -25,8 +25,7 @@ async def test_chats_move_to_the_current_number_and_merged_customers_keep_both(p
                 alias = {"tenant_id": tenant, "address": other, "customer_id": customer}
                 await rows.insert(db, "customer_aliases", alias)
             chat = await rows.a_conversation(db, tenant, channel, customer, address=address)
-            if wrote:
-                await rows.an_inbound(db, chat)
+            await rows.an_inbound(db, chat, sender=sender or address)
             return customer
 
         async def record(table, **columns):
@@ -34,7 +33,7 @@ async def test_chats_move_to_the_current_number_and_merged_customers_keep_both(p
 
         await a_chat("+62810", "62810@c.us", "1@lid")  # unchanged
         await a_chat("+62821", "62820@c.us", "2@lid")  # edited
-        await a_chat("+62831", "62830@c.us", "62831@c.us", wrote=False)  # then written to
+        await a_chat("+62831", "62830@c.us", "62831@c.us", sender="62831@c.us")  # then wrote
         edited = await a_chat("+62841", "62840@c.us", "62841@c.us")
         await a_chat("+62851", "62850@c.us", "62851@c.us")  # merged
         await a_chat("+62860", "62861@c.us", "62860@c.us")  # reported by Meta
