@@ -66,15 +66,24 @@ def _add_old_names(module: ModuleType, names: Mapping[str, str]) -> None:
 
 
 class RenamedMember:
-    """The old name of a method or property."""
+    """The old name of a method or property, or a released one that is defined elsewhere."""
 
     def __init__(self, old_name: str, new_name: str) -> None:
         self.old_name = old_name
         self.new_name = new_name
 
+    def definition(self, owner: type) -> Any:
+        """Return the function, property or value that the old name stands for."""
+        module, _, name = self.new_name.rpartition(":")
+        if module:
+            return getattr(importlib.import_module(module), name)
+        return next(vars(base)[name] for base in owner.__mro__ if name in vars(base))
+
     def __get__(self, instance: object, owner: type) -> Any:
         if instance is not None:  # tools that list a class's members are not its callers
             _warn(self.old_name, self.new_name)
+        if ":" in self.new_name:
+            return self.definition(owner).__get__(instance, owner)
         return getattr(owner if instance is None else instance, self.new_name)
 
 

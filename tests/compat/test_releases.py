@@ -38,8 +38,7 @@ def _check_name(module, name, old):
         value = getattr(importlib.import_module(module), owner)
         if member and not _is_field(value, member):
             found = inspect.getattr_static(value, member)
-            current = found.new_name if isinstance(found, RenamedMember) else member
-            value = inspect.getattr_static(value, current)
+            value = found.definition(value) if isinstance(found, RenamedMember) else found
     except (ImportError, AttributeError):
         return "is gone"
     if old is None:
