@@ -2,7 +2,7 @@
 
 The pages are written to be read in the repository, so they are copied to build/docs and adapted:
 
-- README.md becomes the home page, and its table of pages becomes the navigation.
+- README.md becomes the home page, and docs/contents.md becomes the navigation.
 - A link to a source file points below DOCS_SOURCE_URL, such as https://HOST/REPO/blob/main.
   Without that variable it becomes plain text with the path as its tooltip.
 - Blocks inside numbered lists get the four spaces of indentation that Python-Markdown needs.
@@ -65,12 +65,11 @@ def indent_list_blocks(text: str) -> str:
 
 
 def navigation() -> list[object]:
-    """Turn each row of the README's table of pages into a section."""
-    table = (PAGES / "index.md").read_text().partition("\n## Documentation\n")[2]
-    sections: list[object] = [{"Home": "index.md"}]
-    for title, cell in re.findall(r"^\| (.+?) \| (.+) \|$", table, re.MULTILINE):
-        if pages := [{label: path} for label, path, _ in RELATIVE_LINK.findall(cell)]:
-            sections.append({title: pages})
+    """Turn each heading of the table of contents into a section."""
+    sections: list[object] = [{"Home": "index.md"}, {"Contents": "contents.md"}]
+    for section in (PAGES / "contents.md").read_text().split("\n## ")[1:]:
+        title, _, links = section.partition("\n")
+        sections.append({title: [{label: path} for label, path, _ in RELATIVE_LINK.findall(links)]})
     return sections
 
 

@@ -49,10 +49,8 @@ def test_named_places_exist(page: Path) -> None:
         assert (ROOT / place).exists() or place in MADE, place
 
 
-def test_the_readme_lists_every_page() -> None:
-    """Its table is also the site's navigation. Pages that only forward old links are exempt."""
-    table = (ROOT / "README.md").read_text().partition("\n## Documentation\n")[2]
-    unlisted = set((ROOT / "docs").rglob("*.md")) - {ROOT / path for path in LINK.findall(table)}
-    assert unlisted == {
-        ROOT / "docs" / f"{name}.md" for name in ("architecture", "audit", "deploy", "guide")
-    }
+def test_the_contents_list_every_page() -> None:
+    """They are also the site's navigation. The audit command of 0.1.0 prints ``docs/audit.md``."""
+    docs = ROOT / "docs"
+    listed = {docs / path for path in LINK.findall((docs / "contents.md").read_text())}
+    assert set(docs.rglob("*.md")) - listed == {docs / "contents.md", docs / "audit.md"}

@@ -37,7 +37,7 @@ async def test_every_table_of_a_shop_is_audited_or_listed_here(gateway_db):
     tables = {name for name, columns in await gateway_db.fetch(COLUMNS) if "tenant_id" in columns}
     audited = {row["name"] for row in await gateway_db.fetch(TRIGGERS)}
 
-    assert tables - audited - NOT_AUDITED == set(), "see docs/architecture/audit-log.md"
+    assert tables - audited - NOT_AUDITED == set(), "see docs/audit-log.md"
     assert not audited & NOT_AUDITED
 
 
