@@ -37,6 +37,7 @@ MOVED_MODULES: dict[str, str] = {
     "commerce_agent.application.ports.webhook_endpoints": "commerce_agent.application.ports.webhooks.endpoints",
     "commerce_agent.application.ports.webhook_secrets": "commerce_agent.application.ports.webhooks.secrets",
     "commerce_agent.application.queries.desk_queries": "commerce_agent.application.queries.helpdesk_queries",
+    "commerce_agent.application.queries.payment_queries": "shared.compat.released.queries",
     "commerce_agent.application.services.away": "commerce_agent.application.services.conversations.out_of_hours",
     "commerce_agent.application.services.callback_body": "commerce_agent.application.services.webhooks.payloads",
     "commerce_agent.application.services.callback_service": "commerce_agent.application.services.webhooks.callback_service",
@@ -459,20 +460,46 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.application.ports.webhooks.secrets": {
         "OVERLAP": "ROTATION_OVERLAP",
     },
+    "commerce_agent.application.queries.broadcasts.queries": {
+        "BroadcastQueries": "shared.compat.released.queries:BroadcastQueries",
+    },
     "commerce_agent.application.queries.conversation_queries": {
         "EVERY": "NO_FILTER",
         "LabelMark": "LabelSummary",
     },
+    "commerce_agent.application.queries.customer_timeline": {
+        "CustomerTimeline": "shared.compat.released.queries:CustomerTimeline",
+    },
+    "commerce_agent.application.queries.follow_up_queries": {
+        "FollowUpQueries": "shared.compat.released.queries:FollowUpQueries",
+    },
     "commerce_agent.application.queries.helpdesk_queries": {
-        "DeskQueries": "HelpdeskQueries",
+        "DeskQueries": "shared.compat.released.queries:HelpdeskQueries",
+        "HelpdeskQueries": "shared.compat.released.queries:HelpdeskQueries",
         "StandingLabel": "AppliedLabelRow",
+    },
+    "commerce_agent.application.queries.inbox_queries": {
+        "InboxQueries": "shared.compat.released.queries:InboxQueries",
+    },
+    "commerce_agent.application.queries.knowledge_queries": {
+        "KnowledgeQueries": "shared.compat.released.queries:KnowledgeQueries",
     },
     "commerce_agent.application.queries.page": {
         "LARGEST_PAGE": "MAX_PAGE_SIZE",
         "checked_limit": "validate_limit",
     },
+    "commerce_agent.application.queries.payment_checks": {
+        "PaymentCheckQueries": "shared.compat.released.queries:PaymentCheckQueries",
+    },
     "commerce_agent.application.queries.ticket_queries": {
         "Change": "TicketHistoryEntry",
+        "TicketQueries": "shared.compat.released.queries:TicketQueries",
+    },
+    "commerce_agent.application.queries.voucher_queries": {
+        "VoucherQueries": "shared.compat.released.queries:VoucherQueries",
+    },
+    "commerce_agent.application.queries.webhook_delivery_queries": {
+        "WebhookDeliveries": "shared.compat.released.queries:WebhookDeliveries",
     },
     "commerce_agent.application.services.catalogue.product_service": {
         "Loaded": "BulkLoadResult",

@@ -9,24 +9,13 @@ from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.ports.webhooks.endpoints import WebhookEndpoints
 from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets
-from commerce_agent.application.queries.broadcasts.queries import BroadcastQueries
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.customer_timeline import CustomerTimeline
-from commerce_agent.application.queries.follow_up_queries import FollowUpQueries
-from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
-from commerce_agent.application.queries.inbox_queries import InboxQueries
-from commerce_agent.application.queries.knowledge_queries import KnowledgeQueries
 from commerce_agent.application.queries.order_overview import OrderOverviews
 from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.queries.payment_checks import PaymentCheckQueries
-from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.application.queries.ticket_queries import TicketQueries
-from commerce_agent.application.queries.voucher_queries import VoucherQueries
-from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
@@ -82,6 +71,17 @@ from commerce_agent.application.services.whatsapp_templates.template_service imp
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
+from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
+from commerce_agent.infrastructure.persistence.customers.timeline import SqlCustomerTimeline
+from commerce_agent.infrastructure.persistence.discounts.queries import SqlVoucherQueries
+from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
+from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
+from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from gateway.application.ports.audit_log import AuditLog
 from gateway.application.ports.idempotency import IdempotencyStore
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
@@ -141,7 +141,7 @@ class FollowUpServices:
 
     actions: FollowUpService
     stock_requests: StockRequestService
-    queries: FollowUpQueries
+    queries: SqlFollowUpQueries
     settings: FollowUpSettings
 
 
@@ -155,13 +155,13 @@ class HelpdeskServices:
     inbox: InboxService
     labels: LabelService
     quick_replies: QuickReplyService
-    desk_queries: HelpdeskQueries
+    desk_queries: SqlHelpdeskQueries
     tickets: TicketService
     ticket_templates: TicketTemplateService
-    ticket_queries: TicketQueries
+    ticket_queries: SqlTicketQueries
     customers: CustomerService
     sending: WhatsAppSender
-    inbox_queries: InboxQueries = added_service()
+    inbox_queries: SqlInboxQueries = added_service()
     follow_ups: FollowUpServices = added_service()
     chat_templates: ChatTemplates = added_service()
 
@@ -171,7 +171,7 @@ class BroadcastServices:
     """Broadcasts."""
 
     service: BroadcastService
-    queries: BroadcastQueries
+    queries: SqlBroadcastQueries
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -179,7 +179,7 @@ class KnowledgeServices:
     """The shop's knowledge."""
 
     entries: KnowledgeService
-    queries: KnowledgeQueries
+    queries: SqlKnowledgeQueries
     search: KnowledgeSearch
     documents: DocumentService
     questions: QuestionService
@@ -205,7 +205,7 @@ class WebhookServices:
     inbox: InboxWriter
     webhook_access: WebhookAccess
     payment_webhook_access: PaymentWebhookAccess
-    webhook_deliveries: WebhookDeliveries
+    webhook_deliveries: SqlWebhookDeliveries
     webhook_endpoints: WebhookEndpoints
     webhook_secrets: WebhookSecrets
     cloud_webhook_access: WebhookAccess = added_service()
@@ -265,7 +265,7 @@ class CommerceServices:
     order_overviews: OrderOverviews = added_service()
     order_export: OrderExport = added_service()
     vouchers: VoucherService = added_service()
-    voucher_queries: VoucherQueries = added_service()
+    voucher_queries: SqlVoucherQueries = added_service()
     order_adjustments: OrderAdjustmentService = added_service()
     staff_orders: StaffOrderService = added_service()
     shipping: ShippingService = added_service()
@@ -273,14 +273,14 @@ class CommerceServices:
     manual_payments: ManualPaymentService = added_service()
     payment_settings: PaymentSettingsService = added_service()
     payment_proofs: PaymentProofService = added_service()
-    payment_checks: PaymentCheckQueries = added_service()
+    payment_checks: SqlPaymentCheckQueries = added_service()
     cash_orders: CashOrderService = added_service()
-    payment_queries: PaymentQueries
+    payment_queries: SqlPaymentQueries
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe
     sandbox_page: SandboxPage
     reports: ReportService = added_service()
-    customer_timeline: CustomerTimeline = added_service()
+    customer_timeline: SqlCustomerTimeline = added_service()
     import_wizard: ImportWizard = added_service()
 
 

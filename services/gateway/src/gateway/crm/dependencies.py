@@ -17,14 +17,9 @@ from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.helpdesk_queries import HelpdeskQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.queries.payment_queries import PaymentQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.application.queries.ticket_queries import TicketQueries
-from commerce_agent.application.queries.voucher_queries import VoucherQueries
-from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveries
 from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.channels.cloud_setup import CloudSetup
@@ -60,6 +55,11 @@ from commerce_agent.domain.repositories.payment_repository import PaymentReposit
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.tenant_repository import TenantRepository
 from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.infrastructure.persistence.discounts.queries import SqlVoucherQueries
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.auth.staff import StaffService
@@ -303,7 +303,7 @@ async def get_quick_reply_service(request: Request) -> QuickReplyService:
     return (await helpdesk_for(request)).quick_replies
 
 
-async def get_helpdesk_queries(request: Request) -> HelpdeskQueries:
+async def get_helpdesk_queries(request: Request) -> SqlHelpdeskQueries:
     return (await helpdesk_for(request)).desk_queries
 
 
@@ -319,7 +319,7 @@ async def get_ticket_template_service(request: Request) -> TicketTemplateService
     return (await helpdesk_for(request)).ticket_templates
 
 
-async def get_ticket_queries(request: Request) -> TicketQueries:
+async def get_ticket_queries(request: Request) -> SqlTicketQueries:
     return (await helpdesk_for(request)).ticket_queries
 
 
@@ -327,7 +327,7 @@ async def get_payment_service(request: Request) -> PaymentService:
     return get_container(request).payments
 
 
-async def get_payment_queries(request: Request) -> PaymentQueries:
+async def get_payment_queries(request: Request) -> SqlPaymentQueries:
     return get_container(request).payment_queries
 
 
@@ -395,7 +395,7 @@ async def get_job_watcher(request: Request) -> JobWatcher:
     return get_container(request).job_watch
 
 
-async def get_webhook_deliveries(request: Request) -> WebhookDeliveries:
+async def get_webhook_deliveries(request: Request) -> SqlWebhookDeliveries:
     return get_container(request).webhook_deliveries
 
 
@@ -431,7 +431,7 @@ async def get_vouchers(request: Request) -> VoucherService:
     return get_container(request).vouchers
 
 
-async def get_voucher_queries(request: Request) -> VoucherQueries:
+async def get_voucher_queries(request: Request) -> SqlVoucherQueries:
     return get_container(request).voucher_queries
 
 
@@ -474,13 +474,13 @@ LiveEvents = Annotated[LiveStream, Depends(get_live_stream)]
 Inbox = Annotated[InboxService, Depends(get_inbox_service)]
 Labels = Annotated[LabelService, Depends(get_label_service)]
 QuickReplies = Annotated[QuickReplyService, Depends(get_quick_reply_service)]
-HelpdeskReader = Annotated[HelpdeskQueries, Depends(get_helpdesk_queries)]
+HelpdeskReader = Annotated[SqlHelpdeskQueries, Depends(get_helpdesk_queries)]
 Tickets = Annotated[TicketService, Depends(get_ticket_service)]
 TicketBoards = Annotated[TicketBoardService, Depends(get_ticket_board_service)]
 TicketTemplates = Annotated[TicketTemplateService, Depends(get_ticket_template_service)]
-TicketList = Annotated[TicketQueries, Depends(get_ticket_queries)]
+TicketList = Annotated[SqlTicketQueries, Depends(get_ticket_queries)]
 Payments = Annotated[PaymentService, Depends(get_payment_service)]
-PaymentList = Annotated[PaymentQueries, Depends(get_payment_queries)]
+PaymentList = Annotated[SqlPaymentQueries, Depends(get_payment_queries)]
 NotificationTemplatesDep = Annotated[
     NotificationTemplateService, Depends(get_notification_templates)
 ]
@@ -499,7 +499,7 @@ JobUnitOfWorkDep = Annotated[JobUnitOfWorkFactory, Depends(get_job_unit_of_work_
 Submissions = Annotated[JobSubmissions, Depends(get_job_submissions)]
 JobStatuses = Annotated[JobStatusReader, Depends(get_job_status_reader)]
 JobWatcherDep = Annotated[JobWatcher, Depends(get_job_watcher)]
-Deliveries = Annotated[WebhookDeliveries, Depends(get_webhook_deliveries)]
+Deliveries = Annotated[SqlWebhookDeliveries, Depends(get_webhook_deliveries)]
 WebhookEndpointsDep = Annotated[WebhookEndpoints, Depends(get_webhook_endpoints)]
 SigningSecrets = Annotated[WebhookSecrets, Depends(get_webhook_secrets)]
 LLMUnitOfWorkDep = Annotated[LLMUnitOfWorkFactory, Depends(get_llm_unit_of_work_factory)]
@@ -508,7 +508,7 @@ Templates = Annotated[PromptTemplates, Depends(get_prompt_templates)]
 Agents = Annotated[AgentConfigs, Depends(get_agent_configs)]
 PaymentAccounts = Annotated[PaymentAccountService, Depends(get_payment_accounts)]
 Vouchers = Annotated[VoucherService, Depends(get_vouchers)]
-VoucherList = Annotated[VoucherQueries, Depends(get_voucher_queries)]
+VoucherList = Annotated[SqlVoucherQueries, Depends(get_voucher_queries)]
 OrderAdjustments = Annotated[OrderAdjustmentService, Depends(get_order_adjustments)]
 PaymentProbe = Annotated[PaymentAccountProbe, Depends(get_payment_probe)]
 Addresses = Annotated[PublicAddresses, Depends(get_addresses)]

@@ -4,14 +4,14 @@ from typing import Annotated
 
 from fastapi import Depends, Request
 
-from commerce_agent.application.queries.inbox_queries import InboxQueries
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
+from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
 from gateway.application.services.conversations.outreach import Outreach
 from gateway.crm.dependencies import get_container, helpdesk_for
 from shared.kernel.clock import utc_now
 
 
-async def get_inbox_queries(request: Request) -> InboxQueries:
+async def get_inbox_queries(request: Request) -> SqlInboxQueries:
     return (await helpdesk_for(request)).inbox_queries
 
 
@@ -35,6 +35,6 @@ async def get_outreach(request: Request) -> Outreach:
     )
 
 
-InboxCounts = Annotated[InboxQueries, Depends(get_inbox_queries)]
+InboxCounts = Annotated[SqlInboxQueries, Depends(get_inbox_queries)]
 AiPause = Annotated[AiPauseService, Depends(get_ai_pause)]
 OutreachDep = Annotated[Outreach, Depends(get_outreach)]

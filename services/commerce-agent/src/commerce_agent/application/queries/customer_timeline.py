@@ -3,13 +3,8 @@
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import Protocol
 from uuid import UUID
 
-from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.role import Viewer
-from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
 
@@ -36,18 +31,3 @@ class TimelineEntry:
     """The day's first message, the order's items, the payment method or the ticket's subject."""
     amount: Money | None
     messages: int | None
-
-
-class CustomerTimeline(Protocol):
-    async def list(
-        self,
-        tenant_id: TenantId,
-        customer_id: CustomerId,
-        *,
-        kinds: frozenset[TimelineKind],
-        viewer: Viewer | None = None,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[TimelineEntry]:
-        """List entries of these kinds that the viewer may see. Raises `BadCursor`, `BadLimit`."""
-        ...

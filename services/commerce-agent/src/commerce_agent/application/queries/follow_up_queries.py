@@ -3,12 +3,10 @@
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import Protocol
 
-from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId, OrderId, ProductId, VariantId
-from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.ids import ConversationId
 
 
 class FollowUpStatus(StrEnum):
@@ -56,22 +54,3 @@ class FollowUpFilter:
     kind: FollowUpKind | None = None
     is_open: bool | None = None
     """Whether it is waiting or scheduled."""
-
-
-class FollowUpQueries(Protocol):
-    """Reads the follow-ups of the conversations that the caller may see."""
-
-    async def get(self, tenant_id: TenantId, follow_up_id: FollowUpId) -> FollowUpRow:
-        """Raises `FollowUpNotFound`."""
-        ...
-
-    async def list(
-        self,
-        tenant_id: TenantId,
-        which: FollowUpFilter,
-        *,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[FollowUpRow]:
-        """List follow-ups, newest first. Raises `BadCursor`, `BadLimit`."""
-        ...

@@ -2,12 +2,10 @@
 
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Protocol
 
-from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, KnowledgeEntry
+from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
-from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.ids import ConversationId
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,25 +34,3 @@ class QuestionRow:
     """The number of conversations in which it was asked."""
     staff_answer: str | None
     """The staff's reply in that conversation, written after the question."""
-
-
-class KnowledgeQueries(Protocol):
-    async def entries(
-        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
-    ) -> Page[EntryRow]:
-        """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
-        ...
-
-    async def entry(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:
-        """Raises `EntryNotFound`."""
-        ...
-
-    async def questions(
-        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
-    ) -> Page[QuestionRow]:
-        """List unanswered questions, newest first. Raises `BadCursor`, `BadLimit`."""
-        ...
-
-    async def count_questions(self, tenant_id: TenantId) -> int:
-        """Count the unanswered questions, each topic once."""
-        ...

@@ -1,15 +1,13 @@
 """Read models of broadcasts: lists, progress, recipients and the report."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Final, Protocol
+from typing import Final
 
-from commerce_agent.application.queries.page import Page
-from commerce_agent.domain.entities.broadcast import Broadcast
-from commerce_agent.domain.value_objects.ids import BroadcastId, CustomerId
-from shared.kernel.ids import ConversationId, TenantId
+from commerce_agent.domain.value_objects.ids import CustomerId
+from shared.kernel.ids import ConversationId
 from shared.kernel.money import Money
 
 ATTRIBUTION_WINDOW: Final = timedelta(days=7)
@@ -77,43 +75,3 @@ class RecipientRow:
     is_delivered: bool
     is_read: bool
     released_at: datetime | None
-
-
-class BroadcastQueries(Protocol):
-    """Read-only queries on a tenant's broadcasts."""
-
-    async def get(self, tenant_id: TenantId, broadcast_id: BroadcastId) -> Broadcast:
-        """Raises `BroadcastNotFound`."""
-        ...
-
-    async def list(
-        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
-    ) -> Page[Broadcast]:
-        """List broadcasts, newest first. Raises `BadCursor`, `BadLimit`."""
-        ...
-
-    async def progress(
-        self, tenant_id: TenantId, broadcast_ids: Collection[BroadcastId]
-    ) -> Mapping[BroadcastId, BroadcastProgress]:
-        """Count the recipients of each broadcast. It has none before it starts."""
-        ...
-
-    async def report(self, tenant_id: TenantId, broadcast_id: BroadcastId) -> BroadcastReport:
-        """Raises `BroadcastNotFound`."""
-        ...
-
-    async def recipients(
-        self,
-        tenant_id: TenantId,
-        broadcast_id: BroadcastId,
-        *,
-        status: RecipientStatus | None = None,
-        limit: int = 50,
-        cursor: str | None = None,
-    ) -> Page[RecipientRow]:
-        """List recipients in the order of sending. Raises `BadCursor`, `BadLimit`."""
-        ...
-
-    async def count_subscribers(self, tenant_id: TenantId) -> int:
-        """Count the customers who may receive marketing."""
-        ...

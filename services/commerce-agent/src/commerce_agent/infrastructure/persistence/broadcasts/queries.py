@@ -101,12 +101,13 @@ _SUBSCRIBERS: Final = text(
 
 
 class SqlBroadcastQueries:
-    """SQL implementation of `BroadcastQueries`. Each statement is its own transaction."""
+    """Reads a tenant's broadcasts. Each statement is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
     async def get(self, tenant_id: TenantId, broadcast_id: BroadcastId) -> Broadcast:
+        """Raises `BroadcastNotFound`."""
         query = select(broadcasts).filter_by(tenant_id=tenant_id, id=broadcast_id)
         rows = await self._fetch(tenant_id, query)
         if not rows:
@@ -116,6 +117,7 @@ class SqlBroadcastQueries:
     async def list(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Broadcast]:
+        """List broadcasts, newest first. Raises `BadCursor`, `BadLimit`."""
         query = select(broadcasts).filter_by(tenant_id=tenant_id).order_by(broadcasts.c.id.desc())
         if cursor is not None:
             query = query.where(broadcasts.c.id < decode_cursor(cursor, id=UUID)["id"])
@@ -125,12 +127,14 @@ class SqlBroadcastQueries:
     async def progress(
         self, tenant_id: TenantId, broadcast_ids: Collection[BroadcastId]
     ) -> Mapping[BroadcastId, BroadcastProgress]:
+        """Count the recipients of each broadcast. It has none before it starts."""
         counts = defaultdict[UUID, list[RowMapping]](list)
         for row in await self._fetch(tenant_id, _COUNTS, broadcasts=[*broadcast_ids]):
             counts[row["broadcast_id"]].append(row)
         return {each: _progress(counts[each]) for each in broadcast_ids}
 
     async def report(self, tenant_id: TenantId, broadcast_id: BroadcastId) -> BroadcastReport:
+        """Raises `BroadcastNotFound`."""
         await self.get(tenant_id, broadcast_id)
         counts = await self._fetch(tenant_id, _COUNTS, broadcasts=[broadcast_id])
         [row] = await self._fetch(
@@ -157,6 +161,7 @@ class SqlBroadcastQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[RecipientRow]:
+        """List recipients in the order of sending. Raises `BadCursor`, `BadLimit`."""
         rows = await self._fetch(
             tenant_id,
             _RECIPIENTS,
@@ -169,6 +174,7 @@ class SqlBroadcastQueries:
         return page_of(found, limit, lambda last: encode_cursor(id=last.customer_id))
 
     async def count_subscribers(self, tenant_id: TenantId) -> int:
+        """Count the customers who may receive marketing."""
         [row] = await self._fetch(tenant_id, _SUBSCRIBERS)
         return int(row["count"])
 

@@ -24,17 +24,19 @@ _COUNT = """(SELECT count(*) FROM (
 
 
 class SqlInboxQueries:
-    """SQL implementation of `InboxQueries`, limited by a visibility filter."""
+    """Counts the conversations that the viewer may see, each count up to `MAX_COUNT`."""
 
     def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
         self._visibility = visibility
 
     async def needs_person(self, tenant_id: TenantId) -> int:
+        """Count the conversations that wait for staff."""
         [count] = await self._count(tenant_id, [ConversationFilter(needs_person=True)])
         return count
 
     async def model_failures(self, tenant_id: TenantId) -> int:
+        """Count those of them that wait because no model answered."""
         waiting, values = filter_sql(ConversationFilter(needs_person=True), self._visibility)
         count = _COUNT.format(which=f"{waiting} AND trouble IS NOT NULL", most=MAX_COUNT)
         statement = self._visibility.text(f"SELECT {count}")
@@ -44,11 +46,13 @@ class SqlInboxQueries:
     async def counts(
         self, tenant_id: TenantId, which: ConversationFilter, member_id: UserId | None
     ) -> Mapping[InboxView, int]:
+        """Count the matches of a filter in each view. Without a member, `MINE` is left out."""
         views = [view for view in InboxView if member_id or view is not InboxView.MINE]
         filters = [view.narrow(replace(which, text=None), member_id) for view in views]
         return dict(zip(views, await self._count(tenant_id, filters, which.text), strict=True))
 
     async def unread_mentions(self, tenant_id: TenantId, member_id: UserId) -> Set[ConversationId]:
+        """Return the conversations in which a note mentions the member, who has not looked yet."""
         query = select(participants.c.conversation_id).filter_by(
             tenant_id=tenant_id, member_id=member_id, has_unread_mention=True
         )

@@ -63,7 +63,7 @@ _TIMELINE = """
 
 
 class SqlCustomerTimeline:
-    """SQL implementation of `CustomerTimeline`."""
+    """Reads everything that happened with one customer."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -78,6 +78,7 @@ class SqlCustomerTimeline:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[TimelineEntry]:
+        """List entries of these kinds that the viewer may see. Raises `BadCursor`, `BadLimit`."""
         limit = validate_limit(limit)
         position = {"at": None, "id": None}
         if cursor is not None:

@@ -24,12 +24,13 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlVoucherQueries:
-    """SQL implementation of `VoucherQueries`. Each call is its own transaction."""
+    """Reads a tenant's vouchers. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
     async def get(self, tenant_id: TenantId, voucher_id: VoucherId) -> VoucherOverview:
+        """Raises `VoucherNotFound`."""
         found = await self._select(tenant_id, vouchers.c.id == voucher_id, limit=1)
         if not found:
             raise VoucherNotFound
@@ -38,6 +39,7 @@ class SqlVoucherQueries:
     async def list(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None, search: str = ""
     ) -> Page[VoucherOverview]:
+        """List the vouchers whose code contains ``search``, newest first."""
         limit = validate_limit(limit)
         part = normalize_code(search.replace("\0", ""))
         which = [vouchers.c.code.contains(part, autoescape=True)]

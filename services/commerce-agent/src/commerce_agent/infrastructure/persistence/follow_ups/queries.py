@@ -57,13 +57,14 @@ _CONDITIONS: Final = {
 
 
 class SqlFollowUpQueries:
-    """SQL implementation of `FollowUpQueries`."""
+    """Reads the follow-ups of the conversations that the caller may see."""
 
     def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
         self._visibility = visibility
 
     async def get(self, tenant_id: TenantId, follow_up_id: FollowUpId) -> FollowUpRow:
+        """Raises `FollowUpNotFound`."""
         for row in await self._select(tenant_id, id=follow_up_id, limit=1):
             return row
         raise FollowUpNotFound
@@ -76,6 +77,7 @@ class SqlFollowUpQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[FollowUpRow]:
+        """List follow-ups, newest first. Raises `BadCursor`, `BadLimit`."""
         before = (
             {}
             if cursor is None

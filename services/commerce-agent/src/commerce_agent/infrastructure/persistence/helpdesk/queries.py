@@ -41,7 +41,7 @@ _APPLIED_LABELS = """
 
 
 class SqlHelpdeskQueries:
-    """SQL implementation of `HelpdeskQueries`. Hidden conversations are not found or counted."""
+    """Reads labels and quick replies. Hidden conversations are not found or counted."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
@@ -49,6 +49,7 @@ class SqlHelpdeskQueries:
         self._counted = seen.text(seen.beside("conversation_labels"))
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
+        """Raises `LabelNotFound`."""
         query = select(labels).where(labels.c.tenant_id == tenant_id, labels.c.id == label_id)
         async with Transaction(self._database, tenant_id) as tx:
             row = (await tx.connection.execute(query)).mappings().one_or_none()
@@ -57,6 +58,7 @@ class SqlHelpdeskQueries:
         return to_label(row)
 
     async def labels(self, tenant_id: TenantId) -> builtins.list[tuple[Label, int]]:
+        """List all labels by name, each with the number of conversations that have it."""
         counts = (
             select(conversation_labels.c.label_id, func.count().label("count"))
             .where(
@@ -80,6 +82,7 @@ class SqlHelpdeskQueries:
     async def labels_on(
         self, tenant_id: TenantId, conversation_id: ConversationId
     ) -> builtins.list[AppliedLabelRow]:
+        """List a conversation's labels by name. Raises `ConversationNotFound`."""
         params = {"tenant": tenant_id, "conversation": conversation_id}
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(self._applied_labels, params)).all()
@@ -101,6 +104,7 @@ class SqlHelpdeskQueries:
         ]
 
     async def quick_reply(self, tenant_id: TenantId, reply_id: QuickReplyId) -> QuickReply:
+        """Raises `QuickReplyNotFound`."""
         query = select(quick_replies).where(
             quick_replies.c.tenant_id == tenant_id, quick_replies.c.id == reply_id
         )
@@ -120,6 +124,10 @@ class SqlHelpdeskQueries:
         team: str | None = None,
         search: str | None = None,
     ) -> Page[QuickReply]:
+        """List quick replies by shortcut. A ``team`` filter includes those without a team.
+
+        Raises `BadCursor`, `BadLimit`.
+        """
         limit = validate_limit(limit)
         query = select(quick_replies).where(quick_replies.c.tenant_id == tenant_id)
         if cursor is not None:

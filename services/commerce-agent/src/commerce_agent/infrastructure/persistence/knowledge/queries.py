@@ -44,7 +44,7 @@ _LAST_ID: Final = UUID(int=2**128 - 1)
 
 
 class SqlKnowledgeQueries:
-    """SQL implementation of `KnowledgeQueries`."""
+    """Reads a shop's knowledge entries and unanswered questions."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -52,6 +52,7 @@ class SqlKnowledgeQueries:
     async def entries(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[EntryRow]:
+        """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
         entry = knowledge_entries.c
         excerpt = func.substr(entry.text, 1, _EXCERPT_LENGTH).label("excerpt")
         query = (
@@ -67,12 +68,14 @@ class SqlKnowledgeQueries:
         return page_of(rows, limit, lambda row: encode_cursor(entry=row.id))
 
     async def entry(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:
+        """Raises `EntryNotFound`."""
         async with Transaction(self._database, tenant_id) as tx:
             return await SqlKnowledgeRepository(tx.connection, tenant_id).get(entry_id)
 
     async def questions(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[QuestionRow]:
+        """List unanswered questions, newest first. Raises `BadCursor`, `BadLimit`."""
         before = decode_cursor(cursor, question=UUID)["question"] if cursor else _LAST_ID
         values = {"tenant": tenant_id, "before": before, "limit": validate_limit(limit) + 1}
         async with Transaction(self._database, tenant_id) as tx:
@@ -81,6 +84,7 @@ class SqlKnowledgeQueries:
         return page_of(rows, limit, lambda row: encode_cursor(question=row.id))
 
     async def count_questions(self, tenant_id: TenantId) -> int:
+        """Count the unanswered questions, each topic once."""
         asked = knowledge_questions.c
         query = select(func.count(asked.topic.distinct())).where(asked.tenant_id == tenant_id)
         async with Transaction(self._database, tenant_id) as tx:

@@ -63,7 +63,7 @@ class SqlPaymentProofStore:
 
 
 class SqlPaymentCheckQueries:
-    """SQL implementation of `PaymentCheckQueries`. Each call is its own transaction."""
+    """Reads the proofs and cash orders that staff check. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -71,6 +71,7 @@ class SqlPaymentCheckQueries:
     async def queue(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[ProofOverview]:
+        """List the proofs that wait for staff, oldest first. Raises `BadCursor`, `BadLimit`."""
         query = _select(tenant_id).where(_IS_WAITING).limit(validate_limit(limit) + 1)
         if cursor is not None:
             query = query.where(proofs.c.id > decode_cursor(cursor, id=UUID)["id"])
@@ -78,10 +79,12 @@ class SqlPaymentCheckQueries:
         return page_of(rows, limit, lambda row: encode_cursor(id=row.proof.id))
 
     async def of_order(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[ProofOverview]:
+        """List an order's proofs, oldest first."""
         query = _select(tenant_id).where(proofs.c.order_id == order_id)
         return await self._overviews(tenant_id, query)
 
     async def get(self, tenant_id: TenantId, proof_id: MessageId) -> PaymentProof:
+        """Raises `ProofNotFound`."""
         async with Transaction(self._database, tenant_id) as tx:
             found = await _read(tx.connection, _select(tenant_id).where(proofs.c.id == proof_id))
         if not found:

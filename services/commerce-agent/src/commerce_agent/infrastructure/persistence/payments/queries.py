@@ -26,12 +26,13 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlPaymentQueries:
-    """SQL implementation of `PaymentQueries`. Each call is its own transaction."""
+    """Reads a tenant's payments. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
 
     async def get(self, tenant_id: TenantId, payment_id: PaymentId) -> Payment:
+        """Raises `PaymentNotFound`."""
         found = await self._select(tenant_id, payments.c.id == payment_id, limit=1)
         if not found:
             raise PaymentNotFound
@@ -48,6 +49,10 @@ class SqlPaymentQueries:
         reference: str | None = None,
         unapplied: bool = False,
     ) -> Page[Payment]:
+        """List payments, newest first. ``unapplied`` selects those with money that pays no order.
+
+        Raises `BadCursor`, `BadLimit`.
+        """
         limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = []
         if cursor is not None:
@@ -66,6 +71,7 @@ class SqlPaymentQueries:
     async def reconciliations(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Reconciliation]:
+        """List daily reconciliations, newest first. Raises `BadCursor`, `BadLimit`."""
         limit = validate_limit(limit)
         query = select(reconciliations).where(reconciliations.c.tenant_id == tenant_id)
         if cursor is not None:

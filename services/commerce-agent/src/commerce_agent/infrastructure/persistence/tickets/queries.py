@@ -37,13 +37,14 @@ from shared.persistence.unit_of_work import Transaction
 
 
 class SqlTicketQueries:
-    """SQL implementation of `TicketQueries`. Tickets of hidden conversations are not found."""
+    """Reads tickets, boards and templates. Tickets of hidden conversations are not found."""
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
         self._visibility = seen.text(seen.beside("tickets"))
 
     async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
+        """Raises `TicketNotFound`."""
         found = await self._select(tenant_id, self._tickets(tenant_id, tickets.c.id == ticket_id))
         if not found:
             raise TicketNotFound
@@ -57,6 +58,7 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Ticket]:
+        """List tickets, newest first. Raises `BadCursor`, `BadLimit`."""
         limit = validate_limit(limit)
         wanted = _conditions(which)
         if cursor is not None:
@@ -66,6 +68,7 @@ class SqlTicketQueries:
         return page_of(found, limit, lambda ticket: encode_cursor(id=ticket.id))
 
     async def to_do(self, tenant_id: TenantId) -> int:
+        """Count the unsolved tickets."""
         unsolved = self._tickets(tenant_id, tickets.c.status.in_(UNSOLVED))
         counted = unsolved.with_only_columns(func.count().label("count"))
         [row] = await self._select(tenant_id, counted)
@@ -80,6 +83,10 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Ticket]:
+        """List the tickets of a board, or of one of its columns, in board order.
+
+        Raises `BoardNotFound`, `ColumnNotFound`, `BadCursor`, `BadLimit`.
+        """
         limit = validate_limit(limit)
         board = await self.board(tenant_id, board_id)
         wanted = [tickets.c.board_id == board_id]
@@ -103,6 +110,7 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Comment]:
+        """List comments, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         page = await self._page_for_ticket(tenant_id, ticket_comments, ticket_id, limit, cursor)
         return Page(tuple(_comment(row) for row in page.data), page.next_cursor)
 
@@ -114,10 +122,12 @@ class SqlTicketQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[TicketHistoryEntry]:
+        """List changes, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         page = await self._page_for_ticket(tenant_id, ticket_events, ticket_id, limit, cursor)
         return Page(tuple(_change(row) for row in page.data), page.next_cursor)
 
     async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
+        """Raises `BoardNotFound`."""
         query = select(ticket_boards).where(
             ticket_boards.c.tenant_id == tenant_id, ticket_boards.c.id == board_id
         )
@@ -127,6 +137,7 @@ class SqlTicketQueries:
         return to_board(found[0])
 
     async def boards(self, tenant_id: TenantId) -> builtins.list[TicketBoard]:
+        """List all boards, the default one first."""
         query = (
             select(ticket_boards)
             .where(ticket_boards.c.tenant_id == tenant_id)
@@ -135,6 +146,7 @@ class SqlTicketQueries:
         return [to_board(row) for row in await self._select(tenant_id, query)]
 
     async def template(self, tenant_id: TenantId, template_id: TicketTemplateId) -> TicketTemplate:
+        """Raises `TicketTemplateNotFound`."""
         query = select(ticket_templates).where(
             ticket_templates.c.tenant_id == tenant_id, ticket_templates.c.id == template_id
         )
@@ -144,6 +156,7 @@ class SqlTicketQueries:
         return to_template(found[0])
 
     async def templates(self, tenant_id: TenantId) -> builtins.list[TicketTemplate]:
+        """List all templates by name."""
         query = (
             select(ticket_templates)
             .where(ticket_templates.c.tenant_id == tenant_id)

@@ -31,7 +31,7 @@ _ATTEMPT_COLUMNS = [webhook_attempts.c[name] for name in DeliveryAttemptRow.__da
 
 
 class SqlWebhookDeliveries:
-    """SQL implementation of `WebhookDeliveries`. Each call is its own transaction."""
+    """Lists and replays a tenant's webhook deliveries. Each call is its own transaction."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -46,6 +46,7 @@ class SqlWebhookDeliveries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[DeliveryRow]:
+        """List deliveries, newest first. Raises `BadCursor`, `BadLimit`."""
         limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = [webhook_deliveries.c.tenant_id == tenant_id]
         if state is not None:
@@ -69,6 +70,7 @@ class SqlWebhookDeliveries:
     async def get(
         self, tenant_id: TenantId, delivery_id: UUID
     ) -> tuple[DeliveryRow, Sequence[DeliveryAttemptRow]]:
+        """Get a delivery and its latest attempts, last first. Raises `WebhookDeliveryNotFound`."""
         attempts = (
             select(*_ATTEMPT_COLUMNS)
             .where(
@@ -90,6 +92,10 @@ class SqlWebhookDeliveries:
         return _delivery(row), attempt_rows
 
     async def replay(self, tenant_id: TenantId, delivery_id: UUID) -> DeliveryRow:
+        """Resend a delivery now, in any state, and restart its retry schedule.
+
+        It keeps its id, so that a receiver can deduplicate it. Raises `WebhookDeliveryNotFound`.
+        """
         again = (
             update(webhook_deliveries)
             .where(*_by_id(tenant_id, delivery_id))
