@@ -207,16 +207,16 @@ class _Topics:
         self._reader: asyncio.Task[None] | None = None
         self._changes: Batcher[None, None, None] = Batcher(self._change, small=MAX_BATCH_SIZE)
 
-    async def join(self, heard: SubscriptionBuffer, names: Sequence[str]) -> None:
+    async def join(self, buffer: SubscriptionBuffer, names: Sequence[str]) -> None:
         """Start delivering messages of these topics to the buffer."""
         for name in names:
-            self._listeners[name].add(heard)
+            self._listeners[name].add(buffer)
         if self._needs_update(names):
             await self._changes.submit(None, None)
 
-    async def leave(self, heard: SubscriptionBuffer, names: Sequence[str]) -> None:
+    async def leave(self, buffer: SubscriptionBuffer, names: Sequence[str]) -> None:
         for name in names:
-            self._listeners[name].discard(heard)
+            self._listeners[name].discard(buffer)
             if not self._listeners[name]:
                 del self._listeners[name]
         if self._needs_update(names):

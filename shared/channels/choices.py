@@ -87,6 +87,6 @@ def _line(number: int, option: Choice) -> str:
     return f"{line} - {option.description}" if option.description else line
 
 
-def _require_length(field: str, value: str, longest: int) -> None:
-    if not value.strip() or len(value) > longest or "\n" in value:
-        raise BadChoices(f"{field} must be one line of 1 to {longest} characters")
+def _require_length(field: str, value: str, max_length: int) -> None:
+    if not value.strip() or len(value) > max_length or "\n" in value:
+        raise BadChoices(f"{field} must be one line of 1 to {max_length} characters")

@@ -666,8 +666,10 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.domain.entities.conversation": {
         "Conversation.hear": "record_inbound",
         "Conversation.hear_anew": "invalidate_drafts",
+        "Conversation.see": "record_activity",
     },
     "commerce_agent.domain.entities.customer": {
+        "Customer.introduce": "set_push_name",
         "Customer.may_be_told": "accepts_notifications",
         "Customer.meet": "from_first_message",
         "WantsNoMessages": "RecipientOptedOut",
@@ -687,6 +689,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "RECAP_STAYS": "RECAP_TTL",
     },
     "commerce_agent.domain.entities.payment": {
+        "Payment.patience": "check_interval",
         "Payment.plan_check": "schedule_check",
         "RefundUnderWay": "RefundInProgress",
     },
@@ -694,6 +697,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "LARGEST_PRICE": "MAX_PRICE",
         "LARGEST_STOCK": "MAX_STOCK",
         "MOST_VARIANTS": "MAX_VARIANTS",
+        "Product.show": "set_images",
     },
     "commerce_agent.domain.entities.quick_reply": {
         "called": "split_shortcut",
@@ -706,10 +710,17 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.domain.entities.ticket": {
         "MOST_ITEMS": "MAX_CHECKLIST_ITEMS",
         "MOST_WATCHERS": "MAX_WATCHERS",
+        "Ticket.answer": "record_first_reply",
+        "Ticket.check": "set_checklist",
+        "Ticket.press": "set_priority",
         "Ticket.put_on": "move_to_board",
+        "Ticket.watch": "set_watchers",
     },
     "commerce_agent.domain.entities.ticket_board": {
         "USUAL_COLUMNS": "DEFAULT_COLUMNS",
+    },
+    "commerce_agent.domain.entities.whatsapp_template": {
+        "WhatsAppTemplate.follow": "update_from",
     },
     "commerce_agent.domain.repositories.conversation_repository": {
         "BegunCommit": "ReplyCommitContext",
@@ -996,6 +1007,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "FilesOfMessages": "MessageFileReader",
     },
     "gateway.application.services.conversations.live_stream": {
+        "LiveStream.news": "stream_events",
         "POLL": "POLL_INTERVAL",
         "Passing": "TransientEvent",
         "scope_of": "required_scope",
@@ -1030,6 +1042,8 @@ RENAMED: dict[str, dict[str, str]] = {
     "gateway.application.services.jobs.watcher": {
         "AWAITED": "AWAITED_JOB_TOPICS",
         "JobWatch": "JobWatcher",
+        "JobWatcher.hearing": "subscribe",
+        "JobWatcher.news": "stream_updates",
         "News": "JobUpdate",
         "POLL": "POLL_INTERVAL",
         "StatusNews": "StatusUpdate",
@@ -1118,6 +1132,7 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "gateway.domain.entities.job": {
         "Answerer": "AgentRole",
+        "Job.again": "copy_for_retry",
         "LONGEST_DEADLINE": "MAX_DEADLINE",
         "MOST_RETRIES": "MAX_RETRIES_LIMIT",
         "RetriesSpent": "RetriesExhausted",
@@ -1614,6 +1629,7 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "llm_worker.infrastructure.cache.breaker_status": {
         "BreakerBoard": "BreakerStatusPublisher",
+        "BreakerStatusPublisher.show": "publish",
     },
     "llm_worker.infrastructure.cache.job_notifier": {
         "CachedJobNews": "CacheJobNotifier",

@@ -242,8 +242,8 @@ class HttpSettings(Group):
     @property
     def base_url(self) -> str:
         """The gateway's external URL, without a trailing slash."""
-        here = f"http://{self.http_host}:{self.http_port}"
-        return (self.public_base_url or here).rstrip("/")
+        local_url = f"http://{self.http_host}:{self.http_port}"
+        return (self.public_base_url or local_url).rstrip("/")
 
     @property
     def browser_url(self) -> str:

@@ -138,18 +138,18 @@ async def _letters(connection: AsyncConnection, query: Select[Any]) -> Sequence[
 async def _mark_redriven(
     connection: AsyncConnection, tenant_id: TenantId, dead_letter: UUID
 ) -> Row[Any]:
-    mine = (dead_letters.c.tenant_id == tenant_id) & (dead_letters.c.id == dead_letter)
+    is_letter = (dead_letters.c.tenant_id == tenant_id) & (dead_letters.c.id == dead_letter)
     marked: Row[Any] | None = (
         await connection.execute(
             update(dead_letters)
-            .where(mine & dead_letters.c.redriven_at.is_(None))
+            .where(is_letter & dead_letters.c.redriven_at.is_(None))
             .values(redriven_at=NOW)
             .returning(dead_letters.c.queue, dead_letters.c.kind, dead_letters.c.key)
         )
     ).one_or_none()
     if marked is not None:
         return marked
-    if (await connection.execute(select(dead_letters.c.id).where(mine))).one_or_none() is None:
+    if (await connection.execute(select(dead_letters.c.id).where(is_letter))).one_or_none() is None:
         raise DeadLetterNotFound
     raise AlreadyRedriven
 

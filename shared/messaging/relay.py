@@ -276,8 +276,8 @@ class Relay:
             if not rows:
                 return
             log.info("hints_republished", queue=self._queue.value, count=len(rows))
-            again = _Reserved([_hint(row) for row in rows], rows[0].lease_until)
-            await self._publish(channel, again, "republished")
+            reserved = _Reserved([_hint(row) for row in rows], rows[0].lease_until)
+            await self._publish(channel, reserved, "republished")
             missing -= len(rows)
 
     async def _publish(self, channel: AbstractChannel, reserved: _Reserved, outcome: str) -> None:

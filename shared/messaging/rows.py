@@ -205,7 +205,11 @@ class QueueRows:
         return picked
 
     async def _claim_fairly(
-        self, queue: Queue, limit: int, attempts_below: int | None, besides: Collection[TenantId]
+        self,
+        queue: Queue,
+        limit: int,
+        attempts_below: int | None,
+        excluded_tenants: Collection[TenantId],
     ) -> ClaimResult:
         picked = await self._claim(
             CLAIM_DUE,
@@ -213,9 +217,9 @@ class QueueRows:
             limit=limit,
             served=self._last_tenant.get(queue, UUID(int=0)),
             below=attempts_below,
-            besides=list(besides),
+            besides=list(excluded_tenants),
         )
-        if picked.contended or attempts_below is not None or besides:
+        if picked.contended or attempts_below is not None or excluded_tenants:
             return picked
         shares = Counter(claim.tenant_id for claim in picked.claims).values()
         # only a tenant that got its full share can have rows left
@@ -244,9 +248,9 @@ class QueueRows:
 
     async def _dead_letter_orphan(self, row: Record) -> None:
         detail = "The tenant of this work no longer exists."
-        mine = {"id": row["id"], "lease_id": row["lease_id"]}
+        lease = {"id": row["id"], "lease_id": row["lease_id"]}
         async with system_transaction(self._database, SystemRole.RELAY) as connection:
-            await _move_to_dead_letters(connection, code="tenant_gone", detail=detail, **mine)
+            await _move_to_dead_letters(connection, code="tenant_gone", detail=detail, **lease)
         log_fields = {"tenant_id": str(row["tenant_id"]), "kind": row["kind"]}
         log.warning("task_parked", code="tenant_gone", **log_fields)
 

@@ -111,8 +111,8 @@ class PostgresWaker:
     ) -> None:
         if connection.is_closed():  # the next connection wakes all waiters
             return
-        ours = pid == connection.get_server_pid()  # `wake` has already woken this process
-        if not ours and payload in Queue.__members__.values():
+        is_own_process = pid == connection.get_server_pid()  # `wake` has already woken this process
+        if not is_own_process and payload in Queue.__members__.values():
             self._wake_local(Queue(str(payload)))
 
     def _wake_local(self, queue: Queue) -> None:

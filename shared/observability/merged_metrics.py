@@ -19,10 +19,10 @@ async def read_all(process: str, run_dir: Path | None) -> bytes:
     process that does not respond is left out.
     """
     sockets = [] if run_dir is None else sorted(run_dir.glob(f"*{SOCKET_SUFFIX}"))
-    ours = own_sockets()
-    neighbours = [socket for socket in sockets if socket not in ours]
+    own_paths = own_sockets()
+    neighbours = [socket for socket in sockets if socket not in own_paths]
     responses = await asyncio.gather(*(read_metrics(socket) for socket in neighbours))
-    pages = {next((_name(socket) for socket in ours), process): generate_latest(REGISTRY)}
+    pages = {next((_name(socket) for socket in own_paths), process): generate_latest(REGISTRY)}
     pages.update((_name(socket), text) for socket, text in zip(neighbours, responses, strict=True))
     return await asyncio.to_thread(merge, pages)
 

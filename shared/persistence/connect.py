@@ -149,7 +149,7 @@ async def require_session_pooling(url: str) -> None:
     Raises:
         UnusableDatabaseUrl: two clients got the same server process, or one got several.
     """
-    seen: set[tuple[int, int]] = set()
+    client_pids: set[tuple[int, int]] = set()
     async with AsyncExitStack() as stack:
         clients = []
         for _ in range(2):
@@ -157,8 +157,10 @@ async def require_session_pooling(url: str) -> None:
             stack.callback(clients[-1].terminate)
         for number, client in [*enumerate(clients)] * _POOLER_PROBES:
             async with client.transaction():
-                seen.add((number, await client.fetchval("SELECT pg_backend_pid()", timeout=10)))
-    if len(seen) != len(clients) or len({pid for _, pid in seen}) != len(clients):
+                client_pids.add(
+                    (number, await client.fetchval("SELECT pg_backend_pid()", timeout=10))
+                )
+    if len(client_pids) != len(clients) or len({pid for _, pid in client_pids}) != len(clients):
         raise UnusableDatabaseUrl(
             "The database URL leads to a connection pooler in transaction mode. Use the direct "
             "address of the database, or a pooler in session mode"

@@ -258,5 +258,7 @@ def _is_address(host: str) -> bool:
 
 
 def _as_httpx2(error: aiohttp.ClientError) -> httpx2.TransportError:
-    kind = next(theirs for ours, theirs in _ERRORS if isinstance(error, ours))
+    kind = next(
+        httpx2_error for httpx_error, httpx2_error in _ERRORS if isinstance(error, httpx_error)
+    )
     return kind(str(error) or type(error).__name__)

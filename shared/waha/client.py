@@ -186,19 +186,21 @@ class WahaClient:
         }
         if own_only:
             query["filter.fromMe"] = "true"
-        seen: dict[str | None, dict[str, Any]] = {}
+        messages_by_id: dict[str | None, dict[str, Any]] = {}
         for page in range(_MAX_PAGES):
             response = await self._list(
                 f"/api/{self._session}/chats/{quote(chat, safe='')}/messages",
                 query | {"offset": page * _PAGE_SIZE},
             )
-            before = len(seen)
-            seen |= {native_of(message.get("id")): message for message in response}
+            before = len(messages_by_id)
+            messages_by_id |= {native_of(message.get("id")): message for message in response}
             # A short page is not the last one: engines drop protocol messages after paging.
-            if len(seen) == before or _all_older(response, since):
+            if len(messages_by_id) == before or _all_older(response, since):
                 break
         found = [
-            each for each in seen.values() if _since(read_timestamp(each.get("timestamp")), since)
+            each
+            for each in messages_by_id.values()
+            if _since(read_timestamp(each.get("timestamp")), since)
         ]
         return sorted(found, key=lambda message: read_timestamp(message.get("timestamp")) or since)
 

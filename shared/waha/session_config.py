@@ -60,8 +60,8 @@ def config_with_webhook(present: Mapping[str, Any], target: WebhookTarget) -> di
     filled in only if the session has no other webhooks.
     """
     webhooks = _list(present.get("webhooks"))
-    ours = [webhook for webhook in webhooks if _is_ours(webhook, target)]
-    if len(ours) == 1 and _delivers(ours[0], target):
+    own_webhooks = [webhook for webhook in webhooks if _is_ours(webhook, target)]
+    if len(own_webhooks) == 1 and _delivers(own_webhooks[0], target):
         return None
     others = [webhook for webhook in webhooks if not _is_ours(webhook, target)]
     existing = {key: value for key, value in present.items() if value is not None}
@@ -69,7 +69,7 @@ def config_with_webhook(present: Mapping[str, Any], target: WebhookTarget) -> di
     return {
         **defaults,
         **existing,
-        "webhooks": [*others, _webhook(ours[0] if ours else {}, target)],
+        "webhooks": [*others, _webhook(own_webhooks[0] if own_webhooks else {}, target)],
     }
 
 

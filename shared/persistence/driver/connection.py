@@ -105,8 +105,8 @@ class AutoBeginConnection(asyncpg.Connection):  # type: ignore[misc]  # it has n
         await self._await_command(how, self.execute(how))
 
     def transaction(self, **options: Any) -> Any:
-        begun, self.owns_transaction = self.owns_transaction, False
-        return _OpenTransaction(self) if begun else super().transaction(**options)
+        is_open, self.owns_transaction = self.owns_transaction, False
+        return _OpenTransaction(self) if is_open else super().transaction(**options)
 
     async def _await_command(self, sql: str, command: Awaitable[T]) -> T:
         try:

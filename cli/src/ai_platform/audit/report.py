@@ -106,5 +106,5 @@ async def _audit(connection: asyncpg.Connection, tenant: str | None) -> Report:
     return Report(tenants=tenants, violations=found)
 
 
-def _counted(number: int, thing: str) -> str:
-    return f"{number} {thing}{'' if number == 1 else 's'}"
+def _counted(number: int, noun: str) -> str:
+    return f"{number} {noun}{'' if number == 1 else 's'}"

@@ -43,8 +43,8 @@ def describe_restore(restored: Restored, manifest: Manifest, data_dir: DataDir |
         "Orders placed after the backup are not in it: compare with the providers' dashboards.",
     ]
     if restored.keys.master_key:
-        kept = f"now in {data_dir.credentials}" if data_dir else "not stored in the database"
-        lines.append(f"The master key from {restored.keys.source} fits. It is {kept}.")
+        location = f"now in {data_dir.credentials}" if data_dir else "not stored in the database"
+        lines.append(f"The master key from {restored.keys.source} fits. It is {location}.")
     lines += [f"Warning: {warning}" for warning in restored.warnings]
     start = (
         f"run: ai-platform up --data-dir {shlex.quote(str(data_dir.path))}"

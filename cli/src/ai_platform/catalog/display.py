@@ -109,11 +109,14 @@ def _notes(report: ImportReport) -> list[tuple[str, str, str]]:
     return [note for note in notes if note[1]]
 
 
-def _not_read(what: str, parts: Sequence[NotRead]) -> list[tuple[str, str, str]]:
+def _not_read(label: str, parts: Sequence[NotRead]) -> list[tuple[str, str, str]]:
     names: dict[str, list[str]] = {}
     for part in parts:
         names.setdefault(part.reason, []).append(part.name)
-    return [(f"{what} not read ({why})", ", ".join(each), "yellow") for why, each in names.items()]
+    return [
+        (f"{label} not read ({reason})", ", ".join(each), "yellow")
+        for reason, each in names.items()
+    ]
 
 
 def _warning(warning: FileWarning) -> str:

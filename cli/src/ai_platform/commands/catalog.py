@@ -125,8 +125,8 @@ def export_file(
     async def work() -> None:
         async with _shop(data_dir, tenant, customers=customers) as (sheets, shop, database):
             with file.open("wb") as opened:
-                what = ExportKind.CUSTOMERS if customers else ExportKind.PRODUCTS
-                await SqlAuditLog(database).record_export(shop, what)
+                export_kind = ExportKind.CUSTOMERS if customers else ExportKind.PRODUCTS
+                await SqlAuditLog(database).record_export(shop, export_kind)
                 async for part in sheets.export_file(shop, SheetFormat(extension)):
                     opened.write(part)
 

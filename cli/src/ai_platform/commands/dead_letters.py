@@ -179,12 +179,12 @@ def _print_table(found: "Sequence[DeadLetter]") -> None:
     for name in ("id", "queue", "kind", "age", "why"):
         table.add_column(name, no_wrap=name != "why", justify="right" if name == "age" else "left")
     for letter in found:
-        why = f"[red]{escape(letter.code)}[/] [dim]{escape(letter.detail)}[/]"
+        reason = f"[red]{escape(letter.code)}[/] [dim]{escape(letter.detail)}[/]"
         table.add_row(
             str(letter.id),
             letter.queue.value,
             escape(letter.kind),
             ago(datetime.now(UTC) - letter.created_at),
-            why if letter.redriven_at is None else f"{why} [dim](put back)[/]",
+            reason if letter.redriven_at is None else f"{reason} [dim](put back)[/]",
         )
     screen().print(table)

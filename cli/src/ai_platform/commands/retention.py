@@ -27,8 +27,8 @@ def retention(days: DaysOption = None, data_dir: DataDirOption = None) -> None:
     rows = run(_count(days, data_dir))
     typer.echo(f"{'SETTING':27} {'PERIOD':11} WOULD BE REMOVED")
     for kind, period, count in rows:
-        kept = "forever" if period is None else f"{period} day{'' if period == 1 else 's'}"
-        typer.echo(f"{f'RETENTION_{kind.upper()}_DAYS':27} {kept:11} {count:,}")
+        duration = "forever" if period is None else f"{period} day{'' if period == 1 else 's'}"
+        typer.echo(f"{f'RETENTION_{kind.upper()}_DAYS':27} {duration:11} {count:,}")
 
 
 async def _count(days: int | None, data_dir: Path | None) -> list[tuple[str, int | None, int]]:

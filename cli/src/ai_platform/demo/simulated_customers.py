@@ -90,32 +90,32 @@ class ShopperSimulation:
             text = _next_message(who, answer, words)
         who.mood = ShopperState.LEFT
 
-    async def _ask(self, who: Shopper, text: str) -> str | None:
+    async def _ask(self, shopper: Shopper, text: str) -> str | None:
         """Pause, send a message and return the whole reply, or ``None`` if there was none."""
         await asyncio.sleep(self.chance.uniform(2, 9) / self.speed)
-        who.said.append(text)
-        began = monotonic()
-        message = await who.phone.say(text)
-        while monotonic() - began < _REPLY_TIMEOUT_SECONDS:
+        shopper.said.append(text)
+        started = monotonic()
+        message = await shopper.phone.say(text)
+        while monotonic() - started < _REPLY_TIMEOUT_SECONDS:
             await asyncio.sleep(self.look)
-            reply = await who.phone.reply(message)
+            reply = await shopper.phone.reply(message)
             if reply.complete:
-                who.waits.append(monotonic() - began)
-                who.heard = next((b.text for b in reversed(reply.bubbles)), who.heard)
+                shopper.waits.append(monotonic() - started)
+                shopper.heard = next((b.text for b in reversed(reply.bubbles)), shopper.heard)
                 return "\n".join(part.text for part in reply.bubbles) or None
         return None
 
 
-def _next_message(who: Shopper, answer: str, words: "ShopperPhrases") -> str | None:
+def _next_message(shopper: Shopper, answer: str, words: "ShopperPhrases") -> str | None:
     """Choose the next message by the emoji in the shop's reply; ``None`` if none is left."""
     for sign, mood, text in (
         ("✅", ShopperState.ORDERED, words.pay),
         ("🧾", ShopperState.READING, words.yes),
         ("🛒", ShopperState.FILLING, words.fetch),
-        ("", who.mood, words.buy.format(wants=who.wants)),
+        ("", shopper.mood, words.buy.format(wants=shopper.wants)),
     ):
-        if sign in answer and text not in who.said:
-            who.mood = mood
+        if sign in answer and text not in shopper.said:
+            shopper.mood = mood
             return text
     return None
 

@@ -29,7 +29,7 @@ async def simulate(
     Raises:
         CommandFailed: the demo shop is not reachable.
     """
-    chance, began = random.Random(), monotonic()
+    rng, started = random.Random(), monotonic()
     async with (
         SimulatorClient(base_url, key) as client,
         httpx2.AsyncClient(base_url=base_url, timeout=30, trust_env=False) as http,
@@ -39,15 +39,15 @@ async def simulate(
         people = [
             Shopper(
                 phone=await client.join(shop),
-                wants=random_request(products, chance),
-                is_english=chance.random() < 0.2,
+                wants=random_request(products, rng),
+                is_english=rng.random() < 0.2,
             )
             for _ in range(customers)
         ]
-        simulation = ShopperSimulation(pay=partial(_pay, http), speed=speed, chance=chance)
+        simulation = ShopperSimulation(pay=partial(_pay, http), speed=speed, chance=rng)
 
         async def come(shopper: Shopper, position: int) -> None:
-            await asyncio.sleep(position * chance.uniform(1, 5) / speed)
+            await asyncio.sleep(position * rng.uniform(1, 5) / speed)
             await simulation.visit(shopper)
 
         before = await _orders(http, shop.slug, key)
@@ -56,14 +56,14 @@ async def simulate(
         )
         with Live(console=console, refresh_per_second=_FRAMES) as live:
             while not visits.done():
-                live.update(view(shop.name, people, seconds=monotonic() - began))
+                live.update(view(shop.name, people, seconds=monotonic() - started))
                 await asyncio.wait([visits], timeout=1 / _FRAMES)
-            live.update(view(shop.name, people, seconds=monotonic() - began))
+            live.update(view(shop.name, people, seconds=monotonic() - started))
         await visits
         await asyncio.sleep(_SETTLE_SECONDS)
         placed = await _orders(http, shop.slug, key)
     new = [order for number, order in placed.items() if number not in before]
-    console.print(summary(people, new, seconds=monotonic() - began))
+    console.print(summary(people, new, seconds=monotonic() - started))
 
 
 async def _pay(http: httpx2.AsyncClient, link: str) -> bool:

@@ -56,7 +56,7 @@ class Supervisor:
         self._valkey: EmbeddedValkey | None = None
         self._backups: AutomaticBackups | None = None
         self._runtime_dir = runtime_dir(options.data_dir.path)
-        self._began = time.monotonic()
+        self._started_at = time.monotonic()
 
     async def run(self) -> None:
         """Run until a signal asks to stop.
@@ -232,7 +232,7 @@ class Supervisor:
                 follows_stored_key=stored.uses_stored_master_key(),
             )
         )
-        took = timedelta(seconds=time.monotonic() - self._began)
+        took = timedelta(seconds=time.monotonic() - self._started_at)
         self._screen.ready(
             self._options,
             took=took,

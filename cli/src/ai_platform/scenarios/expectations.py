@@ -122,6 +122,6 @@ def _customer(expected: ExpectedCustomer, row: Mapping[str, Any]) -> Iterator[st
         yield f"the customer's address lacks {part!r}: {row.get('address')!r}"
 
 
-def _unequal(what: str, expected: object, found: object) -> Iterator[str]:
+def _unequal(label: str, expected: object, found: object) -> Iterator[str]:
     if expected != found:
-        yield f"{what}: {expected} expected, found {found}"
+        yield f"{label}: {expected} expected, found {found}"

@@ -136,13 +136,13 @@ class ScenarioPlayer:
                 await self._environment.settle()
             await self._read(customer)
 
-    async def _pays(self, how: Pays) -> None:
+    async def _pays(self, step: Pays) -> None:
         """Act on the newest payment link and deliver the provider's notifications."""
         links = [code for text in self.played.answers for code in _PAYMENT_LINK.findall(text)]
         if not links:
             self._note(["there is no payment link"])
             return
-        action, share = _PAYS[how]
+        action, share = _PAYS[step]
         page = self._environment.payments
         payment = await page.payments.of_code(links[-1])
         amount = payment.amount.amount * share // 2 if share else None

@@ -86,6 +86,6 @@ class Report:
         for problem in (*forbidden_problems, *result.problems):
             self.console.print(f"       [red]{escape(problem)}[/]")
         for line in result.lines:
-            who = "[cyan]shop[/]" if line.who == "shop" else escape(line.who.split()[0])
+            speaker = "[cyan]shop[/]" if line.who == "shop" else escape(line.who.split()[0])
             text = escape(line.text).replace("\n", "\n         ")
-            self.console.print(f"       {who}: {text}")
+            self.console.print(f"       {speaker}: {text}")

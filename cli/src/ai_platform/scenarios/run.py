@@ -66,7 +66,7 @@ async def run_scenario(
     Raises:
         CommandFailed: its shop cannot be created.
     """
-    began = time.monotonic()
+    started = time.monotonic()
     scenario = filed.scenario
     spec = shop_of(scenario.shop, filed.file.parent)
     shop = await ShopBuilder(stage, config, model).open(spec, slug)
@@ -80,7 +80,7 @@ async def run_scenario(
         problems=(*played.problems, *unsaid, *differences(scenario.ends, found)),
         forbidden=present((*scenario.never, *FORBIDDEN_TEXTS), answers),
         lines=played.lines,
-        seconds=time.monotonic() - began,
+        seconds=time.monotonic() - started,
         usage=await Usage.read(stage.owner, shop.tenant_id),
     )
 

@@ -96,10 +96,10 @@ class Staff:
     async def _order(self) -> OrderId:
         return OrderId(await self._find("order", _NEWEST_ORDER, self._address))
 
-    async def _find(self, what: str, query: str, key: str) -> UUID:
+    async def _find(self, label: str, query: str, key: str) -> UUID:
         found = await self._environment.owner.fetchval(query, self._tenant_id, key)
         if found is None:
-            raise StaffActionFailed(f"there is no {what} yet")
+            raise StaffActionFailed(f"there is no {label} yet")
         return UUID(str(found))
 
     async def _variant(self, sku: str) -> tuple[ProductId, VariantId]:

@@ -38,7 +38,9 @@ class Listener:
         self.tenant, self.caller = tenant, a_caller(tenant, *scopes)
 
     def listen(self, seen: StreamCursor | None = None) -> AsyncIterator[Any]:
-        return self.live.news(self.tenant, self.caller, seen=seen, lasting=timedelta(minutes=1))
+        return self.live.stream_events(
+            self.tenant, self.caller, seen=seen, lasting=timedelta(minutes=1)
+        )
 
 
 async def opened(database: Database, tenant: TenantId) -> None:

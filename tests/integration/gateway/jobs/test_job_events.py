@@ -77,7 +77,7 @@ async def watching(
     watch: JobWatcher, shop: Shop, job: JobStatusDTO, *, seen: str | None = None
 ) -> AsyncIterator[AsyncIterator[JobUpdate]]:
     """The news of a job; they are closed however the block is left, as a disconnect does it."""
-    news = watch.news(shop.id, job, seen=seen, lasting=LONG)
+    news = watch.stream_updates(shop.id, job, seen=seen, lasting=LONG)
     async with asyncio.timeout(30):
         try:
             yield news
@@ -214,7 +214,7 @@ async def test_what_is_not_taken_in_time_is_known_to_be_missing() -> None:
 async def test_a_watch_ends_itself_and_with_the_process(
     container: Container, shop: Shop, job: JobStatusDTO
 ) -> None:
-    short = container.job_watch.news(shop.id, job, seen=None, lasting=timedelta(0))
+    short = container.job_watch.stream_updates(shop.id, job, seen=None, lasting=timedelta(0))
     assert [type(each) async for each in short] == [StatusUpdate]
 
     stopping = asyncio.Event()
@@ -268,7 +268,7 @@ async def test_who_has_listened_from_the_beginning_needs_no_look(
     watch = JobWatcher(looks, cache, container.stopping, poll=LONG)
     job_id = JobId.new()
     dto = JobDTO(prompt="Halo", metadata={"a": 1}, job_id=job_id)
-    async with watch.hearing(shop.id, job_id) as heard:
+    async with watch.subscribe(shop.id, job_id) as heard:
         job = await container.job_submissions.submit(shop.id, dto)
         assert job.job_id == job_id
         await move(gateway_db, str(job_id), "PROCESSING", "RETRYING", "QUEUED", "PROCESSING")

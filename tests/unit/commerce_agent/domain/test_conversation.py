@@ -39,7 +39,7 @@ def test_hearing_counts_and_remembers_when_the_wait_began() -> None:
 
 def test_an_older_message_does_not_move_the_conversation_down() -> None:
     conversation = a_conversation(last_message_at=LATER)
-    conversation.see(NOW)
+    conversation.record_activity(NOW)
     assert conversation.last_message_at == LATER
 
 

@@ -144,10 +144,10 @@ def test_a_name_is_learned_once_and_never_overwritten() -> None:
     nameless = Customer.from_first_message(tenant_id=TENANT, addresses=("628123@c.us",), at=AT)
     nameless.pull_events()
 
-    nameless.introduce("\x07", at=AT)
+    nameless.set_push_name("\x07", at=AT)
     assert nameless.name is None
-    nameless.introduce(" Siti \n Aminah ", at=AT)
-    nameless.introduce("Bukan Siti", at=AT)
+    nameless.set_push_name(" Siti \n Aminah ", at=AT)
+    nameless.set_push_name("Bukan Siti", at=AT)
 
     assert nameless.name == "Siti Aminah"
     assert nameless.pull_events() == [

@@ -194,12 +194,12 @@ def test_money_is_asked_about_for_half_a_year_and_at_least_once_a_week() -> None
 
 
 def test_who_does_not_answer_about_an_old_payment_is_asked_rarely() -> None:
-    assert a_payment().patience(NOW + 9 * HOUR) == timedelta(minutes=1)
+    assert a_payment().check_interval(NOW + 9 * HOUR) == timedelta(minutes=1)
     paid = a_payment(paid=ASKED)
-    assert paid.patience(NOW) == timedelta(minutes=1)
-    assert paid.patience(NOW + 100 * HOUR) == 10 * HOUR
+    assert paid.check_interval(NOW) == timedelta(minutes=1)
+    assert paid.check_interval(NOW + 100 * HOUR) == 10 * HOUR
     paid.ask_refund(1, actor="Rina", reason="")
-    assert paid.patience(NOW + 100 * HOUR) == timedelta(minutes=1)
+    assert paid.check_interval(NOW + 100 * HOUR) == timedelta(minutes=1)
 
 
 def test_a_page_that_was_never_made_is_not_asked_about() -> None:

@@ -141,7 +141,7 @@ def test_each_change_is_told_once() -> None:
     product.rename("Kopi  Susu Aren", at=AT)
     product.describe(category="Kopi", description="Enak", at=AT)
     product.describe(category="Kopi", description=None, at=AT)
-    product.show(["demo/a.png"], at=AT)
+    product.set_images(["demo/a.png"], at=AT)
 
     assert (product.name, product.category, product.description, product.images) == (
         "Kopi Susu Aren",

@@ -108,7 +108,7 @@ def test_each_field_that_changes_is_told_with_what_it_was() -> None:
     ticket.edit(actor="Budi", at=AT, subject="Paket rusak", description="Kotak penyok")
     ticket.assign(ani, actor="Budi", at=AT)
     ticket.assign(ani, actor="Budi", at=AT)
-    ticket.check([ChecklistItem("Foto"), ChecklistItem("Ganti", True)], actor="Budi", at=AT)
+    ticket.set_checklist([ChecklistItem("Foto"), ChecklistItem("Ganti", True)], actor="Budi", at=AT)
 
     told = ticket.pull_events()
     assert [(e.field, e.before, e.after) for e in told if isinstance(e, TicketEdited)] == [
@@ -127,14 +127,16 @@ def test_a_closed_ticket_stays_as_it_is() -> None:
     with pytest.raises(TicketClosed):
         ticket.comment("halo?", public=False, author="Budi", sla=SLA, at=AT)
     with pytest.raises(TicketClosed):
-        ticket.press(TicketPriority.LOW, actor="Budi", sla=SLA, at=AT)
+        ticket.set_priority(TicketPriority.LOW, actor="Budi", sla=SLA, at=AT)
 
     assert vars(ticket) == before
 
 
 def test_a_checklist_has_an_end() -> None:
     with pytest.raises(BadText):
-        a_ticket().check([ChecklistItem("x")] * (MAX_CHECKLIST_ITEMS + 1), actor="Ani", at=AT)
+        a_ticket().set_checklist(
+            [ChecklistItem("x")] * (MAX_CHECKLIST_ITEMS + 1), actor="Ani", at=AT
+        )
 
 
 def test_time_warns_and_breaches_each_promise_once() -> None:
@@ -183,12 +185,12 @@ def test_another_priority_promises_other_times() -> None:
     ticket = a_ticket(priority=TicketPriority.NONE)
     assert (ticket.first_reply, ticket.next_at) == (None, None)
 
-    ticket.press(TicketPriority.HIGH, actor="Ani", sla=SLA, at=AT + HOUR)
+    ticket.set_priority(TicketPriority.HIGH, actor="Ani", sla=SLA, at=AT + HOUR)
     assert ticket.resolution is not None
     assert ticket.resolution.due_at == AT + 9 * HOUR
-    ticket.press(TicketPriority.URGENT, actor="Ani", sla=SLA, at=AT + 2 * HOUR)
+    ticket.set_priority(TicketPriority.URGENT, actor="Ani", sla=SLA, at=AT + 2 * HOUR)
     assert ticket.resolution.due_at == AT + 5 * HOUR
-    ticket.press(TicketPriority.NONE, actor="Ani", sla=SLA, at=AT + 2 * HOUR)
+    ticket.set_priority(TicketPriority.NONE, actor="Ani", sla=SLA, at=AT + 2 * HOUR)
     assert (ticket.resolution, ticket.next_at) == (None, None)
 
 

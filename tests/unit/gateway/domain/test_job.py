@@ -240,7 +240,7 @@ def test_what_has_ended_can_be_done_again_as_a_new_job(ended: JobStatus) -> None
             job.fail("x", "X.", at=NOW)
         else:
             job.complete("Baik.", at=NOW)
-    again = job.again(at=LATER)
+    again = job.copy_for_retry(at=LATER)
 
     assert again.id > job.id
     assert {name: getattr(again, name) for name in given} == given
@@ -256,7 +256,7 @@ def test_what_has_ended_can_be_done_again_as_a_new_job(ended: JobStatus) -> None
 @pytest.mark.parametrize("going", [S.QUEUED, S.PROCESSING, S.RETRYING])
 def test_what_goes_on_is_not_done_again(going: JobStatus) -> None:
     with pytest.raises(JobNotFinished):
-        in_status(going).again(at=LATER)
+        in_status(going).copy_for_retry(at=LATER)
 
 
 @pytest.mark.parametrize("text", ["", " \n\t", "x" * 100_001, "a\0b", "half \ud83d"])

@@ -41,7 +41,7 @@ async def test_the_picture_says_how_every_breaker_stands(
     cache = MemoryCache()
     await broken(circuits, "openai:gpt:ab")
     circuits.get_or_create("anthropic:claude:cd")
-    await BreakerStatusPublisher(cache, circuits, "llm-worker").show()
+    await BreakerStatusPublisher(cache, circuits, "llm-worker").publish()
 
     (worker,) = await read_snapshots(cache)
     assert worker.worker.startswith("llm-worker@")
@@ -57,7 +57,7 @@ async def test_the_picture_says_how_every_breaker_stands(
 async def test_a_worker_that_is_gone_fades(circuits: CircuitBreakerRegistry) -> None:
     time = FakeTime()
     cache = MemoryCache(now=time.monotonic)
-    await BreakerStatusPublisher(cache, circuits, "llm-worker").show()
+    await BreakerStatusPublisher(cache, circuits, "llm-worker").publish()
     assert len(await read_snapshots(cache)) == 1
     await time.sleep(SNAPSHOT_TTL.total_seconds() + 1)
     assert await read_snapshots(cache) == []

@@ -208,7 +208,7 @@ class Chats:
 
     def _send(self, kind: str, text: str, turn_id: UUID | None = None) -> UUID:
         chat, reply_id = self._chat, new_id()
-        chat.see(self._at)
+        chat.record_activity(self._at)
         self._add(
             sends,
             channel_id=chat.channel_id,
@@ -227,9 +227,9 @@ class Chats:
         )
         return reply_id
 
-    def _settle(self, how: str, reply_id: UUID | None) -> None:
+    def _settle(self, answered_how: str, reply_id: UUID | None) -> None:
         if self._message["answered_how"] is None:
-            self._message.update(answered_how=how, answered_by=reply_id)
+            self._message.update(answered_how=answered_how, answered_by=reply_id)
         self._chat.settle(oldest_waiting=None)
         self._chat.unread = 0
 
@@ -282,8 +282,8 @@ class Chats:
         if self._now - self._at > timedelta(days=2):
             chat.move(ConversationStatus.RESOLVED, actor=STAFF, at=self._at + timedelta(hours=1))
 
-    def _wait(self, shortest: int, longest: int) -> datetime:
-        self._at += timedelta(seconds=self._rng.randint(shortest, longest))
+    def _wait(self, min_seconds: int, max_seconds: int) -> datetime:
+        self._at += timedelta(seconds=self._rng.randint(min_seconds, max_seconds))
         return self._at
 
     def _add(self, table: Table, **values: Any) -> dict[str, Any]:

@@ -94,8 +94,8 @@ class Sales:
             {_UNPAID_SKU: 1} if visit.outcome is _S.CONFIRMED else basket
         ).items():
             order.add(*by_sku[sku], quantity, most=quantity, at=at)
-        home = Delivery(method=DeliveryMethod.SHIPPING, address=visit.customer.address or "")
-        order.set_delivery(home if rng.random() < 0.75 else PICK_UP)
+        shipped = Delivery(method=DeliveryMethod.SHIPPING, address=visit.customer.address or "")
+        order.set_delivery(shipped if rng.random() < 0.75 else PICK_UP)
         order.show(self._tenant.selling.shipping, at=at)
         return order
 

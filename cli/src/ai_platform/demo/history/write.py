@@ -153,7 +153,7 @@ async def _add_tickets(
         )
         ticket = await open_ticket(uow, draft, opened_by=STAFF)
         at, sla = opened + timedelta(minutes=5), tenant.sla
-        ticket.answer(actor=STAFF, sla=sla, at=at)
+        ticket.record_first_reply(actor=STAFF, sla=sla, at=at)
         comment = ticket.comment(fields["comment"], public=False, author=STAFF, sla=sla, at=at)
         comments.append((ticket, comment))
         ticket.move(status, actor=STAFF, sla=sla, at=at)

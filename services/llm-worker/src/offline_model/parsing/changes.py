@@ -319,11 +319,11 @@ def _without(item: Item) -> Change:
 def _parse_decrease(before: str, after: str) -> list[Change]:
     if "harga" in f"{before} {after}":
         return []
-    things = [*items_in(before), *items_in(after)]
-    if not things:
+    named_items = [*items_in(before), *items_in(after)]
+    if not named_items:
         return []  # "kurangin dong" is about the price
-    named = next((item for item in things if not item.is_bare_number), Item())
-    count = next((item.quantity for item in reversed(things) if item.quantity), 1)
+    named = next((item for item in named_items if not item.is_bare_number), Item())
+    count = next((item.quantity for item in reversed(named_items) if item.quantity), 1)
     return [Change(Kind.LESS, replace(named, quantity=count))]
 
 
@@ -347,9 +347,9 @@ def _parse_additions(
     asks = _ASKS.search(text) is not None
     wants = _WANTS.search(text) is not None
     is_only = _ONLY.search(text) is not None
-    mores = set(_MORE.findall(text)) - ({"sekalian"} if is_only else set())  # "2 aja sekalian"
-    is_exact = is_only and not mores
-    is_more = not is_exact and (bool(mores) or _AND.search(text) is not None)
+    more_words = set(_MORE.findall(text)) - ({"sekalian"} if is_only else set())  # "2 aja sekalian"
+    is_exact = is_only and not more_words
+    is_more = not is_exact and (bool(more_words) or _AND.search(text) is not None)
     if _CONDITIONAL_PURCHASE.search(text) or _is_story(text) or _OWNS.search(text):
         return  # "kalau ambil 3 bisa kurang" bargains
     if _TOTAL.search(text) and any(item.quantity for item in items):
@@ -376,6 +376,6 @@ def _parse_additions(
                 or item.is_rest,
                 is_instead=_ONLY.search(text) is not None and not (is_more or item.is_rest),
                 selects_variant=_WHICH.search(text) is not None,
-                is_explicit=wants or item.quantity is not None or bool(mores),
+                is_explicit=wants or item.quantity is not None or bool(more_words),
                 is_plain=_is_plain(text, item),
             )

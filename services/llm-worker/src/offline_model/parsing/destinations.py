@@ -181,10 +181,10 @@ def destination(message: str) -> tuple[Destination | None, str]:
         return Destination("shipping", is_known=True, was_given=was_given), rest
     if is_address(place) and not _asks(message, match, pattern):
         return Destination("shipping", _tidy(place)), rest
-    way, rest = _extract_method(message)
-    if way is not None and way.method == "shipping" and pattern is _TO:
-        way = replace(way, area=_tidy(place))
-    return way, rest
+    method, rest = _extract_method(message)
+    if method is not None and method.method == "shipping" and pattern is _TO:
+        method = replace(method, area=_tidy(place))
+    return method, rest
 
 
 def _name_before(before: str) -> str:
@@ -217,11 +217,11 @@ def _extract_method(message: str) -> tuple[Destination | None, str]:
     left: list[str] = []
     for sentence, mark in sentences(message):
         text = plain(sentence)
-        things = read_items(text.split())
-        is_counted = any(item.quantity for item in things)
-        way = _method_of(text, is_counted=is_counted, is_question=asks(text, mark))
-        found = way or found
-        if way is None or is_counted:
+        items = read_items(text.split())
+        is_counted = any(item.quantity for item in items)
+        found_method = _method_of(text, is_counted=is_counted, is_question=asks(text, mark))
+        found = found_method or found
+        if found_method is None or is_counted:
             left.append(sentence + mark)
     return found, "".join(left) if found is not None else message
 

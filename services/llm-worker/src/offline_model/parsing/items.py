@@ -137,8 +137,10 @@ def shared_quantity(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
             [*read] = quantities.tokenise(words[place : place + 1]) if place >= 0 else []
             if read and isinstance(read[0], quantities.Count):
                 counter = at + 2 if place == at + 1 and words[at + 2 : at + 3] else -1
-                gone = {at, place} | ({counter} if words[counter] in lexicon.COUNTERS else set())
-                remaining = [each for here, each in enumerate(words) if here not in gone]
+                consumed = {at, place} | (
+                    {counter} if words[counter] in lexicon.COUNTERS else set()
+                )
+                remaining = [each for index, each in enumerate(words) if index not in consumed]
                 return read[0].number, remaining
     return None, words
 

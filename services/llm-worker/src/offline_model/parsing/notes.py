@@ -35,7 +35,7 @@ _PASSIVE: Final = (
     r"|keluar|total|catat|balas|bales|jawab|dobel|ngin\b|skon|msum|kit|gital|nding|spenser))\w{4,}"
 )
 """A passive verb that is not about the basket: "dipisah", "dihangatkan"."""
-_WISH: Final = re.compile(
+_NOTE_REQUEST: Final = re.compile(
     r"\b(?P<note>(?:\w+ ?nya\s+)?(?:tanpa|without|not too|do(?:n'?t| not) (?:put|ring|use)"
     rf"|(?:jangan|jgn)\s+(?:pakai|pake|pk|terlalu|kasih|banyak|sampai|sampe|{_PASSIVE}"
     r"|(?!batal|tambah|masuk|hapus|kirim|jadi)\w{3,}kan|tulis|bilang|taruh|ketuk|pencet)"
@@ -89,11 +89,11 @@ _SOME: Final = re.compile(
 def read_notes(message: str) -> tuple[list[str], str]:
     """Return the wishes and names in a message, and the message without them."""
     notes = []
-    for pattern in (_NOTE, _WISH, _PERSON):
+    for pattern in (_NOTE, _NOTE_REQUEST, _PERSON):
         while match := pattern.search(message):
             if _ASKS.search(match["note"] + message[match.end() :][:4]):
                 break
-            if pattern is _WISH and _SEEKS.search(message[: match.start()]):
+            if pattern is _NOTE_REQUEST and _SEEKS.search(message[: match.start()]):
                 break
             before, note = message[: match.start("note")], match["note"]
             if (some := _SOME.search(before)) is not None:

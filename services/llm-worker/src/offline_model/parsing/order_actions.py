@@ -205,7 +205,7 @@ def read_actions(text: str) -> list[OrderAction]:
 
 def _names_no_item(text: str, match: re.Match[str]) -> bool:
     """Check that no item is named outside the match: "cancel the latte" is a basket change."""
-    beside = f"{text[: match.start()]} {text[match.end() :]}"
+    remainder = f"{text[: match.start()]} {text[match.end() :]}"
     return not any(
-        item.is_named or item.sizes or item.quantity for item in read_items(beside.split())
+        item.is_named or item.sizes or item.quantity for item in read_items(remainder.split())
     )

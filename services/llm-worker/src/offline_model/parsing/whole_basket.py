@@ -72,11 +72,11 @@ def read_keep_only(text: str) -> list[Change]:
         named = items_in(f"{text[: back.start()]} {text[back.end() :]}")
         return [Change(Kind.RESTORE, item) for item in named or [Item()]]
     if _ALONE.search(text) is not None and _ONLY.search(text) is not None:
-        kept = items_in(_ALONE.sub(" ", text))
+        items_to_keep = items_in(_ALONE.sub(" ", text))
     elif _ALL_ELSE.search(text) is not None:
-        kept = items_in(_ALL_ELSE.sub(" ", text))
+        items_to_keep = items_in(_ALL_ELSE.sub(" ", text))
     elif _EVERYTHING.fullmatch(text) is not None:
-        kept = []
+        items_to_keep = []
     else:
         return []
-    return [*(Change(Kind.KEEP, item) for item in kept), Change(Kind.CLEAR, Item())]
+    return [*(Change(Kind.KEEP, item) for item in items_to_keep), Change(Kind.CLEAR, Item())]

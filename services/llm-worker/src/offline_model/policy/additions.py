@@ -46,8 +46,8 @@ class Replacements:
         ) and not (self._basket.targets or old.words or old.sizes)
         if line is None or is_instead_of_gone:
             for name in self._questions.asked.sold_out:
-                if (gone := self._basket.line(item_named(name))) is not None:
-                    self._basket.put(gone, 0)
+                if (replaced_line := self._basket.line(item_named(name))) is not None:
+                    self._basket.put(replaced_line, 0)
             self._selector.take(by, self._resolver.of(by))  # instead of what was sold out
             return
         product = self._catalogue.product(line.name)
@@ -124,8 +124,8 @@ class Additions:
             self._selector.take_several(item)
             return
         if item == change.item and (narrowed := self._questions.narrowed(item)) is not None:
-            which, kinds = narrowed
-            self._selector.take(replace(item, quantity=item.quantity or which.quantity), kinds)
+            choice, kinds = narrowed
+            self._selector.take(replace(item, quantity=item.quantity or choice.quantity), kinds)
             return
         if item == change.item and (refined := self._questions.refined(item)) is not None:
             self._selector.take(*refined)

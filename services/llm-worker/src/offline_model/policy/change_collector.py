@@ -186,7 +186,7 @@ class ChangeCollector:
         asked = self._asked
         if not choice:
             return False
-        if any(chosen_option(which, item) for which in asked.which for item in choice):
+        if any(chosen_option(question, item) for question in asked.which for item in choice):
             return True
         past = self._dialogue.past
         if self._resolver.was_shown and self._are_variants_of_shown(choice):
@@ -212,10 +212,10 @@ class ChangeCollector:
         """Yield what a yes accepts: the only option or the remaining stock. "Any" is the first."""
         is_any = any(_ANY.search(each) and not is_question(each) for each in self._dialogue.texts)
         places = [incoming.purchase.destination for incoming in self._dialogue.incoming]
-        for which in self._asked.which:
-            is_only = len(which.options) == 1
-            if (is_any and not which.are_products) or (is_only and self.agrees):
-                yield Change(Kind.ADD, self._questions.answer(which, which.options[0], Item()))
+        for choice in self._asked.which:
+            is_only = len(choice.options) == 1
+            if (is_any and not choice.are_products) or (is_only and self.agrees):
+                yield Change(Kind.ADD, self._questions.answer(choice, choice.options[0], Item()))
         takes = any(place is not None and place.is_guess for place in places)
         if self.agrees or takes:  # "ya udah, ambil semua"
             for name, left in (self._asked.low_stock or {}).items():

@@ -60,8 +60,8 @@ def wants_person(dialogue: Dialogue) -> str | None:
             return "request"
         if _SAFETY.search(text) and not parsed.purchase.changes:
             return "safety"
-        relents = read(text).text.startswith("ya sudah")  # "oh well" does not accept the offer
-        if parsed.has(Intent.YES) and dialogue.offered_person and not relents:
+        is_resigned = read(text).text.startswith("ya sudah")  # "oh well" does not accept the offer
+        if parsed.has(Intent.YES) and dialogue.offered_person and not is_resigned:
             return "request"
     return None
 
@@ -283,5 +283,5 @@ def nth(dialogue: Dialogue, ordinal: int) -> str | None:
 def hand_over(dialogue: Dialogue, reason: str) -> Call:
     excerpt = " / ".join((*dialogue.earlier_texts[-2:], *dialogue.texts))
     excerpt = re.sub(r"\s+", " ", excerpt).strip()[-300:]
-    why = _REASONS[reason][dialogue.language != "id"]
-    return Call(HAND_OVER, {"reason": why, "summary": f"{why}: {excerpt}"})
+    reason_text = _REASONS[reason][dialogue.language != "id"]
+    return Call(HAND_OVER, {"reason": reason_text, "summary": f"{reason_text}: {excerpt}"})

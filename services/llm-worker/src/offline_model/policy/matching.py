@@ -155,9 +155,9 @@ class _Score:
             word for word in own if word.isalpha() and not naming.contains_word(item.words, word)
         ]
         if in_name:
-            slips = {word for word in left if any(naming.is_typo(each, word) for each in beside)}
-            in_name += len(slips)
-            left = [word for word in left if word not in slips]
+            typos = {word for word in left if any(naming.is_typo(each, word) for each in beside)}
+            in_name += len(typos)
+            left = [word for word in left if word not in typos]
         if in_name:  # a size alone names nothing
             names = (own, *kinds)
             in_name += sum(
@@ -191,12 +191,12 @@ def _best(item: Item, scored: Sequence[_Score], *, is_near: bool) -> list[naming
         fullest = [score.product for score in scored if score.matched + score.described == known]
         if known > _MAX_WEAK_MATCH and len(fullest) == 1:
             return fullest  # "dry food for an adult dog", where another is called "Adult"
-    most = max((score.matched for score in scored), default=0)
-    if most == 0:  # only descriptions match, so accept only a clear winner
-        most = max((score.described for score in scored), default=0)
-        by_description = [score.product for score in scored if score.described == most > 1]
+    max_matched = max((score.matched for score in scored), default=0)
+    if max_matched == 0:  # only descriptions match, so accept only a clear winner
+        max_matched = max((score.described for score in scored), default=0)
+        by_description = [score.product for score in scored if score.described == max_matched > 1]
         return by_description if len(by_description) == 1 else []
-    best = [score for score in scored if score.matched == most]
+    best = [score for score in scored if score.matched == max_matched]
     closest = max((score.beside, score.described) for score in best)
     best = [score for score in best if (score.beside, score.described) == closest]
     exact = [score for score in best if score.unused == 0]

@@ -105,12 +105,12 @@ class Options:
                 return named[0]
         return None
 
-    def _count(self, requests: Sequence[_OptionRequest], most: int) -> int:
+    def _count(self, requests: Sequence[_OptionRequest], maximum: int) -> int:
         """Return how many units the requests are for: "yang satu less sugar"."""
         match self._words[max(requests[0].at - 2, 0) : requests[0].at]:
             case ["yang" | "yg" | "," | "but", number] if number.isdecimal() and int(number):
-                return min(int(number), most)
-        return most
+                return min(int(number), maximum)
+        return maximum
 
     def _product(self, code: str) -> Product | None:
         shown = (each for result in self._tools.results for each in products_of(result))

@@ -116,11 +116,11 @@ class PlannedBasket:
 
     def keep_kind(self, item: Item) -> bool:
         """Keep one variant and remove its siblings: "yang besar aja". Return true if any were."""
-        kept = self.kind_line(item) if item.quantity is None else None
-        product = self._catalogue.product(kept.name) if kept is not None else None
-        if kept is None or product is None:
+        kept_line = self.kind_line(item) if item.quantity is None else None
+        product = self._catalogue.product(kept_line.name) if kept_line is not None else None
+        if kept_line is None or product is None:
             return False
-        codes = {each.get("code") for each in variants_of(product)} - {kept.code}
+        codes = {each.get("code") for each in variants_of(product)} - {kept_line.code}
         others = [line for line in self.before.lines if line.code in codes]
         for line in others:
             self.put(line, 0)

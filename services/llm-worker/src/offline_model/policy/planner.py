@@ -85,8 +85,10 @@ class Planner:
                 self._additions.apply(change)
             case Kind.REPLACE:
                 self._replacements.apply(change)
-            case Kind.KEEP | Kind.RESTORE if (kept := self._basket.line(item)) is not None:
-                self._basket.put(kept, item.quantity or self._basket.quantity_of(kept.code))
+            case Kind.KEEP | Kind.RESTORE if (kept_line := self._basket.line(item)) is not None:
+                self._basket.put(
+                    kept_line, item.quantity or self._basket.quantity_of(kept_line.code)
+                )
             case Kind.KEEP:
                 self._replacements.apply(Change(Kind.REPLACE, Item(), by=item))
             case Kind.RESTORE:
@@ -104,8 +106,8 @@ class Planner:
             self._set_new(change)
             return
         if line is None:
-            if (which := self._questions.about(item)) is not None:
-                self._questions.answered.add(which)
+            if (choice := self._questions.about(item)) is not None:
+                self._questions.answered.add(choice)
             elif item.is_named and self._basket.before.lines:
                 self._plan.absent.append(item)
             return
@@ -144,9 +146,9 @@ class Planner:
         if product is not None and (other := self._basket.refined_item(item)) is not None:
             self._replacements.apply(Change(Kind.REPLACE, Item(), by=other))  # "yang 32 aja 2"
             return
-        if item.words and (which := self._questions.about(item)) is not None:
-            self._questions.answered.add(which)  # the quantity is known now, the variant is not
-            item = replace(item_named(which.subject), quantity=item.quantity)
+        if item.words and (choice := self._questions.about(item)) is not None:
+            self._questions.answered.add(choice)  # the quantity is known now, the variant is not
+            item = replace(item_named(choice.subject), quantity=item.quantity)
         elif not item.words and self._questions.asked.low_stock:
             item = replace(
                 item_named(next(iter(self._questions.asked.low_stock))), quantity=item.quantity

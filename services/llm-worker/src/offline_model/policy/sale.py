@@ -37,7 +37,9 @@ from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.replies.order_reply import OrderReply
 
 QUOTE: Final = "quote_total"
-_WISH: Final = re.compile(r"\b(?:minta|tolong|kasih|pakai|pake|sertakan|with)\b", re.IGNORECASE)
+_NOTE_REQUEST: Final = re.compile(
+    r"\b(?:minta|tolong|kasih|pakai|pake|sertakan|with)\b", re.IGNORECASE
+)
 _MAX_NOTE_LENGTH: Final = 500
 _HAS_BASKET: Final = frozenset({"ordering", "checkout"})
 
@@ -103,9 +105,11 @@ class Sale:
         ):
             changes.append(Change(Kind.CLEAR, Item()))  # "ga jadi semua, guppy 2 aja"
         plan = Planner(self._resolver, self._questions, before).plan(changes)
-        wishes = self._set_aside_unknown(plan, has_order=bool(before.lines or plan.targets))
+        note_requests = self._extract_note_requests(
+            plan, has_order=bool(before.lines or plan.targets)
+        )
         basket = self._apply_plan(plan, before)
-        note = order_note(self._dialogue, before.note, wishes, self._options(before))
+        note = order_note(self._dialogue, before.note, note_requests, self._options(before))
         if self._dialogue.payment and not basket.lines:
             actions = {*actions, OrderAction.PAY}
         self._placed.answer_questions(actions, basket)
@@ -114,8 +118,8 @@ class Sale:
             self._order.say("until_free" if lacking else "ships_free", amount=lacking)
         self._order.problems(plan)
         still_open = self._still_open()
-        for which in filter(self._order.was_repeated, still_open):
-            self._order.say("left_out", name=which.subject)
+        for choice in filter(self._order.was_repeated, still_open):
+            self._order.say("left_out", name=choice.subject)
         place = corrected or places.requested_destination(self._dialogue, addresses, known)
         if basket.lines:
             is_settled = not plan.open and all(map(self._order.was_repeated, still_open))
@@ -162,20 +166,20 @@ class Sale:
         self.taken.update(range(len(self._dialogue.incoming)))
         return True
 
-    def _set_aside_unknown(self, plan: Plan, *, has_order: bool) -> list[str]:
+    def _extract_note_requests(self, plan: Plan, *, has_order: bool) -> list[str]:
         """Keep only the unknown items that were clearly asked for. Return those that are wishes.
 
         Beside an order, "lilinnya 7" and "minta sendok" are for the note.
         """
         unknown = [each for each in plan.open if each.is_unknown and each.source]
-        wishes = [
+        note_requests = [
             each
             for each in unknown
-            if has_order and (each.item.is_known or _WISH.search(each.source))
+            if has_order and (each.item.is_known or _NOTE_REQUEST.search(each.source))
         ]
         vague = [each for each in unknown if not asks_to_buy(each.source, each.item)]
-        plan.open = [each for each in plan.open if each not in (*wishes, *vague)]
-        return [each.source for each in wishes]
+        plan.open = [each for each in plan.open if each not in (*note_requests, *vague)]
+        return [each.source for each in note_requests]
 
     def _may_consent(self) -> bool:
         """Check that a recap is open and the messages neither change nor answer anything else."""
@@ -211,9 +215,9 @@ class Sale:
         actions = self._collector.actions
         if OrderAction.CANCEL in actions or any(c.is_instead and c.item.words for c in changes):
             return []
-        goes_on = self._collector.agrees or OrderAction.CHECK_OUT in actions
+        continues = self._collector.agrees or OrderAction.CHECK_OUT in actions
         has_place = any(each.purchase.destination for each in self._dialogue.incoming)
-        if not (changes or answered or goes_on or has_place):
+        if not (changes or answered or continues or has_place):
             return []
         return [each for each in self._dialogue.asked.which if each not in answered]
 
@@ -370,7 +374,7 @@ class Sale:
 
 
 def order_note(
-    dialogue: Dialogue, saved: str, wishes: Sequence[str], options: Sequence[str] = ()
+    dialogue: Dialogue, saved: str, note_requests: Sequence[str], options: Sequence[str] = ()
 ) -> str:
     """Add the notes given since the order began to the saved one; empty if there is nothing new."""
     since = list(takewhile(lambda each: not each.ends_order, reversed(dialogue.past)))[::-1]
@@ -379,6 +383,6 @@ def order_note(
         *dropwhile(lambda each: not each.mentions, earlier),
         *(each.purchase for each in dialogue.incoming),
     )
-    notes = dict.fromkeys((*(note for each in given for note in each.notes), *wishes))
+    notes = dict.fromkeys((*(note for each in given for note in each.notes), *note_requests))
     new = [note for note in without_options(notes, options) if note.lower() not in saved.lower()]
     return "; ".join(filter(None, (saved, *new)))[-_MAX_NOTE_LENGTH:] if new else ""

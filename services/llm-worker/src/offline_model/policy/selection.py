@@ -33,93 +33,96 @@ class OpenQuestions:
         if not item.words:
             return None
         return next(
-            (which for which in self.asked.which if naming.matches_name(which.subject, item)), None
+            (choice for choice in self.asked.which if naming.matches_name(choice.subject, item)),
+            None,
         )
 
     def option(self, item: Item) -> Item | None:
         """Return the option that the item selects, by default in the question's quantity."""
-        for which in self.asked.which:
-            item = _sized(which, item)
-            chosen = chosen_option(which, item)
+        for choice in self.asked.which:
+            item = _sized(choice, item)
+            chosen = chosen_option(choice, item)
             if chosen is None:
                 continue
-            return self.answer(which, chosen, item)
+            return self.answer(choice, chosen, item)
         return None
 
     def picked(self, text: str) -> list[Item]:
         """Return the options that a message picks by number, at most one for each question."""
-        options = [(which, each) for which in self.asked.which for each in which.options]
+        options = [(choice, each) for choice in self.asked.which for each in choice.options]
         numbers = re.findall(r"\d+", text) if _NUMBERS.fullmatch(plain(text)) else []
         chosen = dict(options[int(n) - 1] for n in numbers if 0 < int(n) <= len(options))
         if len(chosen) != len(numbers):
             return []
-        return [self.answer(which, option, Item()) for which, option in chosen.items()]
+        return [self.answer(choice, option, Item()) for choice, option in chosen.items()]
 
-    def answer(self, which: Choice, option: str, said: Item) -> Item:
+    def answer(self, choice: Choice, option: str, item: Item) -> Item:
         """Mark the question as answered, and return the chosen item."""
-        self.answered.add(which)
-        named = naming.item_named(option if which.are_products else f"{which.subject} {option}")
-        if which.are_products:  # a size that was named before the product still holds
-            words = (*naming.words_of(which.subject), *said.words)
+        self.answered.add(choice)
+        named = naming.item_named(option if choice.are_products else f"{choice.subject} {option}")
+        if choice.are_products:  # a size that was named before the product still holds
+            words = (*naming.words_of(choice.subject), *item.words)
             named = joined(named, Item(tuple(each for each in words if each in SIZE_WORDS)))
-        return replace(named, quantity=said.quantity or which.quantity)
+        return replace(named, quantity=item.quantity or choice.quantity)
 
     def refined(self, item: Item) -> tuple[Item, matching.ProductChoice] | None:
         """Ask again if a variant answers a choice of products: "yang regular" picks none."""
-        which = next((each for each in self.asked.which if each.are_products), None)
-        if which is None or not item.words or not all(map(is_variant_word, item.words)):
+        choice = next((each for each in self.asked.which if each.are_products), None)
+        if choice is None or not item.words or not all(map(is_variant_word, item.words)):
             return None
-        self.answered.add(which)
-        item = replace(item, quantity=item.quantity or which.quantity)
-        products = tuple(filter(None, map(self._catalogue.product, which.options)))
-        return joined(naming.item_named(which.subject), item), matching.ProductChoice(products)
+        self.answered.add(choice)
+        item = replace(item, quantity=item.quantity or choice.quantity)
+        products = tuple(filter(None, map(self._catalogue.product, choice.options)))
+        return joined(naming.item_named(choice.subject), item), matching.ProductChoice(products)
 
     def narrowed(self, item: Item) -> tuple[Choice, matching.Resolution] | None:
         """Narrow a question's options by a partial answer: "yang bubuk" may leave two sizes."""
-        for which in self.asked.which:
-            product = None if which.are_products else self._catalogue.product(which.subject)
+        for choice in self.asked.which:
+            product = None if choice.are_products else self._catalogue.product(choice.subject)
             if product is None or matching.names_product(product, item):
                 continue
             open_ones = [
-                each for each in naming.variants_of(product) if each.get("name") in which.options
+                each for each in naming.variants_of(product) if each.get("name") in choice.options
             ]
             kinds = find_variants(product, item, open_ones)
             if 0 < len(kinds) < len(open_ones):
-                self.answered.add(which)
-                return which, matching.select_variant(product, kinds, item)
+                self.answered.add(choice)
+                return choice, matching.select_variant(product, kinds, item)
         return None
 
     def option_in(self, text: str) -> Item | None:
         """Select an option by a price, an age or a word unique to it: "buat vario bang"."""
-        for which in self.asked.which:
-            one = hinted_variant([{"name": option} for option in which.options], [text])
+        for choice in self.asked.which:
+            one = hinted_variant([{"name": option} for option in choice.options], [text])
             if one is not None:
                 return self.option(naming.item_named(str(one["name"])))
-        for which in self.asked.which:
-            if (named := naming.identify_name(which.options, text)) is not None:
+        for choice in self.asked.which:
+            if (named := naming.identify_name(choice.options, text)) is not None:
                 return self.option(naming.item_named(named))
         return None
 
 
-def chosen_option(which: Choice, item: Item) -> str | None:
+def chosen_option(choice: Choice, item: Item) -> str | None:
     """Return the option that the item selects by position or by a unique match."""
     if item.ordinal is not None:
         at = item.ordinal if item.ordinal < 0 else item.ordinal - 1
-        return which.options[at] if -1 <= at < len(which.options) else None
+        return choice.options[at] if -1 <= at < len(choice.options) else None
     if not (item.words or item.sizes):
         return None
-    besides = "" if which.are_products else which.subject
-    if which.are_products and (words := [each for each in item.words if each not in SIZE_WORDS]):
+    excluded = "" if choice.are_products else choice.subject
+    if choice.are_products and (words := [each for each in item.words if each not in SIZE_WORDS]):
         item = replace(item, words=tuple(words))
-    fitting = [option for option in which.options if naming.matches_name(option, item, besides)]
+    fitting = [option for option in choice.options if naming.matches_name(option, item, excluded)]
     return fitting[0] if len(fitting) == 1 else None
 
 
-def _sized(which: Choice, item: Item) -> Item:
+def _sized(choice: Choice, item: Item) -> Item:
     """Treat a bare number as a size if an option has that size: "42" for shoes."""
     number = item.quantity if item.is_bare_number and not item.counter else 0
-    is_size = any(naming.has_size(naming.words_of(option), str(number)) for option in which.options)
-    if not number or number <= len(which.options) or not is_size:
+    is_size = any(
+        naming.has_size(naming.words_of(option), str(number)) for option in choice.options
+    )
+    if not number or number <= len(choice.options) or not is_size:
         return item
     return replace(item, quantity=None, sizes=(str(number),))
 
@@ -222,7 +225,7 @@ class ItemSelector:
         """Return the remainder of the requested quantity: "2 hitam, sisanya putih"."""
         asked, before = self._questions.asked, self._basket.before
         taken = sum(count - before.quantity(code) for code, count in self._plan.targets.items())
-        wanted = [which.quantity for which in asked.which]
+        wanted = [choice.quantity for choice in asked.which]
         wanted += [self._resolver.count_of(name) or 0 for name in asked.low_stock or ()]
         return next((each - taken for each in (*wanted, 0) if each > taken), None)
 

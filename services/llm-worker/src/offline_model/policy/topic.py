@@ -68,12 +68,12 @@ def _never_shown(dialogue: Dialogue) -> Iterator[Topic]:
 
 def _best_name(item: Item, shown: Sequence[str]) -> str | None:
     """Return the name that matches the most words; the latest shown wins a tie."""
-    best, most = None, 0
+    best, best_count = None, 0
     for name in shown:
         own = words_of(name)
         count = sum(any(alike(word, other) for other in own) for word in item.words)
-        if count > most:
-            best, most = name, count
+        if count > best_count:
+            best, best_count = name, count
     return best
 
 

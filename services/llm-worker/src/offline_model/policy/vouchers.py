@@ -94,10 +94,12 @@ def _is_code(match: re.Match[str]) -> bool:
     return stands_out or any(map(str.isdigit, code))
 
 
-def _waiting_code(dialogue: Dialogue, promise: str) -> str:
+def _waiting_code(dialogue: Dialogue, acknowledgement: str) -> str:
     """Return a code that was typed before there was a basket, unless one has been shown since."""
     since = takewhile(lambda reply: " × " not in reply or "–" not in reply, dialogue.replies[::-1])
-    return _split(dialogue.earlier_texts)[0] if any(promise in each for each in since) else ""
+    return (
+        _split(dialogue.earlier_texts)[0] if any(acknowledgement in each for each in since) else ""
+    )
 
 
 def _has_basket(dialogue: Dialogue) -> bool:

@@ -63,8 +63,8 @@ def categories(products: Sequence[Product], data: Mapping[str, Any]) -> list[str
 
 def _stock_row(variant: Mapping[str, Any], words: Phrases) -> str:
     amount = variant.get("stock")
-    is_gone = variant.get("available") is False or amount == 0 or amount is None
-    key = "stock_line_none" if is_gone else "stock_line"
+    is_sold_out = variant.get("available") is False or amount == 0 or amount is None
+    key = "stock_line_none" if is_sold_out else "stock_line"
     return words[key].format(
         variant=variant.get("name", ""), stock=amount, price=variant.get("price", "")
     )
@@ -72,8 +72,8 @@ def _stock_row(variant: Mapping[str, Any], words: Phrases) -> str:
 
 def _variant(variant: Mapping[str, Any], words: Phrases) -> str:
     text = f"{variant.get('name', '')}: {variant.get('price', '')}"
-    gone = variant.get("available") is False
-    return f"{text} {words['sold_out_mark']}" if gone else text
+    is_sold_out = variant.get("available") is False
+    return f"{text} {words['sold_out_mark']}" if is_sold_out else text
 
 
 def _prices(product: Product, words: Phrases) -> str:

@@ -72,12 +72,12 @@ class OrderReply:
 
     def repeat(self, open_questions: Sequence[Choice]) -> None:
         """Ask open questions again, but only once."""
-        for which in filterfalse(self.was_repeated, open_questions):
-            options = [f"**{each}**" if which.are_products else each for each in which.options]
-            self._ask_choice(which.subject, which.quantity, options)
+        for choice in filterfalse(self.was_repeated, open_questions):
+            options = [f"**{each}**" if choice.are_products else each for each in choice.options]
+            self._ask_choice(choice.subject, choice.quantity, options)
 
-    def was_repeated(self, which: Choice) -> bool:
-        return self.dialogue.has_repeated(f"{which.subject} × {which.quantity},")
+    def was_repeated(self, choice: Choice) -> bool:
+        return self.dialogue.has_repeated(f"{choice.subject} × {choice.quantity},")
 
     def which_line(self, quantity: int, names: Sequence[str]) -> None:
         subject = self.reply.words["sale_quantity"]

@@ -119,11 +119,11 @@ def _confirm_tap_as_code(asked: PendingRecap, step: CustomerMessageStep) -> Cust
     return replace(step, content_type="text", text=code, reply_to=None, at=after)
 
 
-def _may_answer(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) -> bool:
+def _may_answer(recap: PendingRecap, messages: Sequence[CustomerMessageStep]) -> bool:
     """Check for text that was written after all of the recap was sent and quotes nothing else."""
-    return bool(heard) and all(
+    return bool(messages) and all(
         each.content_type == "text"
-        and each.at > asked.at
-        and (each.reply_to is None or each.reply_to in asked.native_ids)
-        for each in heard
+        and each.at > recap.at
+        and (each.reply_to is None or each.reply_to in recap.native_ids)
+        for each in messages
     )

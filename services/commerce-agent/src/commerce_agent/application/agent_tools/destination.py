@@ -112,5 +112,5 @@ def _pin_label(context: AgentContext, place: SharedLocation | None) -> str:
 
 def _is_same_address(new: str, old: str) -> bool:
     """Check whether two addresses are the same, one perhaps more complete than the other."""
-    ours, theirs = (set(re.findall(r"\w+", each.lower())) for each in (new, old))
-    return ours <= theirs or theirs <= ours
+    new_words, old_words = (set(re.findall(r"\w+", each.lower())) for each in (new, old))
+    return new_words <= old_words or old_words <= new_words

@@ -245,7 +245,7 @@ class OrderTools:
             return order_results.insufficient_stock(order, error)
         except AnswersSomethingElse as error:
             ask_again = partial(order_results.recap_after_refusal, context, error)
-            return await self._show(context, order.id, tell=ask_again)
+            return await self._show(context, order.id, to_outcome=ask_again)
         except (RecapOutdated, VoucherRefused):
             return await self._show(context, order.id)
         return None
@@ -293,10 +293,10 @@ class OrderTools:
         context: AgentContext,
         order_id: OrderId,
         *,
-        tell: Callable[[OrderPreview], ToolOutcome] | None = None,
+        to_outcome: Callable[[OrderPreview], ToolOutcome] | None = None,
         courier: str | None = None,
     ) -> ToolOutcome | None:
-        effect = context.change(tell or partial(order_results.recap, context))
+        effect = context.change(to_outcome or partial(order_results.recap, context))
         show = partial(self.orders.show, context.tenant_id, order_id, effect=effect)
         if self.shipping is not None:
             return await self.shipping.check_out(context, order_id, show, courier=courier)

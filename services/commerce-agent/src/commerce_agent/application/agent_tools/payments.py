@@ -194,18 +194,20 @@ def _direct_payment(
 
 def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
     closes_at = clock_text(payment.closes_at, timezone=context.timezone, now=context.now)
-    how, method = _how_to_pay(context, order, payment), order.payment_method
+    instructions, method = _how_to_pay(context, order, payment), order.payment_method
     if method and method.has_provider_code and payment.code_method is None:
-        how = replace(how, text=f"{unavailable_line(method, context.language)}\n{how.text}")
+        instructions = replace(
+            instructions, text=f"{unavailable_line(method, context.language)}\n{instructions.text}"
+        )
     outcome = _outcome(
         context,
         order,
         {"amount": format_money(payment.amount, context.language), "closes_at": closes_at},
-        Block(name=f"payment {order.number}", text=how.text),
+        Block(name=f"payment {order.number}", text=instructions.text),
         state=ConversationState.PAYMENT,
         url=payment.url,
     )
-    return replace(outcome, images=(how.image,) if how.image else ())
+    return replace(outcome, images=(instructions.image,) if instructions.image else ())
 
 
 def _money(context: AgentContext, payments: Sequence[Payment]) -> dict[str, object]:

@@ -102,8 +102,10 @@ class ProposedConsent:
                 "Not placed: the message says more than the quoted consent. Only if all of it "
                 "agrees to the recap, call again with the whole message as consent. Otherwise ask."
             )
-        heard = context.heard
-        if not (replies_to_recap(asked, heard) or returns_to_recap(asked, context.history, heard)):
+        messages = context.heard
+        if not (
+            replies_to_recap(asked, messages) or returns_to_recap(asked, context.history, messages)
+        ):
             raise AnswersSomethingElse
         return ", ".join(
             each
@@ -126,10 +128,10 @@ class ProposedConsent:
             return True
         return await self._names_product(context, other_words(context.said, terms), terms.product)
 
-    async def _names_product(self, context: AgentContext, words: list[str], besides: str) -> bool:
+    async def _names_product(self, context: AgentContext, words: list[str], excluded: str) -> bool:
         if not words or self.search is None:
             return bool(words)
-        return await self.search.names_product(context.tenant_id, words, besides=besides)
+        return await self.search.names_product(context.tenant_id, words, besides=excluded)
 
 
 def _only_product(order: Order) -> str:

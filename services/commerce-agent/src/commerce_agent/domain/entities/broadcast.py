@@ -111,8 +111,8 @@ class BroadcastDraft:
         Raises:
             BadText, InvalidTemplate, UnknownPlaceholder, BadBroadcastMessage: it is invalid.
         """
-        longest = MAX_CAPTION_LENGTH if self.photo_product_id else MAX_TEXT_LENGTH
-        text = paragraph(self.text, field="text", longest=longest)
+        max_length = MAX_CAPTION_LENGTH if self.photo_product_id else MAX_TEXT_LENGTH
+        text = paragraph(self.text, field="text", longest=max_length)
         if bool(text) == bool(self.template_id) or (self.photo_product_id and not text):
             raise BadBroadcastMessage
         validate_text(text)

@@ -110,7 +110,7 @@ class Conversation(Aggregate):
         self.first_unanswered_at = self.first_unanswered_at or now
         self.waiting_since = self.waiting_since or now
         self.move(ConversationStatus.OPEN, actor=CUSTOMER, at=now)
-        self.see(sent_at)
+        self.record_activity(sent_at)
         return self.inbound_seq
 
     def mark_unread(self, *, now: datetime) -> None:
@@ -168,7 +168,7 @@ class Conversation(Aggregate):
                 oldest_waiting, self.first_unanswered_at or oldest_waiting
             )
 
-    def see(self, sent_at: datetime) -> None:
+    def record_activity(self, sent_at: datetime) -> None:
         """Update ``last_message_at``, the list's sort key, for a message in either direction."""
         self.last_message_at = max(sent_at, self.last_message_at or sent_at)
 

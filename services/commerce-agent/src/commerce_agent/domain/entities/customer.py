@@ -199,7 +199,7 @@ class Customer(Aggregate):
             )
         return tuple(changes)
 
-    def introduce(self, push_name: str, *, at: datetime) -> None:
+    def set_push_name(self, push_name: str, *, at: datetime) -> None:
         """Use the WhatsApp profile name if the customer has no name yet."""
         name = tidy_line(push_name)
         if name and self.name is None:

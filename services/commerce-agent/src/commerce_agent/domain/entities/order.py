@@ -216,8 +216,8 @@ class Order(Aggregate):
     @property
     def unpaid_progress(self) -> OrderStatus | None:
         """The status that an unpaid cash or COD order, once begun, would have if it were paid."""
-        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-        return OrderStatus(self.fulfilment_status.value) if self.awaits_cash and is_begun else None
+        started = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        return OrderStatus(self.fulfilment_status.value) if self.awaits_cash and started else None
 
     @property
     def accepts_proof(self) -> bool:
@@ -752,7 +752,7 @@ def _place(delivery: Delivery) -> tuple[object, ...]:
     return delivery.method, delivery.address, delivery.location
 
 
-def _validate_quantity(quantity: int, most: int, *, others: int) -> None:
+def _validate_quantity(quantity: int, max_quantity: int, *, others: int) -> None:
     """Check a quantity, with the ``others`` units of the same variant, against the limit."""
-    if not 1 <= quantity <= min(most, MAX_QUANTITY) - others:
-        raise BadQuantity(most=most)
+    if not 1 <= quantity <= min(max_quantity, MAX_QUANTITY) - others:
+        raise BadQuantity(most=max_quantity)

@@ -446,7 +446,7 @@ class Payment(Aggregate):
                 else at + min(max(2 * unchanged_for, _SLOW_CHECK_INTERVAL), _MAX_CHECK_INTERVAL)
             )
 
-    def patience(self, at: datetime) -> timedelta:
+    def check_interval(self, at: datetime) -> timedelta:
         """Return the retry delay after the provider failed to respond.
 
         It is short for an open payment or a pending refund. It grows with the age of other

@@ -183,7 +183,7 @@ class Product(Aggregate):
             changes["description"] = paragraph(description, field="description")
         self._change(at, **changes)
 
-    def show(self, images: Iterable[str], *, at: datetime) -> None:
+    def set_images(self, images: Iterable[str], *, at: datetime) -> None:
         """Replace the images. Raises `BadProduct` for a new path that the shop may not use."""
         self._change(at, images=_images(images, self.tenant_id, current=self.images))
 

@@ -255,7 +255,7 @@ class Ticket(Aggregate):
                 self._set(name, value, actor=actor, at=at)
                 self.system_text = None
 
-    def press(self, priority: TicketPriority, *, actor: str, sla: Sla, at: datetime) -> None:
+    def set_priority(self, priority: TicketPriority, *, actor: str, sla: Sla, at: datetime) -> None:
         """Change the priority and, with it, the SLA targets. Raises `TicketClosed`."""
         self._must_not_be_closed()
         if priority is not self.priority:
@@ -274,13 +274,13 @@ class Ticket(Aggregate):
         self._must_not_be_closed()
         self._set("board_id", board_id, actor=actor, at=at)
 
-    def watch(self, watchers: Iterable[UserId], *, actor: str, at: datetime) -> None:
+    def set_watchers(self, watchers: Iterable[UserId], *, actor: str, at: datetime) -> None:
         """Replace the watchers. Raises `BadText`."""
         wanted = tuple(dict.fromkeys(watchers))
         _check_count(wanted, MAX_WATCHERS, "watchers")
         self._set("watchers", wanted, actor=actor, at=at)
 
-    def check(self, items: Iterable[ChecklistItem], *, actor: str, at: datetime) -> None:
+    def set_checklist(self, items: Iterable[ChecklistItem], *, actor: str, at: datetime) -> None:
         """Replace the checklist. Raises `TicketClosed`, `BadText`."""
         self._must_not_be_closed()
         wanted = tuple(items)
@@ -302,10 +302,10 @@ class Ticket(Aggregate):
         fields = self._event_fields(author, at)
         self._record(TicketCommented(**fields, comment_id=created.id, public=public))
         if public:
-            self.answer(actor=author, sla=sla, at=at)
+            self.record_first_reply(actor=author, sla=sla, at=at)
         return created
 
-    def answer(self, *, actor: str, sla: Sla, at: datetime) -> None:
+    def record_first_reply(self, *, actor: str, sla: Sla, at: datetime) -> None:
         """Record the first staff reply to the customer. Later calls have no effect."""
         if self.replied_at is None and not self.status.is_final:
             self.replied_at = at
@@ -354,16 +354,16 @@ class Ticket(Aggregate):
         self.next_at = min((moment for moment in due_times if moment), default=None)
 
     def _record_sla_event(
-        self, promise: str, before: SlaClock, after: SlaClock, at: datetime
+        self, timer: str, before: SlaClock, after: SlaClock, at: datetime
     ) -> None:
         due = before.due_at or after.due_at
         if due is None:
             return
         fields = self._event_fields(PLATFORM, at)
         if after.breached_at != before.breached_at:
-            self._record(SlaBreached(**fields, promise=promise, due_at=due))
+            self._record(SlaBreached(**fields, promise=timer, due_at=due))
         elif after.warned_at != before.warned_at:
-            self._record(SlaWarned(**fields, promise=promise, due_at=due))
+            self._record(SlaWarned(**fields, promise=timer, due_at=due))
 
     def _must_not_be_closed(self) -> None:
         if self.status.is_final:
@@ -387,9 +387,9 @@ class _EventFields(TypedDict):
     actor: str
 
 
-def _check_count(entries: tuple[Any, ...], most: int, field: str) -> None:
-    if len(entries) > most:
-        raise BadText(f"{field} must have at most {most} entries", field=field)
+def _check_count(entries: tuple[Any, ...], max_count: int, field: str) -> None:
+    if len(entries) > max_count:
+        raise BadText(f"{field} must have at most {max_count} entries", field=field)
 
 
 def _to_json(value: Any) -> Any:

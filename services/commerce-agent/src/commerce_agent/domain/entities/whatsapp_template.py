@@ -212,7 +212,7 @@ class WhatsAppTemplate(Aggregate):
             raise UnfitForNotification
         self.notification = notification
 
-    def follow(self, listed: "WhatsAppTemplate", *, at: datetime) -> None:
+    def update_from(self, listed: "WhatsAppTemplate", *, at: datetime) -> None:
         """Take over what Meta lists now. Its text may have been edited there."""
         if listed.content.slots != self.content.slots:
             self.fields = {}  # the placeholders may now mean something else

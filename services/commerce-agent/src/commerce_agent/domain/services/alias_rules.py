@@ -80,13 +80,13 @@ def fill_missing_profile(kept: Customer, gone: Customer) -> None:
     _merge_marketing_consent(kept, gone)
 
 
-def _merge_marketing_consent(kept: Customer, gone: Customer) -> None:
+def _merge_marketing_consent(target: Customer, duplicate: Customer) -> None:
     """Keep consent only if neither record has opted out or withdrawn since it was given."""
-    withdrawals = (kept.marketing_withdrawn_at, gone.marketing_withdrawn_at)
-    kept.marketing_withdrawn_at = max(filter(None, withdrawals), default=None)
+    withdrawals = (target.marketing_withdrawn_at, duplicate.marketing_withdrawn_at)
+    target.marketing_withdrawn_at = max(filter(None, withdrawals), default=None)
     valid = [
         consent
-        for consent in (kept.marketing_consent, gone.marketing_consent)
-        if consent and not kept.opted_out and not kept.refused_marketing_after(consent.given_at)
+        for consent in (target.marketing_consent, duplicate.marketing_consent)
+        if consent and not target.opted_out and not target.refused_marketing_after(consent.given_at)
     ]
-    kept.marketing_consent = valid[0] if valid else None
+    target.marketing_consent = valid[0] if valid else None

@@ -165,8 +165,8 @@ def _take(share: Share, amount: int, *, discount: int) -> Share:
 
 
 def _without(shares: Sequence[Share], taken: Sequence[Share]) -> list[Share]:
-    gone = {each.item: each for each in taken}
-    return [each - gone[each.item] if each.item in gone else each for each in shares]
+    by_item = {each.item: each for each in taken}
+    return [each - by_item[each.item] if each.item in by_item else each for each in shares]
 
 
 def _minus(amounts: Sequence[int], parts: Sequence[int]) -> list[int]:

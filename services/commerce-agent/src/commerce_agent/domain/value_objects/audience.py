@@ -43,9 +43,9 @@ class Audience:
         for name in ("label_ids", "product_ids"):
             if len(getattr(self, name)) > _MAX_IDS:
                 raise BadAudience(f"{name} may have at most {_MAX_IDS} entries", field=name)
-        for name, most in _MAX_NUMBERS.items():
-            if not 0 <= (getattr(self, name) or 0) <= most:
-                raise BadAudience(f"{name} must be between 0 and {most}", field=name)
+        for name, maximum in _MAX_NUMBERS.items():
+            if not 0 <= (getattr(self, name) or 0) <= maximum:
+                raise BadAudience(f"{name} must be between 0 and {maximum}", field=name)
         if self.max_orders is not None and (self.min_orders or 0) > self.max_orders:
             raise BadAudience("min_orders is greater than max_orders", field="max_orders")
         within = self.wrote_within_days

@@ -60,14 +60,14 @@ def tidy_line(value: str | None, *, longest: int = NAME_LENGTH) -> str:
     return _SPACES.sub(" ", unicodedata.normalize("NFC", text)).strip()[:longest].rstrip()
 
 
-def _validate(value: str, field: str, longest: int, *, breaks: bool) -> str:
+def _validate(value: str, field: str, max_length: int, *, breaks: bool) -> str:
     unified = value.replace("\r\n", "\n") if breaks else value
     # Most texts are printable as a whole, which avoids checking each character.
     if not unified.isprintable() and any(_is_hidden(c, breaks=breaks) for c in unified):
         raise BadText(f"{field} contains invisible control characters", field=field)
     cleaned = _SPACES.sub(" ", unicodedata.normalize("NFC", unified)).strip()
-    if len(cleaned) > longest:
-        raise BadText(f"{field} is longer than {longest} characters", field=field)
+    if len(cleaned) > max_length:
+        raise BadText(f"{field} is longer than {max_length} characters", field=field)
     return cleaned
 
 

@@ -192,8 +192,8 @@ async def _write(
             name = await tx.connection.scalar(_PAUSED_BROADCAST, subject)
             url = f"/console/broadcasts/{alert.subject_id}"
         case _:
-            seen = VisibilityFilter.by(member.viewer)
-            query = seen.text(_CUSTOMER.format(visible=seen.condition))
+            visibility = VisibilityFilter.by(member.viewer)
+            query = visibility.text(_CUSTOMER.format(visible=visibility.condition))
             name = await tx.connection.scalar(query, subject)
             url = f"/console/inbox/{alert.subject_id}"
     if name is None:

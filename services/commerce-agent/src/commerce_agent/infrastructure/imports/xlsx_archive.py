@@ -92,9 +92,9 @@ def read_cell_details(archive: ZipFile, sheet: str) -> CellDetails:
     return details
 
 
-def _check_size(what: str, size: int, limit: int) -> None:
+def _check_size(label: str, size: int, limit: int) -> None:
     if size > limit:
-        raise UnreadableFile(f"{what} unfolds to more than {limit >> 20} MB: save the list as CSV")
+        raise UnreadableFile(f"{label} unfolds to more than {limit >> 20} MB: save the list as CSV")
 
 
 def _check_elements(archive: ZipFile, path: str, limits: dict[bytes, tuple[int, str]]) -> None:

@@ -188,12 +188,12 @@ class MidtransClient:
         headers = {"x-override-notification": override} if override else None
         return await self._http.ask("POST", url, key=self._key, json=body, headers=headers)
 
-    async def _end(self, reference: str, provider_id: str, how: str) -> TransactionStatus:
+    async def _end(self, reference: str, provider_id: str, action: str) -> TransactionStatus:
         """Cancel or expire a payment, then fetch its status.
 
         The response is ignored: 407 is normal, and 412 means that it was too late.
         """
-        await self._core_api("POST", provider_id or reference, how)
+        await self._core_api("POST", provider_id or reference, action)
         return await self.check_transaction_status(reference, provider_id)
 
     async def _core_api(

@@ -52,7 +52,7 @@ async def _or_refusal(check: Awaitable[NumberCheck]) -> NumberCheck:
 
 async def _read_number(graph: GraphClient) -> NumberCheck:
     reading = graph.request("GET", graph.account.phone_number_id, params=_NUMBER_FIELDS)
-    number = await _blame("wrong_number_id", reading)
+    number = await _failing_as("wrong_number_id", reading)
     block = read_block(number.get("health_status"))
     found = NumberCheck(
         phone=name(number.get("display_phone_number")),
@@ -70,18 +70,18 @@ async def _connect(graph: GraphClient, app_secret: str) -> NumberCheck:
     number_id, account_id = graph.account.phone_number_id, graph.account.business_account_id
     found = await _read_number(graph)
     listing = graph.request("GET", f"{account_id}/phone_numbers", params={"limit": "100"})
-    numbers = as_list((await _blame("wrong_account_id", listing)).get("data"))
+    numbers = as_list((await _failing_as("wrong_account_id", listing)).get("data"))
     if number_id not in (dig(each, "id") for each in numbers):
         return replace(found, problem="wrong_account_id", detail=None)
     # Meta verifies this proof, so a wrong secret shows now and not as rejected webhooks later.
     proof = hmac.new(app_secret.encode(), graph.account.access_token.encode(), "sha256").hexdigest()
     proving = graph.request("GET", number_id, params={"appsecret_proof": proof})
-    await _blame("wrong_app_secret", proving)
-    await _blame("permission_missing", graph.request("POST", f"{account_id}/subscribed_apps"))
+    await _failing_as("wrong_app_secret", proving)
+    await _failing_as("permission_missing", graph.request("POST", f"{account_id}/subscribed_apps"))
     return found
 
 
-async def _blame(problem: str, request: Awaitable[dict[str, Any]]) -> dict[str, Any]:
+async def _failing_as(problem: str, request: Awaitable[dict[str, Any]]) -> dict[str, Any]:
     """Name the setting that a request tests, if Meta refuses it as merely invalid."""
     try:
         return await request

@@ -165,7 +165,7 @@ class JobService:
             JobNotFinished: the job has not finished.
             LLMBudgetSpent: as `submit_job`.
         """
-        job = (await self._job_repository.get(job_id)).again(at=self._now())
+        job = (await self._job_repository.get(job_id)).copy_for_retry(at=self._now())
         await self._budget.check()
         return await self._enqueue(job)
 

@@ -200,7 +200,7 @@ class Job(Aggregate):
         )
         return job
 
-    def again(self, *, at: datetime) -> "Job":
+    def copy_for_retry(self, *, at: datetime) -> "Job":
         """Create a new job with the same request and time limit, outside any batch.
 
         Raises:

@@ -66,22 +66,24 @@ def _parse_time(value: str) -> datetime:
     return datetime.fromisoformat(value).astimezone(UTC)
 
 
-def _conditions(which: AuditFilter) -> Iterator[ColumnElement[bool]]:
+def _conditions(filters: AuditFilter) -> Iterator[ColumnElement[bool]]:
     for column in ("action", "actor_kind", "actor_id", "subject_id"):
-        if value := getattr(which, column):
+        if value := getattr(filters, column):
             yield log.c[column] == value
     kind = func.split_part(log.c.action, ".", 1)
-    if which.category is AuditCategory.SETTINGS:
+    if filters.category is AuditCategory.SETTINGS:
         yield kind.not_in(list(CATEGORY_BY_KIND))
-    elif which.category:
-        yield kind.in_([name for name, each in CATEGORY_BY_KIND.items() if each is which.category])
-    if which.search:
+    elif filters.category:
+        yield kind.in_(
+            [name for name, each in CATEGORY_BY_KIND.items() if each is filters.category]
+        )
+    if filters.search:
         texts = log.c["actor", "subject", "address"]
-        yield or_(*(each.icontains(which.search, autoescape=True) for each in texts))
-    if which.since:
-        yield log.c.created_at >= which.since
-    if which.until:
-        yield log.c.created_at < which.until
+        yield or_(*(each.icontains(filters.search, autoescape=True) for each in texts))
+    if filters.since:
+        yield log.c.created_at >= filters.since
+    if filters.until:
+        yield log.c.created_at < filters.until
 
 
 def _to_entry(row: Row[Any]) -> AuditEntry:

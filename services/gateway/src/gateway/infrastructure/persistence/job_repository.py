@@ -183,8 +183,8 @@ class SqlJobRepository:
         )
 
     async def get_batch(self, batch_id: UUID) -> JobBatch:
-        mine = (job_batches.c.tenant_id == self.tenant_id) & (job_batches.c.id == batch_id)
-        batch = (await self._tx.connection.execute(select(job_batches).where(mine))).one_or_none()
+        match = (job_batches.c.tenant_id == self.tenant_id) & (job_batches.c.id == batch_id)
+        batch = (await self._tx.connection.execute(select(job_batches).where(match))).one_or_none()
         if batch is None:
             raise BatchNotFound
         counted = await self._tx.connection.execute(
@@ -244,20 +244,20 @@ def _require(job: Job | None) -> Job:
     return job
 
 
-def _conditions(which: JobFilter) -> list[ColumnElement[bool]]:
+def _conditions(filters: JobFilter) -> list[ColumnElement[bool]]:
     wanted: list[ColumnElement[bool]] = []
-    if which.statuses:
-        wanted.append(jobs.c.status.in_(sorted(which.statuses)))
-    if which.config_name is not None:
-        wanted.append(jobs.c.config_name == which.config_name)
-    if which.created_from is not None:
-        wanted.append(jobs.c.created_at >= which.created_from)
-    if which.created_before is not None:
-        wanted.append(jobs.c.created_at < which.created_before)
-    if which.metadata:
-        wanted.append(jobs.c.metadata.contains(dict(which.metadata)))
-    if which.batch_id is not None:
-        wanted.append(jobs.c.batch_id == which.batch_id)
+    if filters.statuses:
+        wanted.append(jobs.c.status.in_(sorted(filters.statuses)))
+    if filters.config_name is not None:
+        wanted.append(jobs.c.config_name == filters.config_name)
+    if filters.created_from is not None:
+        wanted.append(jobs.c.created_at >= filters.created_from)
+    if filters.created_before is not None:
+        wanted.append(jobs.c.created_at < filters.created_before)
+    if filters.metadata:
+        wanted.append(jobs.c.metadata.contains(dict(filters.metadata)))
+    if filters.batch_id is not None:
+        wanted.append(jobs.c.batch_id == filters.batch_id)
     return wanted
 
 

@@ -19,9 +19,9 @@ class SqlReplyTraceReader:
         self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
     ) -> ReplyId | None:
         """Return the reply id of an outbound message in this conversation."""
-        mine = (sends.c.tenant_id == tenant_id) & (sends.c.conversation_id == conversation_id)
+        in_chat = (sends.c.tenant_id == tenant_id) & (sends.c.conversation_id == conversation_id)
         async with Transaction(self._database, tenant_id) as tx:
             reply = await tx.connection.scalar(
-                select(sends.c.reply_id).where(mine, sends.c.id == bubble)
+                select(sends.c.reply_id).where(in_chat, sends.c.id == bubble)
             )
         return None if reply is None else ReplyId(reply)

@@ -50,11 +50,11 @@ def describe_activity(context: Context, event: ActivityRow) -> str:
     """Describe an event in a sentence, using the page's member and label ``names``."""
     body, names = event.body, context["names"]
     actor = body.get("actor", PLATFORM)
-    who = {PLATFORM: _("The system"), "ai": "AI"}.get(actor, actor)
+    actor_name = {PLATFORM: _("The system"), "ai": "AI"}.get(actor, actor)
     label = names.get(body.get("label_id"), _("(deleted)"))
     match event.name.removeprefix("conversation."):
         case "taken_over":
-            return _("%(actor)s took over", actor=who)
+            return _("%(actor)s took over", actor=actor_name)
         case "paused" if body.get("whole_shop"):
             return _("The AI is paused for the whole shop, so it did not answer")
         case "paused":
@@ -62,39 +62,39 @@ def describe_activity(context: Context, event: ActivityRow) -> str:
         case "returned" if actor == PLATFORM:
             return _("The AI took the chat back")
         case "returned":
-            return _("%(actor)s returned the chat to the AI", actor=who)
+            return _("%(actor)s returned the chat to the AI", actor=actor_name)
         case "handed_over":
             return _("The AI handed the chat over to staff")
         case "moved":
-            return _describe_status_change(context, body, who)
+            return _describe_status_change(context, body, actor_name)
         case "assigned":
-            return _describe_assignment(body, who, names)
+            return _describe_assignment(body, actor_name, names)
         case "labelled":
-            return _("%(actor)s added the label %(label)s", actor=who, label=label)
+            return _("%(actor)s added the label %(label)s", actor=actor_name, label=label)
         case "unlabelled":
-            return _("%(actor)s removed the label %(label)s", actor=who, label=label)
+            return _("%(actor)s removed the label %(label)s", actor=actor_name, label=label)
     return words(event.name)
 
 
-def _describe_status_change(context: Context, body: Mapping[str, Any], who: str) -> str:
+def _describe_status_change(context: Context, body: Mapping[str, Any], actor_name: str) -> str:
     if body["actor"] == CUSTOMER:
         return _("Reopened by the customer's message")
     if body["actor"] == PLATFORM and body["before"] == "snoozed":
         return _("The snooze ended")
     if until := body.get("until"):
         time = date_and_time(context, datetime.fromisoformat(until))
-        return _("%(actor)s snoozed the chat until %(time)s", actor=who, time=time)
+        return _("%(actor)s snoozed the chat until %(time)s", actor=actor_name, time=time)
     text = _STATUS_CHANGES[body["after"]]
-    return _(text, actor=who)
+    return _(text, actor=actor_name)
 
 
-def _describe_assignment(body: Mapping[str, Any], who: str, names: Mapping[str, str]) -> str:
+def _describe_assignment(body: Mapping[str, Any], actor_name: str, names: Mapping[str, str]) -> str:
     assignee = names.get(body["assignee"]) or body["team"]
     if not assignee:
-        return _("%(actor)s removed the assignee", actor=who)
+        return _("%(actor)s removed the assignee", actor=actor_name)
     if body["actor"] in (PLATFORM, assignee):
         return _("Assigned to %(name)s", name=assignee)
-    return _("%(actor)s assigned the chat to %(name)s", actor=who, name=assignee)
+    return _("%(actor)s assigned the chat to %(name)s", actor=actor_name, name=assignee)
 
 
 def hand_over_lines(handover: Mapping[str, Any]) -> tuple[str, str]:

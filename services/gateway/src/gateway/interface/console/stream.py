@@ -28,7 +28,7 @@ async def stream(
     minutes; the page then reconnects.
     """
     desk.require(Scope.CONVERSATIONS_READ)
-    async for event in live.news(
+    async for event in live.stream_events(
         desk.tenant_id, desk.caller, seen=seen, lasting=MAX_STREAM_DURATION
     ):
         if isinstance(event, TransientEvent):

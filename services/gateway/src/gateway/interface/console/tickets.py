@@ -79,10 +79,12 @@ async def move_ticket_from_list(
 
 
 async def _move(
-    request: Request, ticket_id: TicketId, desk: ConsoleSession, tickets: Tickets
+    request: Request, ticket_id: TicketId, session: ConsoleSession, tickets: Tickets
 ) -> None:
-    desk.require(Scope.TICKETS_WRITE)
+    session.require(Scope.TICKETS_WRITE)
     status = (await read_form(request)).get("status", "")
     if status not in tuple(TicketStatus):
         raise IllegalTicketTransition
-    await tickets.move(desk.tenant_id, ticket_id, TicketStatus(status), actor=desk.caller.name)
+    await tickets.move(
+        session.tenant_id, ticket_id, TicketStatus(status), actor=session.caller.name
+    )

@@ -86,8 +86,8 @@ class _MetadataFilter:
         }
 
 
-async def _load_path_job(job_id: PathJobId, tenant: Reader, looks: JobStatuses) -> JobStatusDTO:
-    return await looks.get(tenant, job_id)
+async def _load_path_job(job_id: PathJobId, tenant: Reader, statuses: JobStatuses) -> JobStatusDTO:
+    return await statuses.get(tenant, job_id)
 
 
 PathJob = Annotated[JobStatusDTO, Depends(_load_path_job)]
@@ -247,7 +247,7 @@ async def job_events(
     `reset` means that the text so far must be discarded. The stream ends with the job, or after ten
     minutes.
     """
-    updates = watch.news(tenant, job, seen=last_event_id, lasting=MAX_STREAM_DURATION)
+    updates = watch.stream_updates(tenant, job, seen=last_event_id, lasting=MAX_STREAM_DURATION)
     async for update in updates:
         yield _event(update)
 
@@ -268,7 +268,7 @@ async def wait_for_submitted_job(
     if wait == 0:
         return await submissions.submit(tenant, body.dto())
     job_id = watch.new_id()
-    async with watch.hearing(tenant, job_id) as subscription:  # subscribe first to miss no update
+    async with watch.subscribe(tenant, job_id) as subscription:  # subscribe first to miss no update
         job = await submissions.submit(tenant, body.dto(job_id))
         finished = watch.until_ended(tenant, job, timedelta(seconds=wait), subscription)
         return await (

@@ -67,12 +67,12 @@ class RequestLimits:
 class _LimitedReceive:
     """A ``receive`` that limits the body's size and time. Waiting for a disconnect is unlimited."""
 
-    def __init__(self, receive: Receive, limit: int, patience: float) -> None:
+    def __init__(self, receive: Receive, limit: int, timeout_seconds: float) -> None:
         self._receive = receive
         self._limit = limit
         self._bytes_read = 0
         self._ended = False
-        self._deadline = asyncio.get_running_loop().time() + patience
+        self._deadline = asyncio.get_running_loop().time() + timeout_seconds
 
     async def __call__(self) -> Message:
         if self._ended:

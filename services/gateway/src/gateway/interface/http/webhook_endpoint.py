@@ -145,7 +145,7 @@ class WebhookEndpoint(ABC):
         raise HTTPException(405, "Webhooks must use POST.", {"allow": "POST"})
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        began = perf_counter()
+        started = perf_counter()
         try:
             if "refusal" in scope["state"]:  # the fast path already failed with this error
                 raise scope["state"]["refusal"]
@@ -164,7 +164,7 @@ class WebhookEndpoint(ABC):
         else:
             await send(address.start)
             await send(address.body)
-            self.count_stored(began)
+            self.count_stored(started)
 
     def count_stored(self, began: float) -> None:
         """Record the metrics of a 200 response. ``began`` is a `perf_counter` time."""

@@ -51,14 +51,14 @@ class BreakerStatusPublisher:
             finally:
                 await cancel_and_wait(tasks)
 
-    async def show(self) -> None:
+    async def publish(self) -> None:
         """Publish the current states."""
         snapshots = [_snapshot(each) for each in self._circuits.statistics()]
         await publish_snapshot(self._cache, WorkerSnapshot(self.worker, snapshots))
 
     async def _publish_periodically(self) -> None:
         while True:
-            await self.show()
+            await self.publish()
             await asyncio.sleep(PUBLISH_INTERVAL.total_seconds())
 
     async def _handle_resets(self, requests: AsyncIterator[bytes]) -> None:
@@ -68,7 +68,7 @@ class BreakerStatusPublisher:
                 continue
             reset = self._circuits.reset(request.name)
             log.info("circuits_reset", circuit=request.name, count=reset)
-            await self.show()
+            await self.publish()
             await acknowledge_reset(self._cache, request, self.worker, reset)
 
 

@@ -296,8 +296,8 @@ class _Run:
         return ModelReply(self._tools.read(message), self._record(config), message)
 
     async def _attempt(self, config: LLMConfig, model: PreparedModel) -> AIMessage:
-        began, started_at = self._caller._monotonic(), utc_now()
-        limit, is_conclusive = self._attempt_timeout(config, self._end - began)
+        started, started_at = self._caller._monotonic(), utc_now()
+        limit, is_conclusive = self._attempt_timeout(config, self._end - started)
         name = str(config.model)
         meters = meters_of(config.provider, name)
         self._attempts += 1
@@ -321,7 +321,7 @@ class _Run:
             log.warning("model_call_failed", config=config.name, model=name, code=outcome)
             raise error from exc
         finally:
-            seconds = self._caller._monotonic() - began
+            seconds = self._caller._monotonic() - started
             meters.in_flight -= 1
             meters.count(outcome, seconds, usage.input, usage.output)
             trace_model_call(config, outcome, seconds, usage)

@@ -52,8 +52,8 @@ class SqlLLMBudgetRepository:
         self._tenant_id = tenant_id
 
     async def get(self) -> LLMBudget:
-        mine = select(llm_budgets).where(llm_budgets.c.tenant_id == self._tenant_id)
-        row = (await self._connection.execute(mine)).one_or_none()
+        query = select(llm_budgets).where(llm_budgets.c.tenant_id == self._tenant_id)
+        row = (await self._connection.execute(query)).one_or_none()
         if row is None:
             return LLMBudget()
         return LLMBudget(
@@ -66,8 +66,8 @@ class SqlLLMBudgetRepository:
     async def save(self, budget: LLMBudget) -> None:
         await self._connection.execute(_WAKE_POSTPONED_JOBS, {"tenant": self._tenant_id})
         if budget == LLMBudget():  # without a row, workers skip the usage check
-            mine = llm_budgets.c.tenant_id == self._tenant_id
-            await self._connection.execute(delete(llm_budgets).where(mine))
+            of_tenant = llm_budgets.c.tenant_id == self._tenant_id
+            await self._connection.execute(delete(llm_budgets).where(of_tenant))
             return
         limits = {
             "tokens_per_day": budget.tokens_per_day,

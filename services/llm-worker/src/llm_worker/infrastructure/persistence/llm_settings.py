@@ -87,11 +87,11 @@ class SqlLLMSettingsSource:
     async def _read_once(
         self, tenant_id: TenantId, requests: Sequence[None]
     ) -> Sequence[TenantLLMSettings]:
-        began = self._monotonic()
+        started = self._monotonic()
         [(stamp,)] = await _STAMP.commit(self._database, tenant_id, {})
         old = self._cache.get(tenant_id)
         settings = old.settings if old and old.stamp == stamp else await self._read(tenant_id)
-        self._cache[tenant_id] = _Cached(began + CACHE_TTL.total_seconds(), stamp, settings)
+        self._cache[tenant_id] = _Cached(started + CACHE_TTL.total_seconds(), stamp, settings)
         self._cache.move_to_end(tenant_id)
         if len(self._cache) > _MAX_TENANTS:
             self._cache.popitem(last=False)

@@ -111,7 +111,7 @@ class ProductService:
                 product.rename(name, at=at)
             product.describe(category=category, description=description, at=at)
             if images is not None:
-                product.show(images, at=at)
+                product.set_images(images, at=at)
             if option_groups is not None:
                 product.set_option_groups(option_groups, at=at)
             if active is not None:
@@ -154,7 +154,7 @@ class ProductService:
         """
         async with self.uow(tenant_id) as uow:
             product = await uow.products.get(product_id)
-            product.show(dict.fromkeys((*product.images, path)), at=self.now())
+            product.set_images(dict.fromkeys((*product.images, path)), at=self.now())
             await uow.commit()
         return product
 

@@ -14,7 +14,7 @@ async def record_first_reply(
     """Record a staff message as the first reply of the conversation's unanswered tickets."""
     for ticket in await uow.tickets.unanswered_in(conversation.id):
         sla = (await uow.tenants.get(conversation.tenant_id)).sla
-        ticket.answer(actor=actor, sla=sla, at=at)
+        ticket.record_first_reply(actor=actor, sla=sla, at=at)
 
 
 async def reopen_resolved_tickets(

@@ -147,10 +147,10 @@ class CustomerService:
         if customer_id == other_id:
             raise SameCustomer
         async with self.uow(tenant_id) as uow:
-            survivor = await uow.customers.get(customer_id)
-            await uow.merge_customers(survivor, await uow.customers.get(other_id))
+            target = await uow.customers.get(customer_id)
+            await uow.merge_customers(target, await uow.customers.get(other_id))
             await uow.commit()
-        return survivor
+        return target
 
     async def forget(self, tenant_id: TenantId, customer_id: CustomerId) -> None:
         """Erase a customer with all content of their conversations, including staff messages.

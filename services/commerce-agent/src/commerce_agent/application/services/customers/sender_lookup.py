@@ -64,6 +64,6 @@ async def find_or_create_customer(
         if former:
             await move_customer(uow, customer, former=former, current=addresses, moved_at=as_of)
         if push_name and customer.name is None:
-            customer.introduce(push_name, at=await uow.now())
+            customer.set_push_name(push_name, at=await uow.now())
     await uow.flush()
     return customer

@@ -40,8 +40,8 @@ class VoucherService:
         Raises `VoucherNotFound`, `VersionConflict`, `BadVoucherLimit`, `ProductNotFound`.
         """
         async with self.uow(tenant_id) as uow:
-            if seen := await uow.vouchers.find(voucher_id):  # products are locked first
-                await _require_products(uow, edit(seen.terms))
+            if current := await uow.vouchers.find(voucher_id):  # products are locked first
+                await _require_products(uow, edit(current.terms))
             voucher = await uow.vouchers.lock(voucher_id)
             expect_version(voucher.version, expected_version)
             uses = await uow.vouchers.count_uses(voucher_id)

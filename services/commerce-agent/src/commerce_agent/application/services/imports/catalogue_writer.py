@@ -64,7 +64,7 @@ class CatalogueWriter:
     currency: str
     at: datetime
     warnings: Warnings = field(default_factory=Warnings, kw_only=True)
-    _seen: dict[str, int] = field(default_factory=dict)
+    _first_row_by_sku: dict[str, int] = field(default_factory=dict)
     """The number of the first row that had each SKU."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
     """The number of the row that sets each product's own fields."""
@@ -116,10 +116,10 @@ class CatalogueWriter:
             raise MissingCell("every row needs a SKU", field="sku")
         if values[GENERATED_SKU]:
             values = {**values, "sku": index.resolve_generated_sku(values)}
-        first = self._seen.setdefault(values["sku"], number)
+        first = self._first_row_by_sku.setdefault(values["sku"], number)
         if first != number:
-            what = "name" if values[GENERATED_SKU] else "SKU"
-            raise RepeatedRow(f"this {what} already appears in row {first}", field=what.lower())
+            column = "name" if values[GENERATED_SKU] else "SKU"
+            raise RepeatedRow(f"this {column} already appears in row {first}", field=column.lower())
         product = index.by_sku.get(values["sku"])
         values = self._without_foreign_images(values, product, number)
         if product is None:
@@ -184,7 +184,7 @@ class CatalogueWriter:
             category=values.get("category"), description=values.get("description"), at=self.at
         )
         if "images" in values:
-            product.show(values["images"], at=self.at)
+            product.set_images(values["images"], at=self.at)
         if "on_sale" in values:
             _put_on_sale(product, variant, on_sale=values["on_sale"], at=self.at)
 
@@ -213,10 +213,10 @@ class _ProductIndex:
         self.by_name.setdefault(product.name, product)
         self.by_sku.update((variant.sku, product) for variant in product.variants)
 
-    def resolve_generated_sku(self, said: Mapping[str, Any]) -> str:
+    def resolve_generated_sku(self, values: Mapping[str, Any]) -> str:
         """Pick the SKU of a row without one: the same-named variant's, else the generated one."""
-        sku: str = said["sku"]
-        name, variant = said["name"], said.get("variant", "")
+        sku: str = values["sku"]
+        name, variant = values["name"], values.get("variant", "")
         if product := self.by_name.get(name):
             same = [each.sku for each in product.variants if each.name == variant]
             if same and sku not in same:

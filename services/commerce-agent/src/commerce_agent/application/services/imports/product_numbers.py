@@ -92,8 +92,8 @@ class ProductNumbers:
 
     def _check_low_price(self, price: Decimal, cell: Cell, row: Row) -> None:
         """An English Excel turns a typed 18.000 into 18, and 12.500 into 12.5."""
-        is_ours = row.cells["price"][0][0].title == "price"
-        from_excel = self._has_tiny_prices and isinstance(cell, Decimal) and not is_ours
+        is_own_format = row.cells["price"][0][0].title == "price"
+        from_excel = self._has_tiny_prices and isinstance(cell, Decimal) and not is_own_format
         if (from_excel or self._has_fractions) and not self._given_sign:
             raise AmbiguousNumber(
                 f"the price is {price}, which may have been typed as {price}.000: write it out "

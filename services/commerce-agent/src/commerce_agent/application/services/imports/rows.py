@@ -114,7 +114,7 @@ class Rows:
         for position, record in enumerate(self._records()):
             row = self._row(record)
             above_data = above_data and position < _MAX_HINT_ROWS and self._is_hint(record, row)
-            skipped = "hints below the header" if above_data else self._why_skipped(record, row)
+            skipped = "hints below the header" if above_data else self._skip_reason(record, row)
             if skipped:
                 self._warnings.add("rows_skipped", f"not imported: {skipped}", record.number)
                 continue
@@ -154,7 +154,7 @@ class Rows:
             return True
         return bool(numbers) and not any(row.word(name).strip("-") for name in _KEYS[:3])
 
-    def _why_skipped(self, record: Record, row: Row) -> str:
+    def _skip_reason(self, record: Record, row: Row) -> str:
         cells = [each[0] for each in row.cells.values()]
         if cells and all(cell == column.title for column, cell in cells):
             return "the header is repeated"

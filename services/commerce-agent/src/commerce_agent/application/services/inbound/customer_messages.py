@@ -97,7 +97,7 @@ class CustomerMessageIngestor:
         # if the lock was taken only now, the time was read too early
         now = chat.now if locked else await uow.now()
         incoming = _Incoming(channel, arrival, event, conversation, customer, now)
-        await self._store(uow, incoming, has_early_events=chat.has_early_events)
+        await self._store(uow, incoming, has_out_of_order_events=chat.has_early_events)
         return stored_result(conversation.id)
 
     async def _handle_known_id(
@@ -157,7 +157,7 @@ class CustomerMessageIngestor:
         uow: UnitOfWork,
         incoming: _Incoming,
         *,
-        has_early_events: bool = True,
+        has_out_of_order_events: bool = True,
         replaces: MessageId | None = None,
     ) -> None:
         channel, arrival, event, conversation, customer, now = incoming
@@ -171,7 +171,7 @@ class CustomerMessageIngestor:
         await (uow.messages.replace(message) if replaces else uow.messages.add_new(message))
         await schedule_download(uow, message_id, content)
         await apply_keywords(uow, conversation, customer, message, keywords, now=now)
-        is_revoked = has_early_events and await apply_out_of_order_events(
+        is_revoked = has_out_of_order_events and await apply_out_of_order_events(
             uow, channel, conversation, message_id, event.native_id
         )
         await self._update_conversation(uow, incoming, message, is_revoked=is_revoked)
@@ -201,7 +201,7 @@ class CustomerMessageIngestor:
             if not is_courtesy(event.text):
                 await send_out_of_hours_reply(uow, conversation, customer, at=now)
             return
-        conversation.see(message.sent_at)
+        conversation.record_activity(message.sent_at)
         if needs_reply:  # it still counts in the customer's message sequence
             conversation.invalidate_drafts()
         elif not is_revoked and (reason := await _attention_for(uow, incoming, message)):
@@ -226,8 +226,10 @@ async def _new_message(
         staff_message_id = await uow.messages.typed_since(conversation.id, incoming.sent_at)
     if staff_message_id is not None:
         resolution = MessageResolution.PERSON
-    if resolution is MessageResolution.RECOVERED and (why := _why_no_reply(incoming, keywords)):
-        content = {**content, _NEEDS_NO_REPLY: why}
+    if resolution is MessageResolution.RECOVERED and (
+        reason := _no_reply_reason(incoming, keywords)
+    ):
+        content = {**content, _NEEDS_NO_REPLY: reason}
     return NewMessage(
         id=message_id,
         channel_id=channel.id,
@@ -308,7 +310,7 @@ def _is_stub(message: StoredMessage) -> bool:
     return is_empty and not message.is_revoked
 
 
-def _why_no_reply(incoming: _Incoming, keywords: Keywords) -> str | None:
+def _no_reply_reason(incoming: _Incoming, keywords: Keywords) -> str | None:
     """Return why a message would have needed no reply even in time, if there is a reason."""
     if incoming.customer.blocked:
         return "blocked"

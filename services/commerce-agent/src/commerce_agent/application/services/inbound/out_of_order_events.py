@@ -32,31 +32,31 @@ async def apply_out_of_order_events(
     marks a message of the shop. Returns whether the message was revoked.
     """
     is_revoked = False
-    for early in await uow.early.take(channel.id, native_id):
-        if not await _applies_to(uow, conversation, early, own=own):
+    for event in await uow.early.take(channel.id, native_id):
+        if not await _applies_to(uow, conversation, event, own=own):
             continue
-        if early.kind == "edited":
-            at = datetime.fromisoformat(early.body["at"])
-            await uow.messages.edit(message_id, early.body["text"], at=at)
-        elif early.kind == "revoked":
+        if event.kind == "edited":
+            at = datetime.fromisoformat(event.body["at"])
+            await uow.messages.edit(message_id, event.body["text"], at=at)
+        elif event.kind == "revoked":
             is_revoked = True
-            await uow.messages.revoke(message_id, at=datetime.fromisoformat(early.body["at"]))
-        elif early.kind == "reaction":
-            await uow.messages.add(reaction_from_json(conversation, early.body))
-        elif early.kind == "ack":
-            await uow.messages.set_ack(channel.id, native_id, early.body["level"])
+            await uow.messages.revoke(message_id, at=datetime.fromisoformat(event.body["at"]))
+        elif event.kind == "reaction":
+            await uow.messages.add(reaction_from_json(conversation, event.body))
+        elif event.kind == "ack":
+            await uow.messages.set_ack(channel.id, native_id, event.body["level"])
     return is_revoked
 
 
 async def _applies_to(
-    uow: UnitOfWork, conversation: Conversation, early: OutOfOrderEvent, *, own: bool
+    uow: UnitOfWork, conversation: Conversation, event: OutOfOrderEvent, *, own: bool
 ) -> bool:
-    if early.kind in ("edited", "revoked") and early.body["own"] != own:
+    if event.kind in ("edited", "revoked") and event.body["own"] != own:
         return False
-    if not early.chat:
+    if not event.chat:
         return True
     customer = await uow.customers.get(conversation.customer_id)
-    return early.chat in customer.addresses
+    return event.chat in customer.addresses
 
 
 def reaction_to_json(event: ReactionEvent, sent_at: datetime) -> dict[str, Any]:

@@ -94,9 +94,9 @@ class OutgoingMessageIngestor:
     async def _record_echo(
         self, uow: UnitOfWork, channel: Channel, event: MessageEvent, echo: EchoedSend
     ) -> None:
-        for early in await uow.early.take(channel.id, event.native_id):
-            if early.kind == "ack":
-                await apply_receipt(uow, channel, event.native_id, early.body["level"])
+        for stored_event in await uow.early.take(channel.id, event.native_id):
+            if stored_event.kind == "ack":
+                await apply_receipt(uow, channel, event.native_id, stored_event.body["level"])
         uow.tx.record(
             SendProgressed(
                 tenant_id=channel.tenant_id,
@@ -153,7 +153,7 @@ class OutgoingMessageIngestor:
         is_latest = sent_at >= (conversation.last_message_at or sent_at)
         if not marks and (is_latest or not recovered):
             conversation.attend(at=now)
-        conversation.see(sent_at)
+        conversation.record_activity(sent_at)
         if not marks and not recovered:
             await self._handle_typed_reply(uow, conversation, message_id, sent_at, now)
         uow.tx.record(

@@ -90,12 +90,12 @@ class VoiceNoteTranscription:
         filename = f"voice{PurePosixPath(note.path).suffix}"  # servers tell the format by it
         try:
             async with asyncio.timeout(self.timeout.total_seconds()):
-                heard = await self.transcriber.transcribe(
+                transcription = await self.transcriber.transcribe(
                     audio, filename=filename, mimetype=note.mimetype
                 )
         except TimeoutError as error:
             raise TranscriberUnavailable("the transcription timed out") from error
-        text = " ".join("".join(c if c.isprintable() else " " for c in heard).split())
+        text = " ".join("".join(c if c.isprintable() else " " for c in transcription).split())
         text = text[:_MAX_TRANSCRIPT_LENGTH]
         if is_silence(text):
             return {"problem": "no_speech"}

@@ -30,9 +30,9 @@ async def announce_placed(uow: UnitOfWork, conversation: Conversation, language:
             images = [direct.image] if direct.image else []
         for payment in await uow.payments.of_order(order.id):
             if payment.status.is_open and payment.is_issued:
-                how = how_to_pay(order, payment, language, timezone=timezone, now=now)
-                parts.append(how.text)
-                images += [how.image] if how.image else []
+                instructions = how_to_pay(order, payment, language, timezone=timezone, now=now)
+                parts.append(instructions.text)
+                images += [instructions.image] if instructions.image else []
         await send_notice(uow, conversation, "\n\n".join(parts), images)
 
 

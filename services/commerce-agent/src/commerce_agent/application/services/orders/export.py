@@ -49,11 +49,11 @@ class OrderExport:
         pages = self._pages(tenant_id, replace(which, include_tests=False))
         return self.files.write(form, COLUMNS, pages)
 
-    async def _pages(self, tenant_id: TenantId, which: OrderFilter) -> RowBatches:
+    async def _pages(self, tenant_id: TenantId, filters: OrderFilter) -> RowBatches:
         zone = ZoneInfo((await self.tenants.get(tenant_id)).timezone)
         cursor = None
         while True:
-            page = await self.orders.list(tenant_id, which, limit=MAX_PAGE_SIZE, cursor=cursor)
+            page = await self.orders.list(tenant_id, filters, limit=MAX_PAGE_SIZE, cursor=cursor)
             rows = (_cells(each, zone) for each in page.data)
             yield [[row[name] for name in COLUMNS] for row in rows]
             if (cursor := page.next_cursor) is None:

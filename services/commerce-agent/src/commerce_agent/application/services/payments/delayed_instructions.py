@@ -103,7 +103,9 @@ async def _send(uow: UnitOfWork, conversation: Conversation, order: Order) -> No
         return
     tenant, now = await uow.tenants.get(order.tenant_id), await uow.now()
     language = await language_for(uow, conversation)
-    how = how_to_pay(order, payment, language, timezone=tenant.timezone, now=now)
-    await send_notice(uow, conversation, how.text, [how.image] if how.image else [])
+    instructions = how_to_pay(order, payment, language, timezone=tenant.timezone, now=now)
+    await send_notice(
+        uow, conversation, instructions.text, [instructions.image] if instructions.image else []
+    )
     conversation.drop_attention(Attention.CANNOT_PAY)
     await resolve_missing_account(uow, order, at=now)

@@ -222,8 +222,8 @@ def _missing_account_key(order: Order) -> str:
     return f"order {order.id} no_payment_account"
 
 
-def _source_key(payment: Payment, trouble: PaymentIssue) -> str:
-    return f"payment {payment.id} {trouble}"
+def _source_key(payment: Payment, issue: PaymentIssue) -> str:
+    return f"payment {payment.id} {issue}"
 
 
 def _printable(detail: str) -> str:

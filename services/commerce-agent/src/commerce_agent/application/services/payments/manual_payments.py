@@ -134,7 +134,7 @@ class ManualPaymentService:
             if payment is None:
                 raise NothingToReverse
             at = await uow.now()
-            await _keep_evidence(uow, payment, TransactionState.CANCELLED, actor=actor, at=at)
+            await _log_statement(uow, payment, TransactionState.CANCELLED, actor=actor, at=at)
             payment.reverse(at=at, actor=actor, reason=reason)
             await uow.flush()  # the database reopens an order only after the reversal
             if order.can_reopen:
@@ -237,7 +237,7 @@ async def _receive(
     uow: UnitOfWork, payment: Payment, money: Money, *, applied: bool, at: datetime
 ) -> None:
     capture_id = f"{payment.reference}-{len(payment.paid_ids) + 1}"
-    await _keep_evidence(
+    await _log_statement(
         uow,
         payment,
         TransactionState.PAID,
@@ -249,7 +249,7 @@ async def _receive(
     payment.receive(money, paid_id=capture_id, applied=applied, method=payment.method, at=at)
 
 
-async def _keep_evidence(
+async def _log_statement(
     uow: UnitOfWork,
     payment: Payment,
     state: TransactionState,

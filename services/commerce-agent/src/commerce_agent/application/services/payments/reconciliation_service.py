@@ -82,7 +82,7 @@ def difference_between(payment: Payment, answer: TransactionStatus) -> Differenc
     Manual refunds are excluded, because the provider cannot know of them.
     """
     balance = payment.balance
-    ours = PaymentSnapshot(
+    recorded = PaymentSnapshot(
         status=payment.status.value,
         captured=balance.captured,
         refunded=balance.refunded - payment.by_hand,
@@ -92,17 +92,17 @@ def difference_between(payment: Payment, answer: TransactionStatus) -> Differenc
     if answer.state is TransactionState.REFUNDED:
         refunded = captured
     elif answer.refunds_unavailable:
-        refunded = ours.refunded
+        refunded = recorded.refunded
     elif payment.customer_fee:
         refunded = min(refunded, captured)
-    theirs = PaymentSnapshot(status=answer.state.value, captured=captured, refunded=refunded)
+    reported = PaymentSnapshot(status=answer.state.value, captured=captured, refunded=refunded)
     known = payment.is_counted(answer.provider_id) if captured else not payment.status.has_money
-    if known and ours.refunded == theirs.refunded:
+    if known and recorded.refunded == reported.refunded:
         return None
     return Difference(
         payment_id=payment.id,
         reference=payment.reference,
         currency=balance.currency,
-        ours=ours,
-        theirs=theirs,
+        ours=recorded,
+        theirs=reported,
     )

@@ -215,7 +215,7 @@ class PaymentStatusSync:
                 detail = f"The status request failed: {_reason(error)}"
                 await escalate_to_staff(uow, order, payment, issue, detail=detail)
                 await uow.commit()
-        return payment.patience(at)
+        return payment.check_interval(at)
 
     async def _load(
         self, tenant_id: TenantId, payment_id: PaymentId, effect: EffectKey | None
@@ -278,7 +278,7 @@ class PaymentStatusSync:
                 await _record_rejection(uow, order, payment, result.refused, at)
             payment.schedule_check(at)
             if result.answer is not None and result.answer.refunds_unavailable:
-                payment.check_at = at + payment.patience(at)
+                payment.check_at = at + payment.check_interval(at)
             if claim is not None:
                 await _finish(uow, claim, payment)
             await uow.commit()

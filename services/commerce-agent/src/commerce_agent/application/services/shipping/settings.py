@@ -79,8 +79,10 @@ class DeliverySettings:
         gateway = self.gateways.open(provider, key)
         await gateway.check_key()
         # Only a rate lookup, which is charged, shows an empty balance.
-        home = account.origin_postal_code
-        trial = Parcel(origin_postal_code=home, postal_code=home, grams=1000, value=10_000)
+        origin_code = account.origin_postal_code
+        trial = Parcel(
+            origin_postal_code=origin_code, postal_code=origin_code, grams=1000, value=10_000
+        )
         await gateway.rates(trial, account.couriers)
         await self.change(tenant_id, lambda rules: replace(rules, account=account))
         return account

@@ -152,16 +152,16 @@ class TicketService:
             )
             if changes.priority is not None:
                 sla = (await uow.tenants.get(tenant_id)).sla
-                ticket.press(changes.priority, actor=actor, sla=sla, at=at)
+                ticket.set_priority(changes.priority, actor=actor, sla=sla, at=at)
             if changes.board_id is not None:
                 board = await uow.ticket_boards.get(changes.board_id)
                 ticket.move_to_board(board.id, actor=actor, at=at)
             if changes.watchers is not None:
                 for watcher in changes.watchers:
                     await uow.members.get(watcher)
-                ticket.watch(changes.watchers, actor=actor, at=at)
+                ticket.set_watchers(changes.watchers, actor=actor, at=at)
             if changes.checklist is not None:
-                ticket.check(changes.checklist, actor=actor, at=at)
+                ticket.set_checklist(changes.checklist, actor=actor, at=at)
             await uow.commit()
         return ticket
 

@@ -40,21 +40,21 @@ async def commit_reply(
         EmptyDraft: the draft is empty.
     """
     parts = _message_parts(draft)
-    begun = await uow.conversations.begin_commit(
+    commit_context = await uow.conversations.begin_commit(
         lease,
         owner_epoch=reading.owner_epoch,
         inbound_seq=None if reading.last_draft else reading.inbound_seq,
     )
-    if begun is None:
+    if commit_context is None:
         return False
-    conversation = begun.conversation
-    may_wait = begun.inbox_is_behind and not reading.last_draft
-    if may_wait and await has_unstored_messages(uow, conversation, now=begun.now):
+    conversation = commit_context.conversation
+    may_wait = commit_context.inbox_is_behind and not reading.last_draft
+    if may_wait and await has_unstored_messages(uow, conversation, now=commit_context.now):
         return False
     if draft.fault is not None and conversation.fail() >= FAILED_TURNS_BEFORE_HAND_OVER:
         failed = HandOver(reason="failed_turns", summary=f"No good answer: {draft.fault}")
         await hand_over_to_staff(uow, conversation, failed)
-    elif not await _queue_reply(uow, begun, reading, draft, parts, lease):
+    elif not await _queue_reply(uow, commit_context, reading, draft, parts, lease):
         return False
     uow.tx.finish_with_commit(claim)
     await uow.commit()
@@ -63,14 +63,14 @@ async def commit_reply(
 
 async def _queue_reply(
     uow: UnitOfWork,
-    begun: ReplyCommitContext,
+    commit_context: ReplyCommitContext,
     context: TurnContext,
     draft: Draft,
     parts: list[MessagePart],
     lease: Lease,
 ) -> bool:
     """Queue the reply and end the turn. Returns ``False`` if all its messages were revoked."""
-    conversation, reply_id = begun.conversation, ReplyId(new_id())
+    conversation, reply_id = commit_context.conversation, ReplyId(new_id())
     answered = await uow.messages.answer(conversation.id, context.read, by=reply_id)
     if not answered.count:
         return False
@@ -93,7 +93,7 @@ async def _queue_reply(
         bubbles=len(parts),
         lease_epoch=lease.epoch,
         real=draft.fault is None,
-        at=begun.now,
+        at=commit_context.now,
     )
     return True
 

@@ -82,10 +82,12 @@ class CallbackService:
             if callback is None:
                 return
             result = await self.sender.send(callback.url, signed_headers(callback), callback.body)
-        again = None
+        retry_delay = None
         if result.error is not None and not result.final:
-            again = retry_delay_after(callback.failures + 1, asked=result.retry_after, rng=self.rng)
-        await self.desk.settle(claim, callback, result, again=again)
+            retry_delay = retry_delay_after(
+                callback.failures + 1, asked=result.retry_after, rng=self.rng
+            )
+        await self.desk.settle(claim, callback, result, again=retry_delay)
         log.info(
             "callback_attempted",
             tenant_id=str(claim.tenant_id),
@@ -95,7 +97,7 @@ class CallbackService:
             attempt=callback.number,
             status=result.status,
             error=result.error,
-            again_seconds=None if again is None else round(again.total_seconds()),
+            again_seconds=None if retry_delay is None else round(retry_delay.total_seconds()),
         )
 
 

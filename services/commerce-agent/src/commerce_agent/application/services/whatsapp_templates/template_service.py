@@ -157,19 +157,19 @@ class WhatsAppTemplateService:
         if channel.capabilities.simulated:
             return before
         listed = await self.catalog.list(tenant, channel)
-        theirs = {each.key: each for each in listed if each.status is not TemplateStatus.DELETED}
+        remote = {each.key: each for each in listed if each.status is not TemplateStatus.DELETED}
         # What was created or deleted here during the call is newer than Meta's answer.
         known = {each.key for each in before}
         async with self.uow(tenant_id) as uow:
             at = await uow.now()
-            ours = {each.key: each for each in await uow.whatsapp_templates.list(channel_id)}
-            for key in known & ours.keys():
-                if key in theirs:
-                    ours[key].follow(theirs[key], at=at)
+            local = {each.key: each for each in await uow.whatsapp_templates.list(channel_id)}
+            for key in known & local.keys():
+                if key in remote:
+                    local[key].update_from(remote[key], at=at)
                 else:
-                    ours[key].set_status(TemplateStatus.DELETED, at=at)
-            for key in theirs.keys() - known - ours.keys():
-                uow.whatsapp_templates.add(theirs[key])
+                    local[key].set_status(TemplateStatus.DELETED, at=at)
+            for key in remote.keys() - known - local.keys():
+                uow.whatsapp_templates.add(remote[key])
             await uow.commit()
         return await self.list(tenant_id, channel_id)
 
@@ -218,9 +218,9 @@ async def _get(uow: UnitOfWork, template_id: WhatsAppTemplateId) -> WhatsAppTemp
 async def _release_notification(uow: UnitOfWork, chosen: WhatsAppTemplate) -> None:
     """Keep one template per notification, number and language."""
     for other in await uow.whatsapp_templates.list(chosen.channel_id):
-        is_rival = (other.notification, other.base_language) == (
+        has_same_use = (other.notification, other.base_language) == (
             chosen.notification,
             chosen.base_language,
         )
-        if is_rival and other.id != chosen.id:
+        if has_same_use and other.id != chosen.id:
             other.use_for(None)

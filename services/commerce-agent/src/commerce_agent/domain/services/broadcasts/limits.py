@@ -40,14 +40,14 @@ class SendingLimits:
 
     def pace(self, draft: BroadcastDraft) -> "Pace":
         """Apply the defaults to a broadcast's settings. Raises `BadBroadcastPace`."""
-        for field, most in (
+        for field, maximum in (
             ("per_minute", self.max_per_minute),
             ("daily_limit", self.max_daily_limit),
         ):
             value = getattr(draft, field)
-            if value is not None and not 1 <= value <= most:
-                detail = f"{field} must be between 1 and {most} on this number"
-                raise BadBroadcastPace(detail, field=field, most=most)
+            if value is not None and not 1 <= value <= maximum:
+                detail = f"{field} must be between 1 and {maximum} on this number"
+                raise BadBroadcastPace(detail, field=field, most=maximum)
         return Pace(
             per_minute=draft.per_minute or self.per_minute,
             daily_limit=draft.daily_limit or self.daily_limit,
@@ -66,8 +66,11 @@ class Pace:
 
     def batch_size(self, *, in_flight: int, sent_today: int) -> int:
         """Return how many recipients may be released now."""
-        most = self.limits.max_in_flight
-        size = min(ceil(most * self.per_minute / self.limits.max_per_minute), most - in_flight)
+        max_in_flight = self.limits.max_in_flight
+        size = min(
+            ceil(max_in_flight * self.per_minute / self.limits.max_per_minute),
+            max_in_flight - in_flight,
+        )
         if self.daily_limit is not None:
             size = min(size, self.daily_limit - sent_today)
         return max(size, 0)

@@ -93,9 +93,9 @@ _TEXTS: Final = {
 def detail_lines(delivery: Delivery, language: str) -> Iterator[str]:
     """Yield the recipient and the time, if the order has them."""
     words = _words(language)
-    if who := ", ".join(filter(None, (delivery.recipient_name, delivery.recipient_phone))):
+    if recipient := ", ".join(filter(None, (delivery.recipient_name, delivery.recipient_phone))):
         key = "collector" if delivery.method is DeliveryMethod.PICK_UP else "recipient"
-        yield words[key].format(who=who)
+        yield words[key].format(who=recipient)
     if delivery.scheduled_for is not None:
         yield words["time"].format(time=time_text(delivery.scheduled_for, language))
 

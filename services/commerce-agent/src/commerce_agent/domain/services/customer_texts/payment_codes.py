@@ -33,8 +33,8 @@ def code_text(order: Order, payment: Payment, language: str, *, until: str) -> s
     assert code is not None
     assert method is not None
     words = _TEXTS.get(language, _TEXTS["id"])
-    how = "bill" if code.biller else "account" if method.bank else "qris"
-    keys = ["head", how, "until", *(["sandbox"] if payment.url else [])]
+    code_kind = "bill" if code.biller else "account" if method.bank else "qris"
+    keys = ["head", code_kind, "until", *(["sandbox"] if payment.url else [])]
     return "\n".join(words[key] for key in keys).format(
         number=order.number,
         amount=format_money(payment.amount, language),

@@ -102,8 +102,8 @@ def offer_text(offer: PaymentOffer, currency: str, language: str) -> str:
     lines = []
     if offer.refused is not None:
         method, obstacle = offer.refused
-        why = words.get(obstacle, "").format(**values)
-        lines.append(words["refused"].format(method=method_name(method, language), why=why))
+        reason = words.get(obstacle, "").format(**values)
+        lines.append(words["refused"].format(method=method_name(method, language), why=reason))
     names = [
         name + (f" (+{values['fee']})" if offer.settings.fee(method) else "")
         for method, name in _names(offer.alternatives, language).items()

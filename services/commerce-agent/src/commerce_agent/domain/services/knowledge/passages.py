@@ -64,22 +64,22 @@ def _is_heading(line: str) -> bool:
     )
 
 
-def _pack(lines: list[str], longest: int) -> Iterator[str]:
+def _pack(lines: list[str], max_length: int) -> Iterator[str]:
     part = ""
-    for separator, piece in (each for line in lines for each in _pieces(line, longest)):
-        if part and len(part) + len(piece) >= longest:
+    for separator, piece in (each for line in lines for each in _pieces(line, max_length)):
+        if part and len(part) + len(piece) >= max_length:
             yield part
             part = ""
         part = f"{part}{separator}{piece}" if part else piece
     yield part
 
 
-def _pieces(line: str, longest: int) -> Iterator[tuple[str, str]]:
+def _pieces(line: str, max_length: int) -> Iterator[tuple[str, str]]:
     """Yield a line whole, or else its sentences, each with the separator that precedes it."""
-    if len(line) <= longest:
+    if len(line) <= max_length:
         yield "\n", line
         return
     sentences = _SENTENCE_END.split(line)
-    pieces = (piece for each in sentences for piece in textwrap.wrap(each, longest))
+    pieces = (piece for each in sentences for piece in textwrap.wrap(each, max_length))
     for number, piece in enumerate(pieces):
         yield " " if number else "\n", piece

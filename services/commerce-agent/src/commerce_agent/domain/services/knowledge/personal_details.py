@@ -36,4 +36,4 @@ def find_personal_details(text: str) -> list[PersonalDetail]:
         PersonalDetail.PAYMENT_LINK: any(map(_PAYMENT_LINK.search, links)),
         PersonalDetail.ACCOUNT_NUMBER: ContactKind.ACCOUNT in numbers,
     }
-    return [detail for detail, is_there in found.items() if is_there]
+    return [detail for detail, is_found in found.items() if is_found]

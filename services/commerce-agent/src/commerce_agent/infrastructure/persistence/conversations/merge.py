@@ -192,7 +192,7 @@ async def merge_conversations(
         kept.move(ConversationStatus.OPEN, actor=PLATFORM, at=await database_now(connection))
     kept.redirected_at = max(filter(None, (kept.redirected_at, gone.redirected_at)), default=None)
     if gone.last_message_at is not None:
-        kept.see(gone.last_message_at)
+        kept.record_activity(gone.last_message_at)
     await _remove(connection, tenant_id, kept, gone)
 
 

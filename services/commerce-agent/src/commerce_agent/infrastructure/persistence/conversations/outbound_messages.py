@@ -157,7 +157,7 @@ class SqlSendStore:
         is_bulk = kind is SendKind.BROADCAST
         added = await _ADD.fetch(self._connection, values | {"bubbles": rows})
         if added and not is_bulk:
-            conversation.see(added[-1]["created_at"])
+            conversation.record_activity(added[-1]["created_at"])
             if added[-1]["is_held_up"]:
                 for earlier in await self._connection.execute(_HOLDING_UP, values):
                     await self._tx.enqueue(send_task(earlier.id, conversation.id, earlier.seq))

@@ -69,7 +69,7 @@ class AssistantJobs:
             max_retries=0,
             deadline_seconds=_TIMEOUT.total_seconds(),
         )
-        async with self.watcher.hearing(shop.id, job_id) as notifications:
+        async with self.watcher.subscribe(shop.id, job_id) as notifications:
             job = await self.submissions.submit(shop.id, request)
             try:
                 job = await self.watcher.until_ended(shop.id, job, _TIMEOUT, notifications)

@@ -56,7 +56,7 @@ class LiveStream:
     stopping: asyncio.Event
     poll: timedelta = POLL_INTERVAL
 
-    async def news(
+    async def stream_events(
         self, tenant_id: TenantId, caller: Caller, *, seen: StreamCursor | None, lasting: timedelta
     ) -> AsyncIterator[StreamCursor | StreamEvent | TransientEvent]:
         """Yield the starting cursor, then each event that the caller may read, for ``lasting``.

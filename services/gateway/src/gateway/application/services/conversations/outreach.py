@@ -134,8 +134,10 @@ class Outreach:
             return sent
         payment = await self.payments.start(tenant_id, order_id)
         language, timezone = await self._language_and_timezone(tenant_id, chat)
-        how = how_to_pay(order, payment, language, timezone=timezone, now=self.now())
-        return await self._send(tenant_id, chat.id, how.text, sender, image=how.image)
+        instructions = how_to_pay(order, payment, language, timezone=timezone, now=self.now())
+        return await self._send(
+            tenant_id, chat.id, instructions.text, sender, image=instructions.image
+        )
 
     async def _send_instructions(
         self, chat: ConversationRow, order: Order, sender: Caller

@@ -90,7 +90,7 @@ class JobWatcher:
         [number] = new_id_numbers(1)
         return JobId(int=number >> _ID_SUFFIX_BITS << _ID_SUFFIX_BITS | _ID_SUFFIX)
 
-    def hearing(
+    def subscribe(
         self, tenant_id: TenantId, job_id: JobId
     ) -> AbstractAsyncContextManager[SubscriptionBuffer]:
         """Subscribe to a job's notifications, for `until_ended`."""
@@ -113,25 +113,29 @@ class JobWatcher:
         deadline = asyncio.get_running_loop().time() + within.total_seconds()
         if heard is not None:
             return await self._until_ended(tenant_id, job, deadline, heard)
-        async with self.hearing(tenant_id, job.job_id) as heard:
+        async with self.subscribe(tenant_id, job.job_id) as heard:
             job = await self._refresh(tenant_id, job)
             return await self._until_ended(tenant_id, job, deadline, heard)
 
     async def _until_ended(
-        self, tenant_id: TenantId, job: JobStatusDTO, deadline: float, heard: SubscriptionBuffer
+        self,
+        tenant_id: TenantId,
+        job: JobStatusDTO,
+        deadline: float,
+        subscription: SubscriptionBuffer,
     ) -> JobStatusDTO:
         loop = asyncio.get_running_loop()
         while (
             not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < deadline
         ):
-            message = await heard.next(min(timedelta(seconds=deadline - now), self._poll))
+            message = await subscription.next(min(timedelta(seconds=deadline - now), self._poll))
             notification = {} if message is None else orjson.loads(message)
             if notification.get("ended", {}).keys() == ENDED:
                 return job.completed(notification["run"], notification["ended"])
             job = await self._refresh(tenant_id, job)
         return job
 
-    async def news(
+    async def stream_updates(
         self, tenant_id: TenantId, job: JobStatusDTO, *, seen: str | None, lasting: timedelta
     ) -> AsyncIterator[JobUpdate]:
         """Stream a job's status changes and text until it finishes or ``lasting`` has passed.
@@ -143,7 +147,7 @@ class JobWatcher:
         deadline = loop.time() + lasting.total_seconds()
         discarded: tuple[int, int] | None = None
         topics = topic(tenant_id, job.job_id), progress_topic(tenant_id, job.job_id)
-        async with self._cache.subscribe(*topics) as heard:
+        async with self._cache.subscribe(*topics) as subscription:
             while True:
                 job = await self._refresh(tenant_id, job)
                 if status_event_id(job) != seen or job.status.is_final:
@@ -152,14 +156,14 @@ class JobWatcher:
                 while True:
                     if job.status.is_final or loop.time() >= deadline or self._stopping.is_set():
                         return
-                    message = await heard.next(self._poll)
+                    message = await subscription.next(self._poll)
                     text = None if message is None else _parse_text_update(message)
                     if text is None:
                         break
                     if text.run < job.run or (text.run, text.attempt) == discarded:
                         continue
-                    if heard.missed:  # messages were dropped, so the text has a gap
-                        heard.missed = False
+                    if subscription.missed:  # messages were dropped, so the text has a gap
+                        subscription.missed = False
                         discarded = (text.run, text.attempt)
                         text = TextReset(*discarded)
                     yield text

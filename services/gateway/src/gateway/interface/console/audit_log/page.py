@@ -31,7 +31,7 @@ async def audit_log_page(
     last_day: Annotated[date | None, Query(alias="to")] = None,
     cursor: Cursor = None,
 ) -> Response:
-    which = AuditFilter(
+    filters = AuditFilter(
         search=search.strip(),
         category=category,
         actor_id=who,
@@ -41,7 +41,7 @@ async def audit_log_page(
     log = view.container.audit_log
     return await view.page(
         "console/settings/audit_log.html",
-        entries=await log.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor),
+        entries=await log.list(view.tenant_id, filters, limit=_PAGE_SIZE, cursor=cursor),
         members=[(each.id, each.name) for each in await view.container.staff.list(view.tenant_id)],
         categories=[(value, _(label)) for value, label in CATEGORIES.items()],
         sentence=sentence,

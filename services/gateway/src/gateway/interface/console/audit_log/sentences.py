@@ -97,11 +97,15 @@ def sentence(entry: AuditEntry) -> str:
         amount = money_in(details["amount"], details["currency"]) if "amount" in details else ""
         return _(text, actor=actor, name=name, amount=amount)
     known = THINGS.get(entry.kind)
-    thing = _(known, name=name) if known else f"{words(entry.kind)} {entry.subject}".strip()
-    said = _(_VERBS.get(verb, _VERBS["updated"]), actor=actor, thing=thing)
+    subject = _(known, name=name) if known else f"{words(entry.kind)} {entry.subject}".strip()
+    description = _(_VERBS.get(verb, _VERBS["updated"]), actor=actor, thing=subject)
     if entry.kind == "alert_phone" and "customer_id" in details:
-        return said + " " + _("It is the number of a customer, whose messages are then ignored.")
-    return said
+        return (
+            description
+            + " "
+            + _("It is the number of a customer, whose messages are then ignored.")
+        )
+    return description
 
 
 def origin(actor: AuditActor) -> list[str]:

@@ -33,9 +33,9 @@ async def withdraw_consent(view: CurrentView, customer_id: CustomerId) -> Respon
 async def ask_for_consent(view: CurrentView, conversation_id: ConversationId) -> Response:
     """Send the invitation as a notification, so that the chat keeps its owner."""
     view.require(Scope.CONVERSATIONS_WRITE)
-    desk, tenant = view.container.desk_for(view.caller.viewer), view.tenant_id
-    conversation = await desk.conversation_queries.get(tenant, conversation_id)
+    helpdesk, tenant = view.container.desk_for(view.caller.viewer), view.tenant_id
+    conversation = await helpdesk.conversation_queries.get(tenant, conversation_id)
     customer = await view.container.customer_queries.get(tenant, conversation.customer_id)
     text = invitation_text(language_of(customer.language, view.shop.language), shop=view.shop.name)
-    await desk.conversations.send_notice(tenant, conversation_id, text, actor=view.caller.name)
+    await helpdesk.conversations.send_notice(tenant, conversation_id, text, actor=view.caller.name)
     return done(_("The question was sent."))

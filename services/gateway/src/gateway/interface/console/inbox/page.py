@@ -121,17 +121,17 @@ class InboxPage:
         return set(self.view.request.headers.get("x-known", "").split())
 
     async def _tabs(self) -> TemplateContext:
-        which = self._filter.for_all_tabs()
+        filters = self._filter.for_all_tabs()
         return {
             "filter": self._filter,
-            "counts": await self._inbox.counts(self.tenant_id, which, self.member_id),
+            "counts": await self._inbox.counts(self.tenant_id, filters, self.member_id),
             "mentions": await self._inbox.unread_mentions(self.tenant_id, self.member_id),
         }
 
     async def _rows(self, cursor: str | None = None) -> TemplateContext:
-        which = self._filter.tab.narrow(self._filter.for_all_tabs(), self.member_id)
+        filters = self._filter.tab.narrow(self._filter.for_all_tabs(), self.member_id)
         rows = await self._conversations.list(
-            self.tenant_id, which, limit=self._filter.count, cursor=cursor
+            self.tenant_id, filters, limit=self._filter.count, cursor=cursor
         )
         channels = () if rows.data else (await self._channels.list(self.tenant_id)).data
         return {
@@ -187,8 +187,8 @@ class InboxPage:
         }
 
     async def _upcoming(self, conversation_id: ConversationId) -> TemplateContext:
-        which = FollowUpFilter(conversation_id=conversation_id, is_open=True)
-        return {"upcoming": (await self._follow_ups.list(self.tenant_id, which)).data}
+        follow_up_filter = FollowUpFilter(conversation_id=conversation_id, is_open=True)
+        return {"upcoming": (await self._follow_ups.list(self.tenant_id, follow_up_filter)).data}
 
     async def _panel(self, conversation: ConversationRow) -> TemplateContext:
         tenant_id, customer_id = self.tenant_id, conversation.customer_id
@@ -208,11 +208,11 @@ class InboxPage:
                 tenant_id, customer_id=customer_id, limit=_PANEL_ITEMS
             )
         if only in (None, "panel-tickets"):
-            theirs = TicketFilter(customer_id=customer_id)
-            values["tickets"] = await self._tickets.list(tenant_id, theirs, limit=_PANEL_ITEMS)
+            filters = TicketFilter(customer_id=customer_id)
+            values["tickets"] = await self._tickets.list(tenant_id, filters, limit=_PANEL_ITEMS)
         if only in (None, "panel-follow-ups"):
-            here = FollowUpFilter(conversation_id=conversation.id)
-            latest = (await self._follow_ups.list(tenant_id, here)).data
+            follow_up_filter = FollowUpFilter(conversation_id=conversation.id)
+            latest = (await self._follow_ups.list(tenant_id, follow_up_filter)).data
             values["follow_ups"] = [
                 each for at, each in enumerate(latest) if at < _PANEL_ITEMS or each.is_open
             ]

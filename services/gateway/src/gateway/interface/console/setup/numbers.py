@@ -120,12 +120,14 @@ async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
     if channel.kind is ChannelKind.WHATSAPP_CLOUD:
         return RedirectResponse(f"{_PATH}/cloud/{channel_id}", status_code=303)
     session = await _session(view, channel_id) if channel.active else _state("off")
-    is_ours = channel.base_url == view.container.setup.numbers.server
+    is_on_own_server = channel.base_url == view.container.setup.numbers.server
     return await view.page(
         "console/setup/number.html",
         channel=channel,
         state=session,
-        waha=await waha_state(view) if is_ours and session.status == "unreachable" else None,
+        waha=await waha_state(view)
+        if is_on_own_server and session.status == "unreachable"
+        else None,
     )
 
 

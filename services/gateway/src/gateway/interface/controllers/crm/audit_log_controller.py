@@ -50,7 +50,7 @@ async def list_audit_log(
 
     `search` finds part of the actor's name, the subject or the address. `until` is exclusive.
     """
-    which = AuditFilter(
+    filters = AuditFilter(
         category=category,
         action=action,
         actor_kind=actor_kind,
@@ -60,5 +60,7 @@ async def list_audit_log(
         since=since,
         until=until,
     )
-    entries = await get_container(request).audit_log.list(tenant, which, limit=limit, cursor=cursor)
+    entries = await get_container(request).audit_log.list(
+        tenant, filters, limit=limit, cursor=cursor
+    )
     return page_of(entries, AuditEntryResponse.model_validate)

@@ -89,8 +89,8 @@ async def list_follow_ups(
     cursor: Cursor = None,
 ) -> PageOf[FollowUpResponse]:
     """List scheduled messages and automatic follow-ups, newest first."""
-    which = FollowUpFilter(conversation_id=conversation_id, kind=kind, is_open=is_open)
-    page = await follow_ups.queries.list(tenant, which, limit=limit, cursor=cursor)
+    follow_up_filter = FollowUpFilter(conversation_id=conversation_id, kind=kind, is_open=is_open)
+    page = await follow_ups.queries.list(tenant, follow_up_filter, limit=limit, cursor=cursor)
     return page_of(page, FollowUpResponse.model_validate)
 
 

@@ -42,8 +42,8 @@ async def get_inbox_summary(
 ) -> InboxSummaryResponse:
     """Count the conversations in each view of the inbox, and list the caller's unread mentions."""
     member_id = caller.member_id
-    which = ConversationFilter(status=status, label_id=label_id)
-    counts = await inbox.counts(tenant, which, member_id)
+    filters = ConversationFilter(status=status, label_id=label_id)
+    counts = await inbox.counts(tenant, filters, member_id)
     mentions = await inbox.unread_mentions(tenant, member_id) if member_id else ()
     return InboxSummaryResponse(
         **{view.value: count for view, count in counts.items()}, unread_mentions=sorted(mentions)
