@@ -16,8 +16,10 @@ RUN_ENVIRONMENT := .venv/.synced-run
 ENVIRONMENT := .venv/.synced
 BENCH_ENVIRONMENT := .venv/.synced-bench
 BIN := .venv/bin
+# Two workers take whole modules, in the order that tests/conftest.py gives them.
+PYTEST := $(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder
 
-.PHONY: help setup run test screenshots scenarios fault mutants bench check docs images-check lock
+.PHONY: help setup run test test-all screenshots scenarios fault mutants bench check docs images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
@@ -27,9 +29,11 @@ setup: $(ENVIRONMENT) ## Install the platform and the developer tools into .venv
 run: $(RUN_ENVIRONMENT) ## Start the platform here; ARGS="--port 8123 --data-dir DIR" passes arguments on
 	@exec $(BIN)/ai-platform up --follow-parent $(ARGS)
 
-# in the order of their folders: the long ones come first, and no process waits for the other's last
-test: $(ENVIRONMENT) ## Run the tests, two at a time; ARGS passes arguments on to pytest
-	$(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder $(ARGS)
+test: $(ENVIRONMENT) ## Run the tests marked quick: unit, integration, ten end-to-end; ARGS goes to pytest
+	$(PYTEST) -m "quick and not whole" $(ARGS)
+
+test-all: $(ENVIRONMENT) ## Run those and the other end-to-end, fault and upgrade tests
+	$(PYTEST) $(ARGS)
 
 screenshots: $(ENVIRONMENT) ## Render every console page for desktop and phone into build/screenshots
 	$(BIN)/python -m tests.screenshots $(ARGS)

@@ -17,6 +17,9 @@ from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.rabbitmq import RabbitForTests, installed_broker
 from tests.support.redis import RedisForTests
 
+_QUICK_FOLDERS = ("tests/compat/", "tests/integration/", "tests/unit/")
+"""Every test in these is marked `quick`. A test elsewhere is marked by hand."""
+
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
@@ -60,6 +63,18 @@ def pytest_collection() -> Generator[None, object, object]:
         return (yield)
     finally:
         tune_garbage_collector()
+
+
+@pytest.hookimpl(tryfirst=True)  # before -m selects
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    """Mark the quick folders, and move the upgrade tests to the front.
+
+    The other folders already run from long modules to short ones, so the workers end together.
+    """
+    for item in items:
+        if item.nodeid.startswith(_QUICK_FOLDERS):
+            item.add_marker(pytest.mark.quick)
+    items.sort(key=lambda item: not item.nodeid.startswith("tests/upgrade/"))
 
 
 def pytest_report_header(config: pytest.Config) -> str:

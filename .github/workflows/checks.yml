@@ -1,5 +1,5 @@
-# `make check` and `make test` on every Python, each with another PostgreSQL. Tests that kill a server
-# start one of their own, hence the packages.
+# `make check` and `make test-all` on every Python, each with another PostgreSQL. Tests that kill a
+# server start one of their own, hence the packages.
 name: checks
 
 on:
@@ -60,4 +60,5 @@ jobs:
       - run: make docs
       - run: npx --yes dclint@3.1.0 --config infra/docker/dclint.yml docker-compose.yml
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends rabbitmq-server pgbouncer chromium-browser fonts-noto-core fonts-noto-color-emoji
-      - run: make test
+      - run: make test-all ARGS=--junitxml=junit.xml
+      - run: .venv/bin/python .ci/durations.py junit.xml

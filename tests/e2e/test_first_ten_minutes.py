@@ -124,6 +124,7 @@ async def link_phone(page, waha):
     await page.get_by_text("5 dari 6").wait_for(timeout=PATIENCE)
 
 
+@pytest.mark.quick
 async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm):
     servers = {
         "WAHA_SERVER_URL": waha.url,

@@ -7,7 +7,7 @@ another takes over, then goes on; or the task is cancelled while it waits. Whate
 auditor finds nothing and the scenario's own promises hold (`tests/fault/crash_scenarios.py` says
 exactly which, and which single bubble may be lost where).
 
-The quick part strikes every commit, send and answer of the simplest scenario, of the post of a job
+The short part strikes every commit, send and answer of the simplest scenario, of the post of a job
 and of a callback, every boundary of a job, and a sample of the rest, drawn with the fault seed; the
 whole is `make fault`.
 """
@@ -33,7 +33,7 @@ ONE_JOB, TOLD_JOB, POSTED_JOB, RETRIED = (
 )
 _OUTCOMES = (Operation.COMMIT, Operation.SEND, Operation.RECEIVE)
 _SAMPLED = 1
-"""Faults of each scenario in the quick part."""
+"""Faults of each scenario in the short part."""
 _SOON = 10.0
 """Seconds after which what a planted mistake has lost counts as lost."""
 

@@ -1,6 +1,6 @@
 """Bytes made by chance: whatever is posted is kept as it came and comes to rest.
 
-The quick part repeats itself; the whole part is new every time and prints how to repeat a failure.
+The short part repeats itself; the whole part is new every time and prints how to repeat a failure.
 """
 
 import asyncio

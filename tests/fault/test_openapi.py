@@ -2,7 +2,7 @@
 
 Schemathesis makes the requests; they go to the application with a real database and a key that may
 do everything. No answer is a 5xx, none has a status, a content type or a shape that the document
-does not name. The quick part makes the same requests every time.
+does not name. The short part makes the same requests every time.
 """
 
 import asyncio
