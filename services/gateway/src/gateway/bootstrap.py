@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
-from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 
@@ -19,13 +18,11 @@ from gateway.application.services.defaults.channel import DefaultChannel
 from gateway.application.services.defaults.payment_account import DefaultPaymentAccount
 from gateway.application.services.jobs.watcher import AWAITED_JOB_TOPICS
 from gateway.application.services.readiness import ReadinessService
-from gateway.container import (
-    Container,
-)
 from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from gateway.infrastructure.queue_health import QueueHealth
 from gateway.seeding import Seed, seeding
+from gateway.wiring import container
 from gateway.wiring.auth import build_auth
 from gateway.wiring.broadcasts import build_broadcasts
 from gateway.wiring.commerce import build_commerce
@@ -33,14 +30,11 @@ from gateway.wiring.conversations import build_conversations
 from gateway.wiring.jobs import build_jobs
 from gateway.wiring.knowledge import build_knowledge
 from gateway.wiring.resources import Resources
-from gateway.wiring.setup import build_setup
+from gateway.wiring.setup import build_shop_setup
 from gateway.wiring.webhooks import build_webhooks
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
-from shared.config.settings import (
-    DatabaseSettings,
-    PlatformSettings,
-)
+from shared.config.settings import DatabaseSettings, PlatformSettings
 from shared.inbox import InboxWriter
 from shared.media.open import open_media
 from shared.messaging.waker import open_waker
@@ -57,7 +51,9 @@ class SettingMissing(Exception):
 
 
 @asynccontextmanager
-async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIterator[Container]:
+async def build(
+    settings: PlatformSettings, stopping: asyncio.Event
+) -> AsyncIterator[container.Container]:
     """Open the gateway's connections and build its services. Close them in reverse order.
 
     Raises:
@@ -88,7 +84,12 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             gateways=gateways,
             semantic=semantic_search(database, embedder),
         )
-        container = Container(
+        auth = build_auth(resources, pepper)
+        webhooks = build_webhooks(resources, inbox, webhook_database)
+        jobs = build_jobs(resources)
+        conversations = build_conversations(resources)
+        commerce = build_commerce(resources)
+        core = container.CoreServices(
             settings=settings,
             stopping=stopping,
             cache=cache,
@@ -96,18 +97,14 @@ async def build(settings: PlatformSettings, stopping: asyncio.Event) -> AsyncIte
             readiness=_readiness(settings, database, cache),
             addresses=resources.addresses,
             unit_of_work=partial(SqlUnitOfWork, database),
+            setup=build_shop_setup(resources, pepper, jobs, conversations, commerce),
             media=resources.media,
             knowledge=build_knowledge(resources),
             broadcasts=build_broadcasts(resources),
-            **vars(build_auth(resources, pepper)),
-            **vars(build_webhooks(resources, inbox, webhook_database)),
-            **vars(build_jobs(resources)),
-            **vars(build_conversations(resources)),
-            **vars(build_commerce(resources)),
         )
-        container = replace(container, setup=build_setup(resources, pepper, container))
-        async with seeding(*_seeds(settings, container)):
-            yield container
+        services = container.Container.of(core, auth, webhooks, jobs, conversations, commerce)
+        async with seeding(*_seeds(settings, services)):
+            yield services
 
 
 def _api_pool(settings: DatabaseSettings) -> DatabaseSettings:
@@ -121,23 +118,23 @@ def _webhook_pool(settings: DatabaseSettings) -> DatabaseSettings:
     return _api_pool(settings).model_copy(update=size)
 
 
-def _seeds(settings: PlatformSettings, container: Container) -> Iterator[Seed]:
+def _seeds(settings: PlatformSettings, services: container.Container) -> Iterator[Seed]:
     """Yield the channel and payment accounts that the settings define for DEFAULT_TENANT."""
     waha, payments, tenant = settings.waha, settings.payments, settings.security.default_tenant
     if tenant is None:
         return
     if waha.waha_server_url is not None:
         yield DefaultChannel(
-            tenants=container.tenant_queries,
-            channels=container.channels,
+            tenants=services.tenant_queries,
+            channels=services.channels,
             tenant=tenant,
             server=waha.waha_server_url,
             api_key=waha.waha_api_key,
         )
     account = partial(
         DefaultPaymentAccount,
-        tenants=container.tenant_queries,
-        accounts=container.payment_accounts,
+        tenants=services.tenant_queries,
+        accounts=services.payment_accounts,
         tenant=tenant,
     )
     if payments.midtrans_server_key is not None:

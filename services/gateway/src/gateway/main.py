@@ -14,7 +14,6 @@ from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 
 from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX
 from gateway.bootstrap import build
-from gateway.container import Container
 from gateway.interface import error_pages, openapi
 from gateway.interface.console.access import SignedOut, redirect_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
@@ -31,6 +30,7 @@ from gateway.interface.http.stream_guard import StreamGuard
 from gateway.interface.i18n.negotiation import PageLanguage
 from gateway.interface.pages import VendoredFiles
 from gateway.interface.routes.api import include_routes
+from gateway.wiring.container import Container
 from shared.config.env_file import load_env_file
 from shared.config.settings import PlatformSettings
 from shared.messaging.cancellation import cancel_and_wait

@@ -25,9 +25,9 @@ from gateway.application.services.jobs.watcher import (
     status_event_id,
 )
 from gateway.bootstrap import build
-from gateway.container import Container
 from gateway.domain.value_objects.job_id import JobId
 from gateway.infrastructure.cache.job_cache import JobCache
+from gateway.wiring.container import Container
 from shared.cache.memory import MemoryCache
 from shared.cache.open import open_cache
 from shared.cache.subscription import SubscriptionBuffer

@@ -8,7 +8,7 @@ from pydantic import SecretStr
 
 from gateway.application.services.defaults.channel import DefaultChannel
 from gateway.bootstrap import build
-from gateway.container import Container
+from gateway.wiring.container import Container
 from shared.config.settings import PlatformSettings, SecuritySettings, WahaSettings
 from tests.integration.gateway.conftest import (
     KEYS,

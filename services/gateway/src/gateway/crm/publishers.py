@@ -7,7 +7,7 @@ from typing import cast
 
 from starlette.requests import HTTPConnection
 
-from gateway.container import Container
+from gateway.wiring.container import Container
 from shared.inbox import InboxEvent, InboxWriter
 
 

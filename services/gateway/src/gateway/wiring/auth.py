@@ -13,14 +13,12 @@ from gateway.application.services.auth.password_links import PasswordLinks
 from gateway.application.services.auth.passwords import Passwords
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.auth.two_factor import TwoFactor
-from gateway.container import (
-    AuthServices,
-)
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.audit_log import SqlAuditLog
 from gateway.infrastructure.persistence.password_links import SqlPasswordLinks
 from gateway.infrastructure.persistence.second_factors import SqlSecondFactors
 from gateway.infrastructure.persistence.staff import SqlAccounts, SqlSessions
+from gateway.wiring.container import AuthServices
 from gateway.wiring.resources import Resources
 from shared.security.addresses import AllowedHosts
 

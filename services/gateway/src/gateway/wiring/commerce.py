@@ -45,9 +45,7 @@ from commerce_agent.infrastructure.persistence.tenants.repository import SqlTena
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from gateway.application.services.product_images import ProductImageService
-from gateway.container import (
-    CommerceServices,
-)
+from gateway.wiring.container import CommerceServices
 from gateway.wiring.resources import Resources
 from shared.kernel.clock import utc_now
 

@@ -48,19 +48,13 @@ from gateway.application.services.conversations.reply_trace import ReplyTraceSer
 from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WahaClientFactory, WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
-from gateway.container import (
-    ConversationServices,
-    FollowUpServices,
-    HelpdeskServices,
-)
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from gateway.infrastructure.persistence.message_files import SqlMessageFiles
 from gateway.infrastructure.persistence.replies import SqlReplyTraceReader
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
+from gateway.wiring.container import ConversationServices, FollowUpServices, HelpdeskServices
 from gateway.wiring.resources import Resources
-from shared.config.settings import (
-    PlatformSettings,
-)
+from shared.config.settings import PlatformSettings
 from shared.kernel.clock import utc_now
 from shared.persistence.database import Database
 from shared.security.outbound import open_client

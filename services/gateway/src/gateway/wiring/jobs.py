@@ -10,9 +10,6 @@ from gateway.application.services.jobs.watcher import JobWatcher
 from gateway.application.services.llm.agents import AgentConfigs
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates
-from gateway.container import (
-    JobServices,
-)
 from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.infrastructure.persistence.job_repository import insert_jobs_directly
 from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS, SqlJobUnitOfWork
@@ -20,6 +17,7 @@ from gateway.infrastructure.persistence.llm_unit_of_work import (
     SqlLLMUnitOfWork,
     open_llm_settings_unit_of_work,
 )
+from gateway.wiring.container import JobServices
 from gateway.wiring.resources import Resources
 from llm_worker.infrastructure.persistence.llm_settings import load_setting_names
 from shared.security.addresses import AllowedHosts

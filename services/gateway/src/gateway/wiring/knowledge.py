@@ -10,7 +10,7 @@ from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifie
 from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.container import KnowledgeServices
+from gateway.wiring.container import KnowledgeServices
 from gateway.wiring.resources import Resources
 
 

@@ -8,9 +8,7 @@ from commerce_agent.infrastructure.payment.payment_gateways import StoredPayment
 from gateway.application.public_urls import PublicAddresses
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from shared.cache.port import Cache
-from shared.config.settings import (
-    PlatformSettings,
-)
+from shared.config.settings import PlatformSettings
 from shared.media.folder import MediaStore
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing

@@ -16,9 +16,14 @@ from gateway.application.services.setup.numbers import HostedNumbers
 from gateway.application.services.setup.opening import ShopOpening
 from gateway.application.services.setup.playground import Playground
 from gateway.application.services.setup.public_address import PublicAddressCheck
-from gateway.container import Container, SetupServices
 from gateway.infrastructure.persistence.setup import SqlSetup
 from gateway.infrastructure.persistence.staff import SqlAccounts
+from gateway.wiring.container import (
+    CommerceServices,
+    ConversationServices,
+    JobServices,
+    SetupServices,
+)
 from gateway.wiring.resources import Resources
 from shared.kernel.clock import utc_now
 from shared.security.addresses import AddressRefused
@@ -29,7 +34,13 @@ _FETCH_TIMEOUT = timedelta(seconds=3)
 _GATEWAY_ERRORS = (502, 503, 504)
 
 
-def build_setup(resources: Resources, pepper: SecretStr, others: Container) -> SetupServices:
+def build_shop_setup(
+    resources: Resources,
+    pepper: SecretStr,
+    jobs: JobServices,
+    conversations: ConversationServices,
+    commerce: CommerceServices,
+) -> SetupServices:
     settings, store = resources.settings, SqlSetup(resources.database)
     base_url = settings.http.base_url
     # the operator named both servers, and inside a network they may have private addresses
@@ -42,15 +53,15 @@ def build_setup(resources: Resources, pepper: SecretStr, others: Container) -> S
         queries=store,
         address=PublicAddressCheck(base_url, fetch, read_secret_key(pepper, "API_KEY_PEPPER")),
         numbers=HostedNumbers(
-            channels=others.channels,
+            channels=conversations.channels,
             server=settings.waha.waha_server_url,
             api_key=settings.waha.waha_api_key,
             default_tenant=settings.security.default_tenant,
             fetch=fetch,
         ),
-        models=ModelChoice(others.tenants, others.llm_configs),
-        playground=Playground(others.channels, others.simulator),
-        payments=PaymentAccountConnection(others.payment_accounts, others.payment_probe),
+        models=ModelChoice(commerce.tenants, jobs.llm_configs),
+        playground=Playground(conversations.channels, conversations.simulator),
+        payments=PaymentAccountConnection(commerce.payment_accounts, commerce.payment_probe),
     )
 
 

@@ -15,11 +15,9 @@ from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClie
 from commerce_agent.infrastructure.whatsapp_cloud.numbers import GraphCloudNumbers
 from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
 from gateway.application.services.webhooks.whatsapp_signature import META_SIGNATURE, WebhookAccess
-from gateway.container import (
-    WebhookServices,
-)
 from gateway.infrastructure.persistence.payment_endpoints import StoredPaymentEndpoints
 from gateway.infrastructure.persistence.webhook_endpoints import SqlEndpointSource
+from gateway.wiring.container import WebhookServices
 from gateway.wiring.resources import Resources
 from shared.inbox import InboxWriter
 from shared.persistence.database import Database

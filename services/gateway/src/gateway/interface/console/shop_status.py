@@ -7,8 +7,8 @@ from typing import Final
 from commerce_agent.application.queries.channel_queries import ChannelRow
 from commerce_agent.domain.entities.channel import ChannelState
 from gateway.application.ports.setup import StandIns
-from gateway.container import Container
 from gateway.domain.entities.api_key import Caller
+from gateway.wiring.container import Container
 from shared.kernel.ids import TenantId
 
 _NOT_DOWN: Final = (ChannelState.WORKING, ChannelState.STARTING, ChannelState.UNKNOWN)

@@ -7,8 +7,8 @@ from fastapi import APIRouter, Depends
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from gateway.application.ports.event_stream import StreamCursor
-from gateway.application.services.conversations.live_stream import TransientEvent
-from gateway.crm.dependencies import LiveEvents
+from gateway.application.services.conversations.live_stream import LiveStream, TransientEvent
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.access import CurrentSession
 from gateway.interface.controllers.stream_controller import MAX_STREAM_DURATION, resume_cursor
@@ -19,7 +19,7 @@ router = APIRouter(include_in_schema=False)
 @router.get("/console/stream", response_class=EventSourceResponse)
 async def stream(
     desk: CurrentSession,
-    live: LiveEvents,
+    live: Service[LiveStream],
     seen: Annotated[StreamCursor | None, Depends(resume_cursor)],
 ) -> AsyncIterator[ServerSentEvent]:
     """Send `changed` at once and after each change that the member may see.

@@ -4,13 +4,16 @@ from typing import Annotated, Final
 
 from fastapi import APIRouter, Depends, Query, Request, Response
 
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketFilter
-from commerce_agent.domain.entities.ticket import (
-    IllegalTicketTransition,
-)
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.domain.entities.ticket import IllegalTicketTransition
 from commerce_agent.domain.value_objects.ids import TicketId
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
-from gateway.crm.dependencies import ChannelList, Staff, TenantList, TicketList, Tickets
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.application.services.auth.staff import StaffService
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import forms
 from gateway.interface.console.access import ConsoleSession, CurrentSession
@@ -31,10 +34,10 @@ class TicketListView:
     def __init__(
         self,
         desk: CurrentSession,
-        tickets: TicketList,
-        channels: ChannelList,
-        tenants: TenantList,
-        staff: Staff,
+        tickets: Service[SqlTicketQueries],
+        channels: Service[ChannelQueries],
+        tenants: Service[TenantQueries],
+        staff: Service[StaffService],
         done: bool = False,
         view: View = _VIEW,
         text: Annotated[str, Query(max_length=100)] = "",
@@ -71,7 +74,10 @@ async def ticket_list_page(read: CurrentTicketListView) -> Response:
 
 @router.post(LIST + "/{ticket_id}/status")
 async def move_ticket_from_list(
-    request: Request, ticket_id: TicketId, read: CurrentTicketListView, tickets: Tickets
+    request: Request,
+    ticket_id: TicketId,
+    read: CurrentTicketListView,
+    tickets: Service[TicketService],
 ) -> Response:
     """Change a ticket's status."""
     await _move(request, ticket_id, read.desk, tickets)
@@ -79,7 +85,7 @@ async def move_ticket_from_list(
 
 
 async def _move(
-    request: Request, ticket_id: TicketId, session: ConsoleSession, tickets: Tickets
+    request: Request, ticket_id: TicketId, session: ConsoleSession, tickets: Service[TicketService]
 ) -> None:
     session.require(Scope.TICKETS_WRITE)
     status = (await read_form(request)).get("status", "")

@@ -9,13 +9,13 @@ from fastapi import Depends, Request
 from starlette.responses import Response
 
 from commerce_agent.application.queries.tenant_queries import TenantRow
-from gateway.container import Container
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.console.access import ConsoleSession, CurrentSession
 from gateway.interface.console.navigation import SECTIONS, visible
 from gateway.interface.console.shop_status import load_status
 from gateway.interface.pages import page, region_of
+from gateway.wiring.container import Container
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import TenantId
 

@@ -4,7 +4,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
-from gateway.crm.dependencies import Agents, CallerTenantOrPlatform
+from gateway.application.services.llm.agents import AgentConfigs
+from gateway.crm.dependencies import CallerTenantOrPlatform, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -34,7 +35,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.get("")
 async def list_agent_configs(
-    tenant: Reader, agents: Agents, limit: Limit = 50, cursor: Cursor = None
+    tenant: Reader, agents: Service[AgentConfigs], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[AgentConfigResponse]:
     """List the published agent configurations.
 
@@ -47,7 +48,7 @@ async def list_agent_configs(
 
 @router.get("/{name}/{type}")
 async def get_agent_config(
-    name: str, type: AgentType, tenant: Reader, agents: Agents, response: Response
+    name: str, type: AgentType, tenant: Reader, agents: Service[AgentConfigs], response: Response
 ) -> AgentConfigResponse:
     """Get the published version of an agent configuration."""
     return _to_response(await agents.get(tenant, name, type), response)
@@ -59,7 +60,7 @@ async def save_agent_config(
     type: AgentType,
     body: AgentConfigBody,
     tenant: Writer,
-    agents: Agents,
+    agents: Service[AgentConfigs],
     expected: ExpectedVersion,
     response: Response,
 ) -> AgentConfigResponse:
@@ -75,7 +76,9 @@ async def save_agent_config(
 
 
 @router.delete("/{name}/{type}", status_code=204)
-async def withdraw_agent_config(name: str, type: AgentType, tenant: Writer, agents: Agents) -> None:
+async def withdraw_agent_config(
+    name: str, type: AgentType, tenant: Writer, agents: Service[AgentConfigs]
+) -> None:
     """Unpublish your agent configuration. The platform's, if any, applies again."""
     await agents.withdraw(tenant, name, type)
 
@@ -85,7 +88,7 @@ async def list_agent_config_versions(
     name: str,
     type: AgentType,
     tenant: Reader,
-    agents: Agents,
+    agents: Service[AgentConfigs],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[AgentConfigResponse]:
@@ -100,7 +103,7 @@ async def publish_agent_config(
     type: AgentType,
     body: PublishBody,
     tenant: Writer,
-    agents: Agents,
+    agents: Service[AgentConfigs],
     response: Response,
 ) -> AgentConfigResponse:
     """Publish a version of your agent configuration.
@@ -112,7 +115,7 @@ async def publish_agent_config(
 
 @router.post("/{name}/{type}/rollback", responses=errors(409))
 async def roll_back_agent_config(
-    name: str, type: AgentType, tenant: Writer, agents: Agents, response: Response
+    name: str, type: AgentType, tenant: Writer, agents: Service[AgentConfigs], response: Response
 ) -> AgentConfigResponse:
     """Roll your agent configuration back to the previous version.
 

@@ -5,8 +5,9 @@ from prometheus_client import CONTENT_TYPE_LATEST
 from pydantic import BaseModel
 from starlette.responses import PlainTextResponse, Response
 
+from gateway.application.services.readiness import ReadinessService
 from gateway.application.services.setup.public_address import PROOF_PATH
-from gateway.crm.dependencies import Readiness, get_container
+from gateway.crm.dependencies import Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
 from gateway.interface.http.api_route import authenticate
@@ -43,7 +44,9 @@ async def prove_identity(request: Request, nonce: str = "") -> PlainTextResponse
 @router.get(
     "/ready", response_model=ReadinessResponse, responses=errors.errors(503), dependencies=PUBLIC
 )
-async def ready(request: Request, readiness: Readiness) -> ReadinessResponse | Response:
+async def ready(
+    request: Request, readiness: Service[ReadinessService]
+) -> ReadinessResponse | Response:
     """Check that the database and all required services are running.
 
     Returns 503 `not_ready` with the result of each check if one is missing.

@@ -12,22 +12,11 @@ from pydantic import BeforeValidator
 
 from gateway.application.dto.job_dto import BatchDTO, JobStatusDTO
 from gateway.application.ports.idempotency import StoredResponse
+from gateway.application.services.job_service import JobUnitOfWorkFactory
 from gateway.application.services.jobs.status_reader import JobStatusReader
-from gateway.application.services.jobs.watcher import (
-    JobUpdate,
-    JobWatcher,
-    StatusUpdate,
-    TextReset,
-)
-from gateway.container import Container
-from gateway.crm.dependencies import (
-    CallerTenant,
-    JobStatuses,
-    JobUnitOfWorkDep,
-    JobWatcherDep,
-    Submissions,
-    get_container,
-)
+from gateway.application.services.jobs.submission import JobSubmissions
+from gateway.application.services.jobs.watcher import JobUpdate, JobWatcher, StatusUpdate, TextReset
+from gateway.crm.dependencies import CallerTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.repositories.job_repository import JobFilter
 from gateway.domain.value_objects.job_id import JobId
@@ -44,6 +33,7 @@ from gateway.interface.schemas.jobs import (
     JobCreate,
     JobResponse,
 )
+from gateway.wiring.container import Container
 from shared.kernel.ids import TenantId
 
 router = APIRouter(tags=["jobs"], route_class=ApiRoute)
@@ -86,7 +76,9 @@ class _MetadataFilter:
         }
 
 
-async def _load_path_job(job_id: PathJobId, tenant: Reader, statuses: JobStatuses) -> JobStatusDTO:
+async def _load_path_job(
+    job_id: PathJobId, tenant: Reader, statuses: Service[JobStatusReader]
+) -> JobStatusDTO:
     return await statuses.get(tenant, job_id)
 
 
@@ -123,7 +115,7 @@ async def submit_job(
 @router.get("/v1/jobs")
 async def list_jobs(
     tenant: Reader,
-    open_jobs: JobUnitOfWorkDep,
+    open_jobs: Service[JobUnitOfWorkFactory],
     metadata: Annotated[dict[str, Any], Depends(_MetadataFilter())],
     limit: Limit = 50,
     cursor: Cursor = None,
@@ -155,7 +147,7 @@ async def list_jobs(
 
 @router.post("/v1/jobs/batch", status_code=202, responses=errors(429))
 async def submit_batch(
-    body: BatchCreate, tenant: Writer, submissions: Submissions, response: Response
+    body: BatchCreate, tenant: Writer, submissions: Service[JobSubmissions], response: Response
 ) -> BatchAccepted:
     """Submit a batch of up to 1000 jobs.
 
@@ -168,7 +160,9 @@ async def submit_batch(
 
 
 @router.get("/v1/batches/{batch_id}", response_model=BatchResponse)
-async def get_batch(batch_id: UUID, tenant: Reader, open_jobs: JobUnitOfWorkDep) -> BatchDTO:
+async def get_batch(
+    batch_id: UUID, tenant: Reader, open_jobs: Service[JobUnitOfWorkFactory]
+) -> BatchDTO:
     """Get a batch's progress. `/v1/jobs?batch_id=` lists its jobs."""
     async with open_jobs(tenant) as work:
         return await work.jobs.get_batch(batch_id)
@@ -176,14 +170,16 @@ async def get_batch(batch_id: UUID, tenant: Reader, open_jobs: JobUnitOfWorkDep)
 
 @router.get("/v1/jobs/{job_id}")
 async def get_job(
-    job: PathJob, tenant: Reader, watch: JobWatcherDep, request: Request, wait: Wait = 0
+    job: PathJob, tenant: Reader, watch: Service[JobWatcher], request: Request, wait: Wait = 0
 ) -> JobResponse:
     """Get a job's status and result, optionally waiting for it to finish."""
     return JobResponse.of(await _wait_until_finished(request, watch, tenant, job, wait))
 
 
 @router.post("/v1/jobs/{job_id}/cancel", responses=errors(409))
-async def cancel_job(job_id: PathJobId, tenant: Writer, open_jobs: JobUnitOfWorkDep) -> JobResponse:
+async def cancel_job(
+    job_id: PathJobId, tenant: Writer, open_jobs: Service[JobUnitOfWorkFactory]
+) -> JobResponse:
     """Cancel a job and abort any model call in progress.
 
     Cancelling again has no effect. Returns 409 `illegal_job_transition` if the job has completed or
@@ -199,8 +195,8 @@ async def cancel_job(job_id: PathJobId, tenant: Writer, open_jobs: JobUnitOfWork
 async def retry_job(
     job_id: PathJobId,
     tenant: Writer,
-    open_jobs: JobUnitOfWorkDep,
-    looks: JobStatuses,
+    open_jobs: Service[JobUnitOfWorkFactory],
+    looks: Service[JobStatusReader],
     earlier: PreviousResponse,
     response: Response,
 ) -> JobResponse:
@@ -223,7 +219,7 @@ async def retry_job(
 async def list_job_attempts(
     job_id: PathJobId,
     tenant: Reader,
-    open_jobs: JobUnitOfWorkDep,
+    open_jobs: Service[JobUnitOfWorkFactory],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[AttemptResponse]:
@@ -237,7 +233,7 @@ async def list_job_attempts(
 async def job_events(
     job: PathJob,
     tenant: Reader,
-    watch: JobWatcherDep,
+    watch: Service[JobWatcher],
     last_event_id: Annotated[str | None, Header(max_length=100)] = None,
 ) -> AsyncIterator[ServerSentEvent]:
     """Stream a job's progress as server-sent events.

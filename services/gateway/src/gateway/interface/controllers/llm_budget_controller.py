@@ -4,7 +4,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
-from gateway.crm.dependencies import CallerTenant, LLMUnitOfWorkDep
+from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
+from gateway.crm.dependencies import CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.models import BudgetBody, BudgetResponse
@@ -16,7 +17,7 @@ router = APIRouter(prefix="/v1/llm-budget", tags=["models"], route_class=ApiRout
 @router.get("")
 async def get_llm_budget(
     tenant: Annotated[TenantId, Depends(CallerTenant(Scope.MODELS_READ))],
-    open_models: LLMUnitOfWorkDep,
+    open_models: Service[LLMUnitOfWorkFactory],
 ) -> BudgetResponse:
     """Get the daily LLM budget and today's usage."""
     async with open_models(tenant) as work:
@@ -27,7 +28,7 @@ async def get_llm_budget(
 async def set_llm_budget(
     body: BudgetBody,
     tenant: Annotated[TenantId, Depends(CallerTenant(Scope.MODELS_WRITE))],
-    open_models: LLMUnitOfWorkDep,
+    open_models: Service[LLMUnitOfWorkFactory],
 ) -> BudgetResponse:
     """Replace the daily LLM budget. An omitted limit means unlimited."""
     async with open_models(tenant) as work:

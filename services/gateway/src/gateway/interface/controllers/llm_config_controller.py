@@ -4,7 +4,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
-from gateway.crm.dependencies import CallerTenant, CallerTenantOrPlatform, Models
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.crm.dependencies import CallerTenant, CallerTenantOrPlatform, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -37,7 +38,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_llm_config(
-    body: LLMConfigCreate, tenant: Writer, models: Models, response: Response
+    body: LLMConfigCreate, tenant: Writer, models: Service[LLMConfigs], response: Response
 ) -> LLMConfigResponse:
     """Create an LLM configuration.
 
@@ -52,7 +53,7 @@ async def create_llm_config(
 @router.get("")
 async def list_llm_configs(
     tenant: Reader,
-    models: Models,
+    models: Service[LLMConfigs],
     limit: Limit = 50,
     cursor: Cursor = None,
     inactive: bool = False,
@@ -67,7 +68,7 @@ async def list_llm_configs(
 
 @router.get("/{name}")
 async def get_llm_config(
-    name: str, tenant: Reader, models: Models, response: Response
+    name: str, tenant: Reader, models: Service[LLMConfigs], response: Response
 ) -> LLMConfigResponse:
     """Get an LLM configuration by name: yours, or else the platform's."""
     return _to_response(await models.get(tenant, name), response)
@@ -78,7 +79,7 @@ async def save_llm_config(
     name: NewName,
     body: LLMConfigBody,
     tenant: Writer,
-    models: Models,
+    models: Service[LLMConfigs],
     expected: ExpectedVersion,
     response: Response,
 ) -> LLMConfigResponse:
@@ -98,7 +99,7 @@ async def save_llm_config(
 
 
 @router.delete("/{name}", status_code=204)
-async def deactivate_llm_config(name: str, tenant: Writer, models: Models) -> None:
+async def deactivate_llm_config(name: str, tenant: Writer, models: Service[LLMConfigs]) -> None:
     """Deactivate your LLM configuration.
 
     The platform's configuration of the same name, if any, applies again.
@@ -108,7 +109,7 @@ async def deactivate_llm_config(name: str, tenant: Writer, models: Models) -> No
 
 @router.get("/{name}/versions")
 async def list_llm_config_versions(
-    name: str, tenant: Reader, models: Models, limit: Limit = 50, cursor: Cursor = None
+    name: str, tenant: Reader, models: Service[LLMConfigs], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[LLMConfigVersionResponse]:
     """List the versions of an LLM configuration, newest first."""
     page = await models.versions(tenant, name, limit=limit, cursor=cursor)
@@ -116,7 +117,7 @@ async def list_llm_config_versions(
 
 
 @router.post("/{name}/test")
-async def test_llm_config(name: str, tenant: Tester, models: Models) -> ProbeResponse:
+async def test_llm_config(name: str, tenant: Tester, models: Service[LLMConfigs]) -> ProbeResponse:
     """Test an LLM configuration with a tool call and its result.
 
     This costs a few tokens. `ok` is true if both steps worked. Returns 503 `llm_probe_unanswered`

@@ -2,7 +2,8 @@
 
 from fastapi import APIRouter, Response
 
-from gateway.crm.dependencies import ProductImages
+from gateway.application.services.product_images import ProductImageService
+from gateway.crm.dependencies import Service
 from gateway.interface.http.route_access import PUBLIC
 from shared.media.kinds import MEDIA_PREFIX
 
@@ -10,7 +11,7 @@ router = APIRouter(include_in_schema=False)
 
 
 @router.get(MEDIA_PREFIX + "{path:path}", dependencies=PUBLIC)
-async def get_product_image(path: str, pictures: ProductImages) -> Response:
+async def get_product_image(path: str, pictures: Service[ProductImageService]) -> Response:
     """Serve a product image, with headers that stop browsers from running it as a page."""
     image = await pictures.get(path)
     return Response(

@@ -3,7 +3,8 @@
 from fastapi import APIRouter, Request
 from starlette.responses import FileResponse, HTMLResponse, Response
 
-from gateway.crm.dependencies import Readiness, get_container
+from gateway.application.services.readiness import ReadinessService
+from gateway.crm.dependencies import Service, get_container
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import STATIC, page
 
@@ -33,6 +34,6 @@ async def favicon() -> Response:
 
 
 @router.get("/status", dependencies=PUBLIC)
-async def status_page(readiness: Readiness) -> HTMLResponse:
+async def status_page(readiness: Service[ReadinessService]) -> HTMLResponse:
     """Render what ``/ready`` reports, for people."""
     return page("status.html", checks=await readiness.checks())

@@ -4,7 +4,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
-from gateway.crm.dependencies import CallerTenantOrPlatform, Templates
+from gateway.application.services.llm.templates import PromptTemplates
+from gateway.crm.dependencies import CallerTenantOrPlatform, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -37,7 +38,10 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_prompt_template(
-    body: PromptTemplateCreate, tenant: Writer, templates: Templates, response: Response
+    body: PromptTemplateCreate,
+    tenant: Writer,
+    templates: Service[PromptTemplates],
+    response: Response,
 ) -> PromptTemplateResponse:
     """Create a prompt template.
 
@@ -53,7 +57,7 @@ async def create_prompt_template(
 
 @router.get("")
 async def list_prompt_templates(
-    tenant: Reader, templates: Templates, limit: Limit = 50, cursor: Cursor = None
+    tenant: Reader, templates: Service[PromptTemplates], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[PromptTemplateResponse]:
     """List the published prompt templates, sorted by name.
 
@@ -65,7 +69,7 @@ async def list_prompt_templates(
 
 @router.get("/{name}")
 async def get_prompt_template(
-    name: str, tenant: Reader, templates: Templates, response: Response
+    name: str, tenant: Reader, templates: Service[PromptTemplates], response: Response
 ) -> PromptTemplateResponse:
     """Get the published version of a prompt template."""
     return _to_response(await templates.get(tenant, name), response)
@@ -76,7 +80,7 @@ async def save_prompt_template(
     name: NewName,
     body: PromptTemplateBody,
     tenant: Writer,
-    templates: Templates,
+    templates: Service[PromptTemplates],
     expected: ExpectedVersion,
     response: Response,
 ) -> PromptTemplateResponse:
@@ -97,7 +101,9 @@ async def save_prompt_template(
 
 
 @router.delete("/{name}", status_code=204)
-async def withdraw_prompt_template(name: str, tenant: Writer, templates: Templates) -> None:
+async def withdraw_prompt_template(
+    name: str, tenant: Writer, templates: Service[PromptTemplates]
+) -> None:
     """Unpublish your prompt template.
 
     The platform's template of the same name, if any, applies again.
@@ -107,7 +113,11 @@ async def withdraw_prompt_template(name: str, tenant: Writer, templates: Templat
 
 @router.get("/{name}/versions")
 async def list_prompt_template_versions(
-    name: str, tenant: Reader, templates: Templates, limit: Limit = 50, cursor: Cursor = None
+    name: str,
+    tenant: Reader,
+    templates: Service[PromptTemplates],
+    limit: Limit = 50,
+    cursor: Cursor = None,
 ) -> PageOf[PromptTemplateResponse]:
     """List the versions of a prompt template, newest first."""
     page = await templates.versions(tenant, name, limit=limit, cursor=cursor)
@@ -116,7 +126,11 @@ async def list_prompt_template_versions(
 
 @router.post("/{name}/publish", responses=errors(409))
 async def publish_prompt_template(
-    name: str, body: PublishBody, tenant: Writer, templates: Templates, response: Response
+    name: str,
+    body: PublishBody,
+    tenant: Writer,
+    templates: Service[PromptTemplates],
+    response: Response,
 ) -> PromptTemplateResponse:
     """Publish a version of your prompt template.
 
@@ -127,7 +141,7 @@ async def publish_prompt_template(
 
 @router.post("/{name}/rollback", responses=errors(409))
 async def roll_back_prompt_template(
-    name: str, tenant: Writer, templates: Templates, response: Response
+    name: str, tenant: Writer, templates: Service[PromptTemplates], response: Response
 ) -> PromptTemplateResponse:
     """Roll your prompt template back to the previous version.
 
@@ -138,7 +152,7 @@ async def roll_back_prompt_template(
 
 @router.post("/{name}/render")
 async def render_prompt_template(
-    name: str, body: RenderBody, tenant: Reader, templates: Templates
+    name: str, body: RenderBody, tenant: Reader, templates: Service[PromptTemplates]
 ) -> RenderedTemplateResponse:
     """Render a prompt template with the given variables, as a job would.
 

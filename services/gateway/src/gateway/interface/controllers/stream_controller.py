@@ -9,8 +9,8 @@ from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from commerce_agent.application.queries.page import BadCursor
 from gateway.application.ports.event_stream import StreamCursor, StreamEvent
-from gateway.application.services.conversations.live_stream import TransientEvent
-from gateway.crm.dependencies import CurrentCaller, LiveEvents, TenantHidden
+from gateway.application.services.conversations.live_stream import LiveStream, TransientEvent
+from gateway.crm.dependencies import CurrentCaller, Service, TenantHidden
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from shared.kernel.ids import TenantId
@@ -42,7 +42,7 @@ async def stream_events(
     tenant: Annotated[TenantId, Depends(caller_tenant)],
     seen: Annotated[StreamCursor | None, Depends(resume_cursor)],
     caller: CurrentCaller,
-    live: LiveEvents,
+    live: Service[LiveStream],
 ) -> AsyncIterator[ServerSentEvent]:
     """Stream the shop's changes as server-sent events.
 

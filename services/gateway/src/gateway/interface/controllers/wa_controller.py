@@ -5,14 +5,10 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Header, Response
 
-from gateway.application.services.whatsapp.sessions import next_step
-from gateway.crm.dependencies import (
-    CallerTenant,
-    ChannelList,
-    CurrentCaller,
-    Sessions,
-    WhatsAppSenderDep,
-)
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from gateway.application.services.whatsapp.sending import WhatsAppSender
+from gateway.application.services.whatsapp.sessions import WhatsAppSessions, next_step
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -38,7 +34,7 @@ Sender = Annotated[TenantId, Depends(CallerTenant(Scope.CONVERSATIONS_WRITE))]
 
 @router.post("/send", status_code=202, responses=errors(409))
 async def send_whatsapp_message(
-    body: SendBody, tenant: Sender, caller: CurrentCaller, sending: WhatsAppSenderDep
+    body: SendBody, tenant: Sender, caller: CurrentCaller, sending: Service[WhatsAppSender]
 ) -> SentMessageResponse:
     """Send a WhatsApp message to a phone number or conversation.
 
@@ -66,7 +62,7 @@ async def send_whatsapp_message(
 
 @router.get("/sessions")
 async def list_whatsapp_sessions(
-    tenant: Reader, channels: ChannelList, limit: Limit = 50, cursor: Cursor = None
+    tenant: Reader, channels: Service[ChannelQueries], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[WhatsAppSessionResponse]:
     """List the shop's WAHA sessions with their last reported status."""
     page = await channels.list(tenant, limit=limit, cursor=cursor, kind="waha")
@@ -84,7 +80,10 @@ async def list_whatsapp_sessions(
 
 @router.get("/sessions/{channel_id}", responses=errors(409, 503))
 async def get_whatsapp_session(
-    channel_id: ChannelId, tenant: Reader, channels: ChannelList, sessions: Sessions
+    channel_id: ChannelId,
+    tenant: Reader,
+    channels: Service[ChannelQueries],
+    sessions: Service[WhatsAppSessions],
 ) -> WhatsAppSessionResponse:
     """Get a session's live status from its WAHA server.
 
@@ -103,7 +102,7 @@ async def get_whatsapp_session(
 async def get_qr_code(
     channel_id: ChannelId,
     tenant: Writer,
-    sessions: Sessions,
+    sessions: Service[WhatsAppSessions],
     accept: Annotated[str, Header()] = "image/png",
 ) -> Response | QrResponse:
     """Get the QR code that links a phone to a session.
@@ -119,7 +118,10 @@ async def get_qr_code(
 
 @router.post("/sessions/{channel_id}/start", responses=errors(409, 503))
 async def start_whatsapp_session(
-    channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
+    channel_id: ChannelId,
+    tenant: Writer,
+    channels: Service[ChannelQueries],
+    sessions: Service[WhatsAppSessions],
 ) -> WhatsAppSessionResponse:
     """Start a session and point its events at the channel's webhook.
 
@@ -133,7 +135,10 @@ async def start_whatsapp_session(
 
 @router.post("/sessions/{channel_id}/restart", responses=errors(409, 503))
 async def restart_whatsapp_session(
-    channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
+    channel_id: ChannelId,
+    tenant: Writer,
+    channels: Service[ChannelQueries],
+    sessions: Service[WhatsAppSessions],
 ) -> WhatsAppSessionResponse:
     """Restart a session without unlinking the phone.
 
@@ -146,7 +151,10 @@ async def restart_whatsapp_session(
 
 @router.post("/sessions/{channel_id}/logout", responses=errors(409, 503))
 async def logout_whatsapp_session(
-    channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
+    channel_id: ChannelId,
+    tenant: Writer,
+    channels: Service[ChannelQueries],
+    sessions: Service[WhatsAppSessions],
 ) -> WhatsAppSessionResponse:
     """Unlink the phone from a session.
 
@@ -160,7 +168,10 @@ async def logout_whatsapp_session(
 
 @router.post("/sessions/{channel_id}/pairing-code", responses=errors(409, 503))
 async def request_pairing_code(
-    channel_id: ChannelId, body: PairingCodeRequest, tenant: Writer, sessions: Sessions
+    channel_id: ChannelId,
+    body: PairingCodeRequest,
+    tenant: Writer,
+    sessions: Service[WhatsAppSessions],
 ) -> PairingCodeResponse:
     """Request a code to type into the phone instead of scanning the QR code.
 
@@ -172,7 +183,7 @@ async def request_pairing_code(
 
 @router.get("/sessions/{channel_id}/passkey/challenge", responses=errors(409, 503))
 async def get_passkey_challenge(
-    channel_id: ChannelId, tenant: Writer, sessions: Sessions
+    channel_id: ChannelId, tenant: Writer, sessions: Service[WhatsAppSessions]
 ) -> dict[str, Any]:
     """Get the WebAuthn request options for linking with a passkey.
 
@@ -186,8 +197,8 @@ async def submit_passkey(
     channel_id: ChannelId,
     body: PasskeyAssertion,
     tenant: Writer,
-    channels: ChannelList,
-    sessions: Sessions,
+    channels: Service[ChannelQueries],
+    sessions: Service[WhatsAppSessions],
 ) -> WhatsAppSessionResponse:
     """Submit the passkey challenge as signed by a browser on https://web.whatsapp.com.
 
@@ -199,7 +210,7 @@ async def submit_passkey(
 
 @router.get("/sessions/{channel_id}/passkey/confirmation", responses=errors(409, 503))
 async def get_passkey_confirmation(
-    channel_id: ChannelId, tenant: Writer, sessions: Sessions
+    channel_id: ChannelId, tenant: Writer, sessions: Service[WhatsAppSessions]
 ) -> PairingCodeResponse:
     """Get the passkey confirmation code to compare with the phone's.
 
@@ -210,7 +221,10 @@ async def get_passkey_confirmation(
 
 @router.post("/sessions/{channel_id}/passkey/confirm", responses=errors(409, 503))
 async def confirm_passkey(
-    channel_id: ChannelId, tenant: Writer, channels: ChannelList, sessions: Sessions
+    channel_id: ChannelId,
+    tenant: Writer,
+    channels: Service[ChannelQueries],
+    sessions: Service[WhatsAppSessions],
 ) -> WhatsAppSessionResponse:
     """Confirm that the phone shows the same passkey code.
 
@@ -221,7 +235,7 @@ async def confirm_passkey(
 
 
 async def _to_response(
-    tenant: TenantId, channel_id: ChannelId, state: SessionState, channels: ChannelList
+    tenant: TenantId, channel_id: ChannelId, state: SessionState, channels: Service[ChannelQueries]
 ) -> WhatsAppSessionResponse:
     channel = await channels.get(tenant, channel_id)
     return WhatsAppSessionResponse(

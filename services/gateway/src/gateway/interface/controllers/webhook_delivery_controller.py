@@ -5,9 +5,10 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.ports.webhooks.secrets import WebhookSecretStatus
+from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets, WebhookSecretStatus
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
-from gateway.crm.dependencies import CallerTenant, Deliveries, SigningSecrets
+from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
+from gateway.crm.dependencies import CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
@@ -31,7 +32,7 @@ DeliveryWriter = Annotated[TenantId, Depends(CallerTenant(Scope.JOBS_WRITE, Scop
 @router.get("/v1/webhook-deliveries")
 async def list_deliveries(
     tenant: DeliveryReader,
-    deliveries: Deliveries,
+    deliveries: Service[SqlWebhookDeliveries],
     limit: Limit = 50,
     cursor: Cursor = None,
     state: DeliveryState | None = None,
@@ -44,7 +45,7 @@ async def list_deliveries(
 
 @router.get("/v1/webhook-deliveries/{delivery_id}")
 async def get_delivery(
-    delivery_id: UUID, tenant: DeliveryReader, deliveries: Deliveries
+    delivery_id: UUID, tenant: DeliveryReader, deliveries: Service[SqlWebhookDeliveries]
 ) -> DeliveryDetails:
     """Get a webhook delivery with the log of its attempts."""
     return DeliveryDetails.of(*await deliveries.get(tenant, delivery_id))
@@ -54,14 +55,16 @@ async def get_delivery(
     "/v1/webhook-deliveries/{delivery_id}/replay", status_code=202, response_model=DeliveryResponse
 )
 async def replay_delivery(
-    delivery_id: UUID, tenant: DeliveryWriter, deliveries: Deliveries
+    delivery_id: UUID, tenant: DeliveryWriter, deliveries: Service[SqlWebhookDeliveries]
 ) -> DeliveryRow:
     """Send a webhook delivery again, whatever its state. The `webhook-id` stays the same."""
     return await deliveries.replay(tenant, delivery_id)
 
 
 @router.get("/v1/webhook-secret", response_model=WebhookSecretResponse)
-async def get_webhook_secret(tenant: Reader, secrets: SigningSecrets) -> WebhookSecretStatus:
+async def get_webhook_secret(
+    tenant: Reader, secrets: Service[WebhookSecrets]
+) -> WebhookSecretStatus:
     """Get the status of the secret that signs job callbacks.
 
     The secret itself is shown only when it is created.
@@ -70,7 +73,9 @@ async def get_webhook_secret(tenant: Reader, secrets: SigningSecrets) -> Webhook
 
 
 @router.post("/v1/webhook-secret/rotate")
-async def rotate_webhook_secret(tenant: Writer, secrets: SigningSecrets) -> NewWebhookSecret:
+async def rotate_webhook_secret(
+    tenant: Writer, secrets: Service[WebhookSecrets]
+) -> NewWebhookSecret:
     """Create or rotate the secret that signs job callbacks.
 
     For one day, callbacks are also signed with the previous secret, so receivers have time to

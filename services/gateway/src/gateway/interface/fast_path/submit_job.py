@@ -11,7 +11,6 @@ from time import perf_counter
 from pydantic import TypeAdapter
 from structlog.contextvars import bind_contextvars
 
-from gateway.container import Container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.controllers.job_controller import (
     MAX_WAIT_SECONDS,
@@ -21,6 +20,7 @@ from gateway.interface.controllers.job_controller import (
 from gateway.interface.fast_path.protocol import FastPathReply
 from gateway.interface.http.context import SAFE_HEADERS, record_request, resolve_request_id
 from gateway.interface.schemas.jobs import JobCreate, JobResponse
+from gateway.wiring.container import Container
 from shared.observability.logging import REQUEST_ID
 
 _read_json = TypeAdapter(object).validate_json

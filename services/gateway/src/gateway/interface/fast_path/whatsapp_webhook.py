@@ -5,7 +5,6 @@ from functools import partial
 from time import perf_counter
 
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
-from gateway.container import Container
 from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface.controllers.crm.webhook_controller import (
     PREFIX,
@@ -14,11 +13,8 @@ from gateway.interface.controllers.crm.webhook_controller import (
     channel_of,
 )
 from gateway.interface.fast_path.protocol import FastPathReply
-from gateway.interface.http.webhook_endpoint import (
-    CONTENT_LENGTH,
-    TooBusy,
-    WebhookTarget,
-)
+from gateway.interface.http.webhook_endpoint import CONTENT_LENGTH, TooBusy, WebhookTarget
+from gateway.wiring.container import Container
 from shared.inbox import InboxEvent
 
 

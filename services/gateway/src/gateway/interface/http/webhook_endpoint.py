@@ -19,11 +19,11 @@ from starlette.requests import HTTPConnection
 from starlette.responses import Response
 from starlette.types import Message, Receive, Scope, Send
 
-from gateway.container import Container
 from gateway.crm.publishers import get_crm_publisher
 from gateway.interface import errors
 from gateway.interface.http.context import REQUESTS, SECONDS, RequestContext
 from gateway.interface.http.limits import MAX_BODY_BYTES, BodyTooSlow, ContentTooLarge
+from gateway.wiring.container import Container
 from shared.inbox import InboxEvent
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId

@@ -1,19 +1,18 @@
 """The checkout page of the sandbox payment provider, where no real money moves."""
 
 from datetime import datetime
-from typing import Annotated
 from urllib.parse import parse_qs
 from zoneinfo import ZoneInfo
 
 import structlog
 from babel.dates import format_datetime
-from fastapi import APIRouter, Depends, Request
+from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
 from commerce_agent.application.ports.payments.sandbox import SandboxPayment, SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction, SandboxPage
 from commerce_agent.domain.services.text.money_format import format_money
-from gateway.crm.dependencies import get_container
+from gateway.crm.dependencies import Service
 from gateway.interface.controllers.crm.payment_webhook_controller import PREFIX
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
@@ -33,15 +32,10 @@ class BadForm(Invalid):
     message = "The payment form is invalid. Reload the page and try again."
 
 
-async def sandbox_page(request: Request) -> SandboxPage:
-    return get_container(request).sandbox_page
-
-
-Sandbox = Annotated[SandboxPage, Depends(sandbox_page)]
-
-
 @router.get("/{code}", dependencies=PUBLIC)
-async def show_payment_page(code: str, request: Request, sandbox: Sandbox) -> HTMLResponse:
+async def show_payment_page(
+    code: str, request: Request, sandbox: Service[SandboxPage]
+) -> HTMLResponse:
     """Render the page in the payment's current state. Returns 404 for an unknown code."""
     payment = await sandbox.payments.of_code(code)
     accepted = request.headers.get("accept-language", "")
@@ -60,7 +54,9 @@ async def show_payment_page(code: str, request: Request, sandbox: Sandbox) -> HT
 
 
 @router.post("/{code}", dependencies=PUBLIC)
-async def submit_payment_form(code: str, request: Request, sandbox: Sandbox) -> Response:
+async def submit_payment_form(
+    code: str, request: Request, sandbox: Service[SandboxPage]
+) -> Response:
     """Apply the action that the customer chose and redirect back to the page."""
     form = parse_qs((await request.body()).decode("latin-1"))
     action, amount = _parse_form(form)

@@ -13,10 +13,10 @@ from fastapi import APIRouter, Request
 from fastapi.sse import EventSourceResponse, ServerSentEvent
 
 from gateway.application.ports.simulated_phone import SimulatedPhones, SimulatedShop
-from gateway.container import Container
 from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors
 from gateway.interface.simulator.access import Shop
+from gateway.wiring.container import Container
 from shared.cache.subscription import SubscriptionBuffer
 from shared.kernel.errors import Unavailable
 

@@ -6,6 +6,7 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field, NaiveDatetime
 
+from commerce_agent.application.ports.catalogue_search import CatalogueSearch
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     BadSendTime,
     TemplateNeeded,
@@ -14,14 +15,14 @@ from commerce_agent.application.services.notifications.send import NothingToSend
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId, ProductId, VariantId
-from gateway.crm.dependencies import Search
-from gateway.crm.follow_up_dependencies import FollowUps
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from gateway.wiring.container import FollowUpServices
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
 
@@ -43,7 +44,7 @@ class ScheduleForm(FormModel):
 async def schedule_dialog(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
     text: Annotated[str, Form()] = "",
 ) -> Response:
     """Open the dialog with the composer's text, which is posted to keep it out of logs."""
@@ -62,7 +63,7 @@ async def schedule_dialog(
 async def schedule_message(
     conversation_id: ConversationId,
     view: CurrentView,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
     form: Annotated[ScheduleForm, Form()],
 ) -> Response:
     send_at = form.send_at.replace(tzinfo=view.zone)
@@ -88,8 +89,8 @@ async def schedule_message(
 async def stock_request_dialog(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    follow_ups: FollowUps,
-    catalogue: Search,
+    follow_ups: Service[FollowUpServices],
+    catalogue: Service[CatalogueSearch],
     search: Annotated[str, Query(max_length=100)] = "",
 ) -> Response:
     await read.conversation(conversation_id)
@@ -106,7 +107,7 @@ async def stock_request_dialog(
 async def record_stock_request(
     conversation_id: ConversationId,
     view: CurrentView,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
     product_id: Annotated[ProductId, Form()],
     variant_id: Annotated[VariantId, Form()],
 ) -> Response:
@@ -117,12 +118,16 @@ async def record_stock_request(
 
 
 @router.post("/follow-ups/{follow_up_id}/cancel")
-async def cancel(follow_up_id: FollowUpId, view: CurrentView, follow_ups: FollowUps) -> Response:
+async def cancel(
+    follow_up_id: FollowUpId, view: CurrentView, follow_ups: Service[FollowUpServices]
+) -> Response:
     await follow_ups.actions.cancel(view.tenant_id, follow_up_id)
     return done(_("It will not be sent."))
 
 
 @router.post("/follow-ups/{follow_up_id}/send")
-async def send_now(follow_up_id: FollowUpId, view: CurrentView, follow_ups: FollowUps) -> Response:
+async def send_now(
+    follow_up_id: FollowUpId, view: CurrentView, follow_ups: Service[FollowUpServices]
+) -> Response:
     await follow_ups.actions.send_now(view.tenant_id, follow_up_id)
     return done()

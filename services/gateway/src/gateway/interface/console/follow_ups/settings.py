@@ -16,7 +16,7 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
     FollowUpRule,
 )
 from commerce_agent.domain.value_objects.language import Language
-from gateway.crm.follow_up_dependencies import FollowUps
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -24,6 +24,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_, _
 from gateway.interface.schemas.follow_ups import AutomaticKind
+from gateway.wiring.container import FollowUpServices
 from shared.kernel.errors import Invalid
 
 router = console_router("/console/settings/follow-ups", Scope.TENANT_WRITE)
@@ -57,7 +58,7 @@ class QuietHoursForm(FormModel):
 @router.get("")
 async def follow_ups_page(
     view: CurrentView,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
     language: Language | None = None,
     cursor: Annotated[str | None, Query(max_length=500)] = None,
 ) -> Response:
@@ -86,7 +87,9 @@ async def follow_ups_page(
 
 @router.post("/quiet-hours")
 async def save_quiet_hours(
-    view: CurrentView, follow_ups: FollowUps, form: Annotated[QuietHoursForm, Form()]
+    view: CurrentView,
+    follow_ups: Service[FollowUpServices],
+    form: Annotated[QuietHoursForm, Form()],
 ) -> Response:
     await follow_ups.settings.set_quiet_hours(view.tenant_id, form.hours())
     return done(_("Saved"))
@@ -94,7 +97,10 @@ async def save_quiet_hours(
 
 @router.get("/{name}/{language}")
 async def rule_dialog(
-    view: CurrentView, follow_ups: FollowUps, name: AutomaticKind, language: Language
+    view: CurrentView,
+    follow_ups: Service[FollowUpServices],
+    name: AutomaticKind,
+    language: Language,
 ) -> Response:
     kind = FollowUpKind(name)
     rule = (await follow_ups.settings.rules(view.tenant_id))[kind]
@@ -127,7 +133,7 @@ async def preview(
 @router.post("/{name}/{language}")
 async def save_rule(
     view: CurrentView,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
     name: AutomaticKind,
     language: Language,
     form: Annotated[RuleForm, Form()],

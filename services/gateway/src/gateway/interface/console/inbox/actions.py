@@ -8,13 +8,19 @@ from uuid import UUID
 from fastapi import Form, Request, Response
 from pydantic import NaiveDatetime
 
-from commerce_agent.application.services.conversations.inbox_service import InboxChanges
+from commerce_agent.application.services.conversations.ai_pause import AiPauseService
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import (
+    InboxChanges,
+    InboxService,
+)
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import Conversations, Inbox
-from gateway.crm.inbox_dependencies import AiPause
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.inbox.page import CurrentInboxPage
@@ -42,14 +48,14 @@ class SnoozeChoice(StrEnum):
 
 
 @router.post("/ai/pause")
-async def pause_ai(view: CurrentView, ai: AiPause) -> Response:
+async def pause_ai(view: CurrentView, ai: Service[AiPauseService]) -> Response:
     view.require(Scope.TENANT_WRITE)
     await ai.pause(view.tenant_id, actor=view.caller.name)
     return done(_("The AI is paused."))
 
 
 @router.post("/ai/resume")
-async def resume_ai(view: CurrentView, ai: AiPause) -> Response:
+async def resume_ai(view: CurrentView, ai: Service[AiPauseService]) -> Response:
     view.require(Scope.TENANT_WRITE)
     await ai.resume(view.tenant_id, actor=view.caller.name)
     return done(_("The AI is answering again."))
@@ -57,7 +63,9 @@ async def resume_ai(view: CurrentView, ai: AiPause) -> Response:
 
 @router.post("/{conversation_id}/take-over")
 async def take_over(
-    conversation_id: ConversationId, read: CurrentInboxPage, conversations: Conversations
+    conversation_id: ConversationId,
+    read: CurrentInboxPage,
+    conversations: Service[ConversationService],
 ) -> Response:
     await conversations.take_over(
         read.tenant_id, conversation_id, actor=read.view.caller.name, member_id=read.member_id
@@ -67,7 +75,9 @@ async def take_over(
 
 @router.post("/{conversation_id}/return-to-ai")
 async def return_to_ai(
-    conversation_id: ConversationId, read: CurrentInboxPage, conversations: Conversations
+    conversation_id: ConversationId,
+    read: CurrentInboxPage,
+    conversations: Service[ConversationService],
 ) -> Response:
     await conversations.return_to_ai(read.tenant_id, conversation_id, actor=read.view.caller.name)
     return done()
@@ -75,7 +85,7 @@ async def return_to_ai(
 
 @router.post("/{conversation_id}/resolve")
 async def resolve(
-    conversation_id: ConversationId, read: CurrentInboxPage, inbox: Inbox
+    conversation_id: ConversationId, read: CurrentInboxPage, inbox: Service[InboxService]
 ) -> Response:
     """Resolve the conversation, which returns it to the AI."""
     changes = InboxChanges(status=ConversationStatus.RESOLVED)
@@ -84,7 +94,9 @@ async def resolve(
 
 
 @router.post("/{conversation_id}/reopen")
-async def reopen(conversation_id: ConversationId, view: CurrentView, inbox: Inbox) -> Response:
+async def reopen(
+    conversation_id: ConversationId, view: CurrentView, inbox: Service[InboxService]
+) -> Response:
     changes = InboxChanges(status=ConversationStatus.OPEN)
     await inbox.change(view.tenant_id, conversation_id, changes, actor=view.caller.name)
     return done()
@@ -94,7 +106,7 @@ async def reopen(conversation_id: ConversationId, view: CurrentView, inbox: Inbo
 async def snooze(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    inbox: Inbox,
+    inbox: Service[InboxService],
     choice: Annotated[SnoozeChoice, Form()] = SnoozeChoice.REPLY,
     until: Annotated[NaiveDatetime | None, Form()] = None,
 ) -> Response:
@@ -109,7 +121,10 @@ async def snooze(
 
 @router.post("/{conversation_id}/assignee")
 async def assign(
-    request: Request, conversation_id: ConversationId, read: CurrentInboxPage, inbox: Inbox
+    request: Request,
+    conversation_id: ConversationId,
+    read: CurrentInboxPage,
+    inbox: Service[InboxService],
 ) -> Response:
     """Assign the conversation to a member, who replies from then on, or unassign it."""
     member = (await read_form(request)).get("member")
@@ -124,7 +139,7 @@ async def assign(
 
 @router.post("/{conversation_id}/seen")
 async def mark_read(
-    conversation_id: ConversationId, read: CurrentInboxPage, inbox: Inbox
+    conversation_id: ConversationId, read: CurrentInboxPage, inbox: Service[InboxService]
 ) -> Response:
     """Mark the customer's messages, and a mention of this member, as read."""
     changes = InboxChanges(read=True, reader=read.member_id)

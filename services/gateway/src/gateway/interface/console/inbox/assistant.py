@@ -6,7 +6,8 @@ from fastapi import Form, Response
 from fastapi.responses import PlainTextResponse
 from pydantic import Field
 
-from gateway.crm.assistant_dependencies import Assistant
+from gateway.application.services.assistant.staff_assistant import StaffAssistant
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel
 from gateway.interface.console.routing import console_router
@@ -24,7 +25,7 @@ class TextForm(FormModel):
 
 @router.post("/{conversation_id}/suggest-reply")
 async def suggest_reply(
-    conversation_id: ConversationId, view: CurrentView, assistant: Assistant
+    conversation_id: ConversationId, view: CurrentView, assistant: Service[StaffAssistant]
 ) -> Response:
     text = await assistant.suggest_reply(view.tenant_id, conversation_id, view.caller)
     return PlainTextResponse(text)
@@ -32,7 +33,7 @@ async def suggest_reply(
 
 @router.post("/{conversation_id}/summary")
 async def summarise(
-    conversation_id: ConversationId, view: CurrentView, assistant: Assistant
+    conversation_id: ConversationId, view: CurrentView, assistant: Service[StaffAssistant]
 ) -> Response:
     summary = await assistant.summarise(view.tenant_id, conversation_id, current_language.get())
     return view.fragment("console/inbox/_summary.html", summary=summary)
@@ -42,7 +43,7 @@ async def summarise(
 async def improve_text(
     conversation_id: ConversationId,
     view: CurrentView,
-    assistant: Assistant,
+    assistant: Service[StaffAssistant],
     form: Annotated[TextForm, Form()],
 ) -> Response:
     return PlainTextResponse(await assistant.improve(view.tenant_id, conversation_id, form.text))
@@ -52,7 +53,7 @@ async def improve_text(
 async def translate_text(
     conversation_id: ConversationId,
     view: CurrentView,
-    assistant: Assistant,
+    assistant: Service[StaffAssistant],
     form: Annotated[TextForm, Form()],
 ) -> Response:
     text = await assistant.translate(view.tenant_id, conversation_id, form.text, form.language)

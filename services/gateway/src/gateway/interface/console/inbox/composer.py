@@ -6,9 +6,15 @@ from uuid import UUID
 
 from fastapi import Header, Request, Response
 
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete
 from commerce_agent.domain.value_objects.service_window import WindowClosed
-from gateway.crm.dependencies import ChatFilesDep, Conversations, Inbox, PresenceDep
+from gateway.application.services.conversations.attachments import ChatFiles
+from gateway.application.services.conversations.presence import Presence
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.forms import FieldError, done
@@ -34,8 +40,8 @@ async def send_message_or_note(
     request: Request,
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    conversations: Conversations,
-    inbox: Inbox,
+    conversations: Service[ConversationService],
+    inbox: Service[InboxService],
 ) -> Response:
     """Send a staff reply, which takes over from the AI, or with ``as=note`` an internal note."""
     form = await read_form(request)
@@ -63,7 +69,7 @@ async def resend_message(
     conversation_id: ConversationId,
     message_id: UUID,
     read: CurrentInboxPage,
-    files: ChatFilesDep,
+    files: Service[ChatFiles],
 ) -> Response:
     """Resend a message that was not delivered."""
     text, actor = (await read_form(request)).get("text", ""), read.view.caller.name
@@ -76,7 +82,7 @@ async def send_file(
     request: Request,
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    files: ChatFilesDep,
+    files: Service[ChatFiles],
     x_file_name: Annotated[str, Header(max_length=2000)] = "",
     x_caption: Annotated[str, Header(max_length=10_000)] = "",
 ) -> Response:
@@ -101,8 +107,8 @@ async def save_draft(
     request: Request,
     conversation_id: ConversationId,
     desk: CurrentSession,
-    inbox: Inbox,
-    presence: PresenceDep,
+    inbox: Service[InboxService],
+    presence: Service[Presence],
 ) -> Response:
     """Save the member's reply draft."""
     text, me = (await read_form(request)).get("text", ""), desk.session.user_id

@@ -5,14 +5,17 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
+from commerce_agent.application.ports.catalogue_search import CatalogueSearch
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.queries.conversation_queries import ConversationQueries
+from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.notifications.send import NothingToSend
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.phone import BadPhone
-from gateway.application.services.conversations.outreach import ChatOfColleague
-from gateway.crm.dependencies import ChannelList, ConversationList, OrderList, Search
-from gateway.crm.inbox_dependencies import OutreachDep
+from gateway.application.services.conversations.outreach import ChatOfColleague, Outreach
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -33,7 +36,7 @@ class NewChatForm(FormModel):
 
 
 @router.get("/new")
-async def new_chat_dialog(view: CurrentView, channels: ChannelList) -> Response:
+async def new_chat_dialog(view: CurrentView, channels: Service[ChannelQueries]) -> Response:
     page = await channels.list(view.tenant_id)
     usable = [(each.id, each.name) for each in page.data if each.active and not each.is_test]
     return view.fragment("console/inbox/_new_chat.html", channels=usable)
@@ -41,7 +44,7 @@ async def new_chat_dialog(view: CurrentView, channels: ChannelList) -> Response:
 
 @router.post("/new")
 async def start_chat(
-    view: CurrentView, outreach: OutreachDep, form: Annotated[NewChatForm, Form()]
+    view: CurrentView, outreach: Service[Outreach], form: Annotated[NewChatForm, Form()]
 ) -> Response:
     with (
         errors_on("phone", BadPhone, RecipientOptedOut, ChatOfColleague),
@@ -62,7 +65,7 @@ async def start_chat(
 async def product_dialog(
     conversation_id: ConversationId,
     view: CurrentView,
-    catalogue: Search,
+    catalogue: Service[CatalogueSearch],
     search: Annotated[str, Query(max_length=100)] = "",
 ) -> Response:
     found = await catalogue.search(view.tenant_id, search, limit=_MAX_CHOICES)
@@ -73,7 +76,7 @@ async def product_dialog(
 async def send_product(
     conversation_id: ConversationId,
     view: CurrentView,
-    outreach: OutreachDep,
+    outreach: Service[Outreach],
     product_id: Annotated[ProductId, Form()],
 ) -> Response:
     await outreach.send_product(view.tenant_id, conversation_id, product_id, sender=view.caller)
@@ -82,7 +85,10 @@ async def send_product(
 
 @router.get("/{conversation_id}/payment-link")
 async def payment_link_dialog(
-    conversation_id: ConversationId, view: CurrentView, chats: ConversationList, orders: OrderList
+    conversation_id: ConversationId,
+    view: CurrentView,
+    chats: Service[ConversationQueries],
+    orders: Service[OrderQueries],
 ) -> Response:
     chat = await chats.get(view.tenant_id, conversation_id)
     unpaid = await orders.list(
@@ -97,7 +103,7 @@ async def payment_link_dialog(
 async def send_payment_link(
     conversation_id: ConversationId,
     view: CurrentView,
-    outreach: OutreachDep,
+    outreach: Service[Outreach],
     order_id: Annotated[OrderId, Form()],
 ) -> Response:
     await outreach.send_payment_link(view.tenant_id, conversation_id, order_id, sender=view.caller)

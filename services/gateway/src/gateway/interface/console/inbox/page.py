@@ -7,20 +7,21 @@ from typing import Annotated, Any, Final, TypeAlias
 from fastapi import Depends
 from starlette.responses import Response
 
-from commerce_agent.application.queries.conversation_queries import ConversationRow
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.queries.conversation_queries import (
+    ConversationQueries,
+    ConversationRow,
+)
+from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.domain.value_objects.service_window import ServiceWindow
-from gateway.crm.dependencies import (
-    ChannelList,
-    ConversationList,
-    CustomerList,
-    HelpdeskReader,
-    OrderList,
-    Staff,
-    TenantList,
-    TicketList,
-)
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.application.services.auth.staff import StaffService
+from gateway.crm.dependencies import Service
 from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.inbox.filters import PAGE_SIZE, CurrentFilter
 from gateway.interface.console.inbox.timeline import load_timeline
@@ -41,14 +42,14 @@ class InboxPage:
         self,
         desk: CurrentSession,
         wanted: CurrentFilter,
-        conversations: ConversationList,
-        customers: CustomerList,
-        orders: OrderList,
-        tickets: TicketList,
-        desks: HelpdeskReader,
-        channels: ChannelList,
-        tenants: TenantList,
-        staff: Staff,
+        conversations: Service[ConversationQueries],
+        customers: Service[CustomerQueries],
+        orders: Service[OrderQueries],
+        tickets: Service[SqlTicketQueries],
+        desks: Service[SqlHelpdeskQueries],
+        channels: Service[ChannelQueries],
+        tenants: Service[TenantQueries],
+        staff: Service[StaffService],
         view: View = _VIEW,
     ) -> None:
         self.view, self.tenant_id, self.member_id = view, desk.tenant_id, desk.session.user_id

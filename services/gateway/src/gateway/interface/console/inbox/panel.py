@@ -6,13 +6,17 @@ from uuid import UUID
 from fastapi import Form, Request, Response
 from pydantic import Field
 
+from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.label_service import LabelService
+from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.customer import PhoneRequired, PhoneTaken
 from commerce_agent.domain.entities.ticket import IllegalTicketTransition, TicketDraft, TicketLinks
 from commerce_agent.domain.value_objects.ids import LabelId, TicketId
 from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
-from gateway.crm.dependencies import CustomerList, Customers, Labels, Tickets
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.inbox.page import CurrentInboxPage
@@ -43,7 +47,7 @@ async def details_fragment(conversation_id: ConversationId, read: CurrentInboxPa
 
 @router.get("/{conversation_id}/customer")
 async def customer_dialog(
-    conversation_id: ConversationId, read: CurrentInboxPage, customers: CustomerList
+    conversation_id: ConversationId, read: CurrentInboxPage, customers: Service[CustomerQueries]
 ) -> Response:
     conversation = await read.conversation(conversation_id)
     customer = await customers.get(read.tenant_id, conversation.customer_id)
@@ -54,7 +58,7 @@ async def customer_dialog(
 async def edit_customer(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    customers: Customers,
+    customers: Service[CustomerService],
     form: Annotated[CustomerForm, Form()],
 ) -> Response:
     read.view.require(Scope.CUSTOMERS_WRITE)
@@ -77,7 +81,7 @@ async def edit_customer(
 async def set_blocked(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
-    customers: Customers,
+    customers: Service[CustomerService],
     blocked: Annotated[bool, Form()] = True,
 ) -> Response:
     read.view.require(Scope.CUSTOMERS_WRITE)
@@ -88,7 +92,10 @@ async def set_blocked(
 
 @router.post("/{conversation_id}/labels/{label_id}")
 async def add_label(
-    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, labels: Labels
+    conversation_id: ConversationId,
+    label_id: LabelId,
+    read: CurrentInboxPage,
+    labels: Service[LabelService],
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
     await labels.apply(read.tenant_id, [conversation_id], [label_id], actor=read.view.caller.name)
@@ -97,7 +104,10 @@ async def add_label(
 
 @router.delete("/{conversation_id}/labels/{label_id}")
 async def remove_label(
-    conversation_id: ConversationId, label_id: LabelId, read: CurrentInboxPage, labels: Labels
+    conversation_id: ConversationId,
+    label_id: LabelId,
+    read: CurrentInboxPage,
+    labels: Service[LabelService],
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
     await labels.remove(read.tenant_id, conversation_id, label_id, actor=read.view.caller.name)
@@ -110,7 +120,7 @@ async def open_ticket(
     conversation_id: ConversationId,
     message_id: UUID,
     read: CurrentInboxPage,
-    tickets: Tickets,
+    tickets: Service[TicketService],
 ) -> Response:
     """Create a ticket from a message. Idempotent: a message gets at most one ticket."""
     read.view.require(Scope.TICKETS_WRITE)
@@ -131,7 +141,7 @@ async def move_ticket(
     conversation_id: ConversationId,
     ticket_id: TicketId,
     read: CurrentInboxPage,
-    tickets: Tickets,
+    tickets: Service[TicketService],
 ) -> Response:
     read.view.require(Scope.TICKETS_WRITE)
     status = (await read_form(request)).get("status", "")

@@ -2,9 +2,11 @@
 
 from fastapi import Response
 
+from commerce_agent.application.queries.conversation_queries import ConversationQueries
+from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.conversations.presence import PresenceActivity
-from gateway.crm.dependencies import ConversationList, Inbox, PresenceDep
+from gateway.application.services.conversations.presence import Presence, PresenceActivity
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.forms import done
@@ -20,8 +22,8 @@ router = console_router("/console/inbox", Scope.CONVERSATIONS_READ)
 async def presence_fragment(
     conversation_id: ConversationId,
     desk: CurrentSession,
-    rows: ConversationList,
-    presence: PresenceDep,
+    rows: Service[ConversationQueries],
+    presence: Service[Presence],
 ) -> Response:
     """Render the other members who have the conversation open."""
     await rows.get(desk.tenant_id, conversation_id)
@@ -35,8 +37,8 @@ async def update_presence(
     conversation_id: ConversationId,
     doing: PresenceActivity,
     desk: CurrentSession,
-    rows: ConversationList,
-    presence: PresenceDep,
+    rows: Service[ConversationQueries],
+    presence: Service[Presence],
 ) -> Response:
     """Record that the member is viewing, is typing or has left."""
     await rows.get(desk.tenant_id, conversation_id)
@@ -47,7 +49,10 @@ async def update_presence(
 
 @router.post("/{conversation_id}/participants/{member_id}")
 async def add_participant(
-    conversation_id: ConversationId, member_id: UserId, read: CurrentInboxPage, inbox: Inbox
+    conversation_id: ConversationId,
+    member_id: UserId,
+    read: CurrentInboxPage,
+    inbox: Service[InboxService],
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
     actor = read.view.caller.name
@@ -57,7 +62,10 @@ async def add_participant(
 
 @router.delete("/{conversation_id}/participants/{member_id}")
 async def remove_participant(
-    conversation_id: ConversationId, member_id: UserId, read: CurrentInboxPage, inbox: Inbox
+    conversation_id: ConversationId,
+    member_id: UserId,
+    read: CurrentInboxPage,
+    inbox: Service[InboxService],
 ) -> Response:
     read.view.require(Scope.CONVERSATIONS_WRITE)
     actor = read.view.caller.name

@@ -6,7 +6,9 @@ from uuid import UUID
 from fastapi import Header, Query, Response
 from pydantic import AwareDatetime
 
-from gateway.crm.dependencies import ChatFilesDep, ReplyTraces
+from gateway.application.services.conversations.attachments import ChatFiles
+from gateway.application.services.conversations.reply_trace import ReplyTraceService
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.inbox.filters import PAGE_SIZE, PageSize
@@ -67,7 +69,7 @@ async def reply_trace_fragment(
     conversation_id: ConversationId,
     message_id: UUID,
     desk: CurrentSession,
-    explanations: ReplyTraces,
+    explanations: Service[ReplyTraceService],
 ) -> Response:
     """Render the trace of an AI reply: its input, tool calls and tool results."""
     turn = await explanations.why(desk.tenant_id, conversation_id, message_id)
@@ -80,7 +82,7 @@ async def download_file(
     conversation_id: ConversationId,
     message_id: UUID,
     desk: CurrentSession,
-    files: ChatFilesDep,
+    files: Service[ChatFiles],
     range: Annotated[str | None, Header(max_length=100)] = None,
 ) -> Response:
     """Serve a message's attachment."""

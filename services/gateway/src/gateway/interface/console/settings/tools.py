@@ -10,6 +10,8 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.turns.tool_endpoints import ToolFailure
+from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
 from commerce_agent.domain.services.custom_tools.schema import BadToolArguments, BadToolSchema
 from commerce_agent.domain.value_objects.custom_tool import (
     DEFAULT_TIMEOUT_SECONDS,
@@ -19,17 +21,13 @@ from commerce_agent.domain.value_objects.custom_tool import (
     BadToolUrl,
     ToolNameTaken,
 )
-from gateway.crm.tool_dependencies import CustomTools, ToolCaller
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
-from gateway.interface.schemas.custom_tools import (
-    CustomToolBody,
-    TimeoutSeconds,
-    ToolTrialResponse,
-)
+from gateway.interface.schemas.custom_tools import CustomToolBody, TimeoutSeconds, ToolTrialResponse
 
 URL: Final = "/console/settings/tools"
 router = console_router(URL, Scope.WEBHOOKS_WRITE)
@@ -77,7 +75,7 @@ class TrialForm(FormModel):
 
 
 @router.get("")
-async def tools_page(view: CurrentView, tools: CustomTools) -> Response:
+async def tools_page(view: CurrentView, tools: Service[CustomToolService]) -> Response:
     return await view.page("console/tools/list.html", tools=await tools.list(view.tenant_id))
 
 
@@ -88,7 +86,7 @@ async def new_tool_dialog(view: CurrentView) -> Response:
 
 @router.post("")
 async def create_tool(
-    view: CurrentView, tools: CustomTools, form: Annotated[ToolForm, Form()]
+    view: CurrentView, tools: Service[CustomToolService], form: Annotated[ToolForm, Form()]
 ) -> Response:
     with _errors_on_fields():
         secret, _tool = await tools.create(
@@ -99,7 +97,9 @@ async def create_tool(
 
 
 @router.get("/{tool_id}")
-async def tool_page(view: CurrentView, tool_id: UUID, tools: CustomTools) -> Response:
+async def tool_page(
+    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
+) -> Response:
     tool = await tools.get(view.tenant_id, tool_id)
     properties = orjson.loads(tool.definition.parameters)["properties"]
     example = {name: _EMPTY_VALUES.get(str(p.get("type")), "") for name, p in properties.items()}
@@ -107,14 +107,19 @@ async def tool_page(view: CurrentView, tool_id: UUID, tools: CustomTools) -> Res
 
 
 @router.get("/{tool_id}/edit")
-async def tool_dialog(view: CurrentView, tool_id: UUID, tools: CustomTools) -> Response:
+async def tool_dialog(
+    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
+) -> Response:
     tool = await tools.get(view.tenant_id, tool_id)
     return view.fragment("console/tools/form.html", tool=tool, schema=tool.definition.parameters)
 
 
 @router.post("/{tool_id}")
 async def update_tool(
-    view: CurrentView, tool_id: UUID, tools: CustomTools, form: Annotated[ToolForm, Form()]
+    view: CurrentView,
+    tool_id: UUID,
+    tools: Service[CustomToolService],
+    form: Annotated[ToolForm, Form()],
 ) -> Response:
     with _errors_on_fields():
         definition = form.body().definition()
@@ -124,7 +129,10 @@ async def update_tool(
 
 @router.post("/{tool_id}/try")
 async def try_tool(
-    view: CurrentView, tool_id: UUID, caller: ToolCaller, form: Annotated[TrialForm, Form()]
+    view: CurrentView,
+    tool_id: UUID,
+    caller: Service[CustomToolCaller],
+    form: Annotated[TrialForm, Form()],
 ) -> Response:
     arguments = _json_object("arguments", form.arguments)
     with errors_on("arguments", BadToolArguments):
@@ -133,13 +141,17 @@ async def try_tool(
 
 
 @router.post("/{tool_id}/secret")
-async def rotate_tool_secret(view: CurrentView, tool_id: UUID, tools: CustomTools) -> Response:
+async def rotate_tool_secret(
+    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
+) -> Response:
     secret, _tool = await tools.rotate_secret(view.tenant_id, tool_id)
     return _secret_dialog(view, secret, _("The old secret stays valid for one more day."))
 
 
 @router.post("/{tool_id}/delete")
-async def delete_tool(view: CurrentView, tool_id: UUID, tools: CustomTools) -> Response:
+async def delete_tool(
+    view: CurrentView, tool_id: UUID, tools: Service[CustomToolService]
+) -> Response:
     await tools.delete(view.tenant_id, tool_id)
     return done(_("Tool deleted."), go_to=URL)
 

@@ -6,10 +6,13 @@ from fastapi import Form, Query, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
+from commerce_agent.application.services.tickets.boards import TicketBoardService
+from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.ticket import Ticket
 from commerce_agent.domain.entities.ticket_board import DEFAULT_COLUMNS, BoardNameTaken, Column
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId
-from gateway.crm.dependencies import TicketBoards, TicketList, Tickets
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -38,7 +41,7 @@ class MoveForm(FormModel):
 @router.get("")
 async def board_page(
     view: CurrentView,
-    tickets: TicketList,
+    tickets: Service[SqlTicketQueries],
     board: BoardId | None = None,
     cards: Annotated[int, Query(ge=1, le=MAX_PAGE_SIZE)] = _CARDS,
 ) -> Response:
@@ -63,7 +66,7 @@ async def board_page(
 
 @router.post("/move")
 async def move_on_board(
-    view: CurrentView, tickets: Tickets, form: Annotated[MoveForm, Form()]
+    view: CurrentView, tickets: Service[TicketService], form: Annotated[MoveForm, Form()]
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
     ticket = await tickets.drop(
@@ -76,7 +79,7 @@ async def move_on_board(
 
 @router.post("")
 async def create_board(
-    view: CurrentView, boards: TicketBoards, form: Annotated[BoardForm, Form()]
+    view: CurrentView, boards: Service[TicketBoardService], form: Annotated[BoardForm, Form()]
 ) -> Response:
     view.require(Scope.DESK_WRITE)
     with errors_on("name", BoardNameTaken):
@@ -88,8 +91,8 @@ async def create_board(
 async def change_board(
     view: CurrentView,
     board_id: BoardId,
-    boards: TicketBoards,
-    tickets: TicketList,
+    boards: Service[TicketBoardService],
+    tickets: Service[SqlTicketQueries],
     form: Annotated[BoardForm, Form()],
 ) -> Response:
     """Rename a board and its columns. A default name that is left alone stays translatable."""
@@ -111,7 +114,9 @@ async def change_board(
 
 
 @router.post("/{board_id}/delete")
-async def delete_board(view: CurrentView, board_id: BoardId, boards: TicketBoards) -> Response:
+async def delete_board(
+    view: CurrentView, board_id: BoardId, boards: Service[TicketBoardService]
+) -> Response:
     view.require(Scope.DESK_WRITE)
     await boards.remove(view.tenant_id, board_id)
     return done(_("Board deleted."), go_to=router.prefix)

@@ -5,10 +5,12 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import Field
 
+from commerce_agent.application.services.tickets.boards import TicketTemplateService
 from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplateNameTaken
 from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from gateway.crm.dependencies import TicketList, TicketTemplates
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -34,14 +36,14 @@ class TemplateForm(FormModel):
 
 
 @router.get("")
-async def templates_page(view: CurrentView, tickets: TicketList) -> Response:
+async def templates_page(view: CurrentView, tickets: Service[SqlTicketQueries]) -> Response:
     templates = await tickets.templates(view.tenant_id)
     return await view.page("console/tickets/templates.html", templates=templates)
 
 
 @router.get("/form")
 async def template_form(
-    view: CurrentView, tickets: TicketList, id: TicketTemplateId | None = None
+    view: CurrentView, tickets: Service[SqlTicketQueries], id: TicketTemplateId | None = None
 ) -> Response:
     boards = await tickets.boards(view.tenant_id)
     return view.fragment(
@@ -53,7 +55,9 @@ async def template_form(
 
 @router.post("")
 async def save_template(
-    view: CurrentView, templates: TicketTemplates, form: Annotated[TemplateForm, Form()]
+    view: CurrentView,
+    templates: Service[TicketTemplateService],
+    form: Annotated[TemplateForm, Form()],
 ) -> Response:
     with errors_on("name", TicketTemplateNameTaken):
         if form.id is None:
@@ -65,7 +69,7 @@ async def save_template(
 
 @router.post("/{template_id}/delete")
 async def delete_template(
-    view: CurrentView, template_id: TicketTemplateId, templates: TicketTemplates
+    view: CurrentView, template_id: TicketTemplateId, templates: Service[TicketTemplateService]
 ) -> Response:
     await templates.remove(view.tenant_id, template_id)
     return done(_("Template deleted."))

@@ -7,7 +7,8 @@ from uuid import UUID
 from fastapi import Form, Response
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.services.tickets.ticket_service import TicketChanges
+from commerce_agent.application.services.tickets.boards import TicketTemplateService
+from commerce_agent.application.services.tickets.ticket_service import TicketChanges, TicketService
 from commerce_agent.domain.entities.ticket import ChecklistItem, TicketDraft, TicketLinks
 from commerce_agent.domain.value_objects.ids import (
     BoardId,
@@ -17,7 +18,8 @@ from commerce_agent.domain.value_objects.ids import (
     UserId,
 )
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from gateway.crm.dependencies import TicketList, Tickets, TicketTemplates
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
@@ -69,7 +71,7 @@ class CommentForm(FormModel):
 
 
 @router.get("/new")
-async def new_ticket_form(view: CurrentView, tickets: TicketList) -> Response:
+async def new_ticket_form(view: CurrentView, tickets: Service[SqlTicketQueries]) -> Response:
     """Render the dialog. ``conversation``, ``customer`` and ``board_id`` in the query pass on."""
     boards = await tickets.boards(view.tenant_id)
     return view.fragment(
@@ -83,8 +85,8 @@ async def new_ticket_form(view: CurrentView, tickets: TicketList) -> Response:
 @router.post("/new")
 async def create_ticket(
     view: CurrentView,
-    tickets: Tickets,
-    templates: TicketTemplates,
+    tickets: Service[TicketService],
+    templates: Service[TicketTemplateService],
     form: Annotated[NewTicketForm, Form()],
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
@@ -107,7 +109,9 @@ async def create_ticket(
 
 
 @router.get("/{ticket_id}")
-async def ticket_page(view: CurrentView, ticket_id: TicketId, tickets: TicketList) -> Response:
+async def ticket_page(
+    view: CurrentView, ticket_id: TicketId, tickets: Service[SqlTicketQueries]
+) -> Response:
     tenant_id = view.tenant_id
     ticket = await tickets.get(tenant_id, ticket_id)
     comments = await tickets.comments(tenant_id, ticket_id, limit=MAX_PAGE_SIZE)
@@ -126,7 +130,10 @@ async def ticket_page(view: CurrentView, ticket_id: TicketId, tickets: TicketLis
 
 @router.post("/{ticket_id}/text")
 async def edit_text(
-    view: CurrentView, ticket_id: TicketId, tickets: Tickets, form: Annotated[TextForm, Form()]
+    view: CurrentView,
+    ticket_id: TicketId,
+    tickets: Service[TicketService],
+    form: Annotated[TextForm, Form()],
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
     changes = TicketChanges(subject=form.subject, description=form.description)
@@ -136,7 +143,10 @@ async def edit_text(
 
 @router.post("/{ticket_id}/properties")
 async def set_property(
-    view: CurrentView, ticket_id: TicketId, tickets: Tickets, form: Annotated[PropertyForm, Form()]
+    view: CurrentView,
+    ticket_id: TicketId,
+    tickets: Service[TicketService],
+    form: Annotated[PropertyForm, Form()],
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
     changes = TicketChanges(priority=form.priority, board_id=form.board_id)
@@ -146,7 +156,10 @@ async def set_property(
 
 @router.post("/{ticket_id}/assignee")
 async def assign(
-    view: CurrentView, ticket_id: TicketId, tickets: Tickets, form: Annotated[AssigneeForm, Form()]
+    view: CurrentView,
+    ticket_id: TicketId,
+    tickets: Service[TicketService],
+    form: Annotated[AssigneeForm, Form()],
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
     await tickets.assign(view.tenant_id, ticket_id, form.assignee, actor=view.caller.name)
@@ -157,8 +170,8 @@ async def assign(
 async def change_checklist(
     view: CurrentView,
     ticket_id: TicketId,
-    tickets: Tickets,
-    queries: TicketList,
+    tickets: Service[TicketService],
+    queries: Service[SqlTicketQueries],
     form: Annotated[ChecklistForm, Form()],
 ) -> Response:
     """Add, tick or remove a step. Steps are named by position, so the version must match."""
@@ -178,7 +191,10 @@ async def change_checklist(
 
 @router.post("/{ticket_id}/comments")
 async def comment(
-    view: CurrentView, ticket_id: TicketId, tickets: Tickets, form: Annotated[CommentForm, Form()]
+    view: CurrentView,
+    ticket_id: TicketId,
+    tickets: Service[TicketService],
+    form: Annotated[CommentForm, Form()],
 ) -> Response:
     view.require(Scope.TICKETS_WRITE)
     await tickets.comment(

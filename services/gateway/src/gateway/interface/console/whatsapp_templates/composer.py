@@ -4,10 +4,17 @@ from typing import Annotated, Final
 
 from fastapi import Form, Request, Response
 
-from commerce_agent.application.services.whatsapp_templates.chat_templates import TemplateChoice
+from commerce_agent.application.queries.conversation_queries import ConversationQueries
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.services.whatsapp_templates.chat_templates import (
+    ChatTemplates,
+    TemplateChoice,
+)
+from commerce_agent.application.services.whatsapp_templates.template_service import (
+    WhatsAppTemplateService,
+)
 from commerce_agent.domain.value_objects.ids import OrderId, WhatsAppTemplateId
-from gateway.crm.dependencies import ConversationList, OrderList
-from gateway.crm.template_dependencies import ChatTemplatesDep, WhatsAppTemplates
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done
 from gateway.interface.console.routing import console_router
@@ -25,8 +32,8 @@ _VALUE_PREFIX: Final = "value."
 async def window_notice(
     conversation_id: ConversationId,
     view: CurrentView,
-    chats: ConversationList,
-    chat_templates: ChatTemplatesDep,
+    chats: Service[ConversationQueries],
+    chat_templates: Service[ChatTemplates],
 ) -> Response:
     chat = await chats.get(view.tenant_id, conversation_id)
     return view.fragment(
@@ -40,10 +47,10 @@ async def window_notice(
 async def send_template_dialog(
     conversation_id: ConversationId,
     view: CurrentView,
-    chats: ConversationList,
-    orders: OrderList,
-    templates: WhatsAppTemplates,
-    chat_templates: ChatTemplatesDep,
+    chats: Service[ConversationQueries],
+    orders: Service[OrderQueries],
+    templates: Service[WhatsAppTemplateService],
+    chat_templates: Service[ChatTemplates],
     template_id: WhatsAppTemplateId | None = None,
     order_id: OrderId | None = None,
 ) -> Response:
@@ -75,7 +82,7 @@ async def preview_template(
     request: Request,
     conversation_id: ConversationId,
     view: CurrentView,
-    chat_templates: ChatTemplatesDep,
+    chat_templates: Service[ChatTemplates],
     template_id: Annotated[WhatsAppTemplateId, Form()],
     order_id: Annotated[OrderId | None, Form()] = None,
 ) -> Response:
@@ -89,7 +96,7 @@ async def send_template(
     request: Request,
     conversation_id: ConversationId,
     view: CurrentView,
-    chat_templates: ChatTemplatesDep,
+    chat_templates: Service[ChatTemplates],
     template_id: Annotated[WhatsAppTemplateId, Form()],
     order_id: Annotated[OrderId | None, Form()] = None,
 ) -> Response:

@@ -5,6 +5,10 @@ from typing import Annotated, Final, Literal
 from fastapi import Form, Request, Response
 from pydantic import Field
 
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.services.whatsapp_templates.template_service import (
+    WhatsAppTemplateService,
+)
 from commerce_agent.domain.entities.whatsapp_template import (
     BadTemplateName,
     TemplateCategory,
@@ -27,8 +31,7 @@ from commerce_agent.domain.value_objects.template_content import (
     VariableAtEdge,
     VariablesAdjacent,
 )
-from gateway.crm.dependencies import ChannelList
-from gateway.crm.template_dependencies import WhatsAppTemplates
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.login import read_form
@@ -76,8 +79,8 @@ class TemplateForm(ContentForm):
 @router.get("")
 async def templates_page(
     view: CurrentView,
-    channels: ChannelList,
-    templates: WhatsAppTemplates,
+    channels: Service[ChannelQueries],
+    templates: Service[WhatsAppTemplateService],
     number: ChannelId | None = None,
 ) -> Response:
     listed = (await channels.list(view.tenant_id)).data
@@ -132,7 +135,7 @@ async def preview_draft(
 async def create_template(
     view: CurrentView,
     channel_id: ChannelId,
-    templates: WhatsAppTemplates,
+    templates: Service[WhatsAppTemplateService],
     form: Annotated[TemplateForm, Form()],
 ) -> Response:
     with (
@@ -164,7 +167,7 @@ async def create_template(
 
 @router.post("/numbers/{channel_id}/standard")
 async def create_standard_templates(
-    view: CurrentView, channel_id: ChannelId, templates: WhatsAppTemplates
+    view: CurrentView, channel_id: ChannelId, templates: Service[WhatsAppTemplateService]
 ) -> Response:
     await templates.create_standard(view.tenant_id, channel_id, Language(view.shop.language))
     return done(_("Submitted for review."))
@@ -172,7 +175,7 @@ async def create_standard_templates(
 
 @router.post("/numbers/{channel_id}/sync")
 async def sync_templates(
-    view: CurrentView, channel_id: ChannelId, templates: WhatsAppTemplates
+    view: CurrentView, channel_id: ChannelId, templates: Service[WhatsAppTemplateService]
 ) -> Response:
     await templates.sync(view.tenant_id, channel_id)
     return done(_("The templates are up to date."))
@@ -180,7 +183,7 @@ async def sync_templates(
 
 @router.get("/{template_id}")
 async def template_dialog(
-    view: CurrentView, template_id: WhatsAppTemplateId, templates: WhatsAppTemplates
+    view: CurrentView, template_id: WhatsAppTemplateId, templates: Service[WhatsAppTemplateService]
 ) -> Response:
     return view.fragment(
         "console/whatsapp_templates/edit.html",
@@ -195,7 +198,7 @@ async def save_template(
     request: Request,
     view: CurrentView,
     template_id: WhatsAppTemplateId,
-    templates: WhatsAppTemplates,
+    templates: Service[WhatsAppTemplateService],
 ) -> Response:
     form = await read_form(request)
     fields = {k.removeprefix("slot."): v for k, v in form.items() if k.startswith("slot.")}
@@ -209,7 +212,7 @@ async def save_template(
 
 @router.post("/{template_id}/delete")
 async def delete_template(
-    view: CurrentView, template_id: WhatsAppTemplateId, templates: WhatsAppTemplates
+    view: CurrentView, template_id: WhatsAppTemplateId, templates: Service[WhatsAppTemplateService]
 ) -> Response:
     await templates.delete(view.tenant_id, template_id)
     return done(_("Template deleted."))

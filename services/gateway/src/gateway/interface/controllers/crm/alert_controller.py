@@ -3,11 +3,11 @@
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import APIRouter, Depends, Request
+from fastapi import APIRouter, Depends
 
 from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.domain.value_objects.alert import AlertKind
-from gateway.crm.dependencies import PathTenant, SignedInMember, get_container
+from gateway.crm.dependencies import PathTenant, Service, SignedInMember
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -25,17 +25,12 @@ router = APIRouter(
 )
 
 
-async def _alert_settings(request: Request) -> AlertSettings:
-    return get_container(request).alert_settings
-
-
-Alerts = Annotated[AlertSettings, Depends(_alert_settings)]
 Shop = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
 
 
 @router.get("")
 async def get_alert_settings(
-    tenant: Shop, member: SignedInMember, alerts: Alerts
+    tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
 ) -> AlertSettingsResponse:
     """Get what you are alerted to, your devices and the shop's public key for Web Push."""
     preferences = await alerts.preferences(tenant, member)
@@ -51,7 +46,7 @@ async def get_alert_settings(
 
 @router.put("")
 async def set_alert_preferences(
-    body: AlertPreferencesBody, tenant: Shop, member: SignedInMember, alerts: Alerts
+    body: AlertPreferencesBody, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
 ) -> AlertSettingsResponse:
     """Choose your alerts.
 
@@ -63,7 +58,7 @@ async def set_alert_preferences(
 
 @router.post("/devices", status_code=201)
 async def add_alert_device(
-    body: PushSubscriptionBody, tenant: Shop, member: SignedInMember, alerts: Alerts
+    body: PushSubscriptionBody, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
 ) -> DeviceResponse:
     """Send your alerts to a browser by Web Push.
 
@@ -75,7 +70,7 @@ async def add_alert_device(
 
 @router.delete("/devices/{device_id}", status_code=204)
 async def remove_alert_device(
-    device_id: UUID, tenant: Shop, member: SignedInMember, alerts: Alerts
+    device_id: UUID, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
 ) -> None:
     """Stop sending your alerts to a device."""
     await alerts.unsubscribe(tenant, member, device_id)
@@ -83,7 +78,7 @@ async def remove_alert_device(
 
 @router.post("/test", status_code=202, responses=errors(409))
 async def send_test_alert(
-    tenant: Shop, member: SignedInMember, alerts: Alerts
+    tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
 ) -> TestAlertResponse:
     """Send a test alert to your devices and phone. Returns 409 `nowhere_to_alert` without any."""
     return TestAlertResponse(queued=await alerts.send_test(tenant, member))

@@ -4,8 +4,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
-from gateway.crm.assistant_dependencies import Assistant
-from gateway.crm.dependencies import CurrentCaller, PathTenant
+from gateway.application.services.assistant.staff_assistant import StaffAssistant
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -29,7 +29,10 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 
 @router.post("/suggest-reply")
 async def suggest_reply(
-    conversation_id: ConversationId, tenant: Writer, caller: CurrentCaller, assistant: Assistant
+    conversation_id: ConversationId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    assistant: Service[StaffAssistant],
 ) -> AssistantResponse:
     """Draft the shop's next message from the chat, the knowledge, products and orders."""
     return AssistantResponse(text=await assistant.suggest_reply(tenant, conversation_id, caller))
@@ -39,7 +42,7 @@ async def suggest_reply(
 async def summarise_conversation(
     conversation_id: ConversationId,
     tenant: Writer,
-    assistant: Assistant,
+    assistant: Service[StaffAssistant],
     body: SummaryRequest | None = None,
 ) -> AssistantResponse:
     """Summarise the latest 100 messages."""
@@ -49,7 +52,10 @@ async def summarise_conversation(
 
 @router.post("/improve-text")
 async def improve_text(
-    conversation_id: ConversationId, body: ImprovementRequest, tenant: Writer, assistant: Assistant
+    conversation_id: ConversationId,
+    body: ImprovementRequest,
+    tenant: Writer,
+    assistant: Service[StaffAssistant],
 ) -> AssistantResponse:
     """Correct a text and make it clear and friendly."""
     return AssistantResponse(text=await assistant.improve(tenant, conversation_id, body.text))
@@ -57,7 +63,10 @@ async def improve_text(
 
 @router.post("/translate-text")
 async def translate_text(
-    conversation_id: ConversationId, body: TranslationRequest, tenant: Writer, assistant: Assistant
+    conversation_id: ConversationId,
+    body: TranslationRequest,
+    tenant: Writer,
+    assistant: Service[StaffAssistant],
 ) -> AssistantResponse:
     """Translate a text, by default into the language in which the customer writes."""
     text = await assistant.translate(tenant, conversation_id, body.text, body.language)

@@ -5,7 +5,8 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from gateway.crm.dependencies import Models, PathTenant
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf, ResponseBody
@@ -24,7 +25,7 @@ class BreakerResponse(ResponseBody):
 
 @router.get("/breakers")
 async def list_breakers(
-    tenant: Annotated[TenantId, Depends(PathTenant(Scope.MODELS_READ))], models: Models
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.MODELS_READ))], models: Service[LLMConfigs]
 ) -> PageOf[BreakerResponse]:
     """List the circuit breaker state of each model that the shop can use."""
     data = [BreakerResponse.model_validate(each) for each in await models.breakers(tenant)]

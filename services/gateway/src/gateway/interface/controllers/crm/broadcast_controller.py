@@ -6,8 +6,7 @@ from fastapi import APIRouter, Depends, Response
 
 from commerce_agent.application.queries.broadcasts.queries import BroadcastProgress, RecipientStatus
 from commerce_agent.domain.value_objects.ids import BroadcastId
-from gateway.container import BroadcastServices
-from gateway.crm.dependencies import Broadcasts, CurrentCaller, PathTenant
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -30,6 +29,7 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
+from gateway.wiring.container import BroadcastServices
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -42,7 +42,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.BROADCASTS_WRITE))]
 
 @router.get("")
 async def list_broadcasts(
-    tenant: Reader, broadcasts: Broadcasts, limit: Limit = 50, cursor: Cursor = None
+    tenant: Reader, broadcasts: Service[BroadcastServices], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[BroadcastResponse]:
     """List broadcasts, newest first."""
     page = await broadcasts.queries.list(tenant, limit=limit, cursor=cursor)
@@ -55,7 +55,7 @@ async def create_broadcast(
     body: BroadcastBody,
     tenant: Writer,
     caller: CurrentCaller,
-    broadcasts: Broadcasts,
+    broadcasts: Service[BroadcastServices],
     response: Response,
 ) -> BroadcastResponse:
     """Create a draft. Returns 422 `bad_broadcast_pace` for a pace that the number forbids."""
@@ -67,7 +67,7 @@ async def create_broadcast(
 
 @router.post("/preview")
 async def preview_broadcast(
-    body: BroadcastPreviewBody, tenant: Reader, broadcasts: Broadcasts
+    body: BroadcastPreviewBody, tenant: Reader, broadcasts: Service[BroadcastServices]
 ) -> BroadcastPreviewResponse:
     """Count an audience and fill in a message, without saving or sending anything."""
     preview = await broadcasts.service.preview(tenant, body.draft())
@@ -76,7 +76,10 @@ async def preview_broadcast(
 
 @router.get("/{broadcast_id}")
 async def get_broadcast(
-    broadcast_id: BroadcastId, tenant: Reader, broadcasts: Broadcasts, response: Response
+    broadcast_id: BroadcastId,
+    tenant: Reader,
+    broadcasts: Service[BroadcastServices],
+    response: Response,
 ) -> BroadcastResponse:
     """Get a broadcast with its progress."""
     found = await _current(broadcasts, tenant, broadcast_id)
@@ -89,7 +92,7 @@ async def replace_broadcast(
     broadcast_id: BroadcastId,
     body: BroadcastBody,
     tenant: Writer,
-    broadcasts: Broadcasts,
+    broadcasts: Service[BroadcastServices],
     expected: Annotated[int | None, Depends(expected_version)],
     response: Response,
 ) -> BroadcastResponse:
@@ -103,7 +106,7 @@ async def replace_broadcast(
 
 @router.delete("/{broadcast_id}", status_code=204, responses=errors(409))
 async def delete_broadcast(
-    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Broadcasts
+    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Service[BroadcastServices]
 ) -> None:
     """Delete a draft. Any other broadcast can only be cancelled."""
     await broadcasts.service.remove(tenant, broadcast_id)
@@ -115,7 +118,7 @@ async def send_broadcast_test(
     body: BroadcastTest,
     tenant: Writer,
     caller: CurrentCaller,
-    broadcasts: Broadcasts,
+    broadcasts: Service[BroadcastServices],
 ) -> BroadcastTestResponse:
     """Send the message to one phone number. It is not part of the report.
 
@@ -129,7 +132,10 @@ async def send_broadcast_test(
 
 @router.post("/{broadcast_id}/schedule", responses=errors(409))
 async def schedule_broadcast(
-    broadcast_id: BroadcastId, body: BroadcastSchedule, tenant: Writer, broadcasts: Broadcasts
+    broadcast_id: BroadcastId,
+    body: BroadcastSchedule,
+    tenant: Writer,
+    broadcasts: Service[BroadcastServices],
 ) -> BroadcastResponse:
     """Start now or at `starts_at`. Returns 409 `no_recipients` if it would start now with none."""
     await broadcasts.service.schedule(tenant, broadcast_id, body.starts_at)
@@ -138,7 +144,7 @@ async def schedule_broadcast(
 
 @router.post("/{broadcast_id}/pause", responses=errors(409))
 async def pause_broadcast(
-    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Broadcasts
+    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Service[BroadcastServices]
 ) -> BroadcastResponse:
     """Pause a scheduled or running broadcast and withdraw its queued messages."""
     await broadcasts.service.pause(tenant, broadcast_id)
@@ -147,7 +153,7 @@ async def pause_broadcast(
 
 @router.post("/{broadcast_id}/resume", responses=errors(409))
 async def resume_broadcast(
-    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Broadcasts
+    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Service[BroadcastServices]
 ) -> BroadcastResponse:
     """Continue a paused broadcast with the recipients who wait."""
     await broadcasts.service.resume(tenant, broadcast_id)
@@ -156,7 +162,7 @@ async def resume_broadcast(
 
 @router.post("/{broadcast_id}/cancel", responses=errors(409))
 async def cancel_broadcast(
-    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Broadcasts
+    broadcast_id: BroadcastId, tenant: Writer, broadcasts: Service[BroadcastServices]
 ) -> BroadcastResponse:
     """End a broadcast for good. The recipients who wait are skipped."""
     await broadcasts.service.cancel(tenant, broadcast_id)
@@ -165,7 +171,7 @@ async def cancel_broadcast(
 
 @router.get("/{broadcast_id}/report")
 async def get_broadcast_report(
-    broadcast_id: BroadcastId, tenant: Reader, broadcasts: Broadcasts
+    broadcast_id: BroadcastId, tenant: Reader, broadcasts: Service[BroadcastServices]
 ) -> BroadcastReportResponse:
     """Get a broadcast's deliveries, replies, failures, orders and revenue."""
     report = await broadcasts.queries.report(tenant, broadcast_id)
@@ -176,7 +182,7 @@ async def get_broadcast_report(
 async def list_broadcast_recipients(
     broadcast_id: BroadcastId,
     tenant: Reader,
-    broadcasts: Broadcasts,
+    broadcasts: Service[BroadcastServices],
     status: RecipientStatus | None = None,
     limit: Limit = 50,
     cursor: Cursor = None,

@@ -4,10 +4,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
-from commerce_agent.application.queries.channel_queries import ChannelRow
+from commerce_agent.application.queries.channel_queries import ChannelQueries, ChannelRow
+from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.domain.entities.channel import ChannelKind
 from gateway.application.public_urls import PublicAddresses
-from gateway.crm.dependencies import Addresses, ChannelList, Channels, PathTenant
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -41,9 +42,9 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_channel(
     body: ChannelCreate,
     tenant: Writer,
-    channels: Channels,
-    rows: ChannelList,
-    addresses: Addresses,
+    channels: Service[ChannelService],
+    rows: Service[ChannelQueries],
+    addresses: Service[PublicAddresses],
     response: Response,
 ) -> ChannelCreated:
     """Create a channel for a WhatsApp number.
@@ -66,8 +67,8 @@ async def create_channel(
 @router.get("")
 async def list_channels(
     tenant: Reader,
-    rows: ChannelList,
-    addresses: Addresses,
+    rows: Service[ChannelQueries],
+    addresses: Service[PublicAddresses],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[ChannelResponse]:
@@ -80,8 +81,8 @@ async def list_channels(
 async def get_channel(
     channel_id: ChannelId,
     tenant: Reader,
-    rows: ChannelList,
-    addresses: Addresses,
+    rows: Service[ChannelQueries],
+    addresses: Service[PublicAddresses],
     response: Response,
 ) -> ChannelResponse:
     """Get a channel and its connection state."""
@@ -95,9 +96,9 @@ async def update_channel(
     channel_id: ChannelId,
     body: ChannelUpdate,
     tenant: Writer,
-    channels: Channels,
-    rows: ChannelList,
-    addresses: Addresses,
+    channels: Service[ChannelService],
+    rows: Service[ChannelQueries],
+    addresses: Service[PublicAddresses],
     expected: ExpectedVersion,
     response: Response,
 ) -> ChannelResponse:
@@ -113,7 +114,10 @@ async def update_channel(
 
 @router.post("/{channel_id}/rotate-secret")
 async def rotate_channel_secret(
-    channel_id: ChannelId, tenant: Writer, channels: Channels, addresses: Addresses
+    channel_id: ChannelId,
+    tenant: Writer,
+    channels: Service[ChannelService],
+    addresses: Service[PublicAddresses],
 ) -> NewSecret:
     """Rotate a channel's webhook secret.
 
@@ -127,9 +131,9 @@ async def rotate_channel_secret(
 async def end_channel_secret_rotation(
     channel_id: ChannelId,
     tenant: Writer,
-    channels: Channels,
-    rows: ChannelList,
-    addresses: Addresses,
+    channels: Service[ChannelService],
+    rows: Service[ChannelQueries],
+    addresses: Service[PublicAddresses],
     response: Response,
 ) -> ChannelResponse:
     """Stop accepting a channel's previous webhook secret."""

@@ -7,23 +7,26 @@ from fastapi import APIRouter, Depends, Header, Query, Response
 
 from commerce_agent.application.queries.conversation_queries import (
     ConversationFilter,
+    ConversationQueries,
     ConversationRow,
     TurnRow,
 )
 from commerce_agent.application.queries.inbox_queries import InboxView
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import LabelId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from gateway.application.services.conversations.attachments import ChatFiles
+from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.crm.dependencies import (
     AddedCaller,
-    ChatFilesDep,
-    ConversationList,
-    Conversations,
     CurrentCaller,
-    Inbox,
     PathTenant,
-    ReplyTraces,
+    Service,
     UnfilteredConversations,
 )
 from gateway.domain.entities.api_key import Scope
@@ -58,7 +61,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 @router.get("")
 async def list_conversations(
     tenant: Reader,
-    rows: ConversationList,
+    rows: Service[ConversationQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     owner: Owner | None = None,
@@ -102,7 +105,7 @@ async def list_conversations(
 
 @router.post("/bulk")
 async def update_conversations(
-    body: BulkUpdate, tenant: Writer, caller: CurrentCaller, inbox: Inbox
+    body: BulkUpdate, tenant: Writer, caller: CurrentCaller, inbox: Service[InboxService]
 ) -> BulkUpdateResponse:
     """Apply the same update to up to 100 conversations.
 
@@ -117,7 +120,10 @@ async def update_conversations(
 
 @router.get("/{conversation_id}", response_model=ConversationResponse)
 async def get_conversation(
-    conversation_id: ConversationId, tenant: Reader, rows: ConversationList, response: Response
+    conversation_id: ConversationId,
+    tenant: Reader,
+    rows: Service[ConversationQueries],
+    response: Response,
 ) -> ConversationRow:
     """Get a conversation."""
     conversation = await rows.get(tenant, conversation_id)
@@ -131,7 +137,7 @@ async def update_conversation(
     body: ConversationUpdate,
     tenant: Writer,
     caller: CurrentCaller,
-    inbox: Inbox,
+    inbox: Service[InboxService],
     rows: UnfilteredConversations,
 ) -> ConversationRow:
     """Update a conversation's status, priority, assignee or read state.
@@ -149,7 +155,7 @@ async def create_note(
     body: NoteCreate,
     tenant: Writer,
     caller: CurrentCaller,
-    inbox: Inbox,
+    inbox: Service[InboxService],
 ) -> Note:
     """Add an internal note to a conversation. The customer never sees it."""
     return await inbox.write_note(tenant, conversation_id, body.text, actor=caller.name)
@@ -159,7 +165,7 @@ async def create_note(
 async def list_notes(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: ConversationList,
+    rows: Service[ConversationQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[NoteResponse]:
@@ -172,7 +178,7 @@ async def list_notes(
 async def list_activity(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: ConversationList,
+    rows: Service[ConversationQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[ActivityResponse]:
@@ -188,7 +194,7 @@ async def list_activity(
 async def list_messages(
     conversation_id: ConversationId,
     tenant: Reader,
-    rows: ConversationList,
+    rows: Service[ConversationQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[MessageResponse]:
@@ -203,8 +209,8 @@ async def send_message(
     body: StaffMessage,
     tenant: Writer,
     caller: CurrentCaller,
-    conversations: Conversations,
-    files: ChatFilesDep,
+    conversations: Service[ConversationService],
+    files: Service[ChatFiles],
 ) -> SentMessageResponse:
     """Send a message as a staff member.
 
@@ -245,7 +251,7 @@ async def get_message_file(
     conversation_id: ConversationId,
     message_id: UUID,
     tenant: Reader,
-    files: ChatFilesDep,
+    files: Service[ChatFiles],
     range: Annotated[str | None, Header(max_length=100)] = None,
 ) -> Response:
     """Download a message's attachment.
@@ -262,8 +268,8 @@ async def take_over(
     conversation_id: ConversationId,
     tenant: Writer,
     caller: CurrentCaller,
-    conversations: Conversations,
-    rows: ConversationList,
+    conversations: Service[ConversationService],
+    rows: Service[ConversationQueries],
 ) -> ConversationRow:
     """Take a conversation over from the AI.
 
@@ -283,8 +289,8 @@ async def return_to_ai(
     conversation_id: ConversationId,
     tenant: Writer,
     caller: CurrentCaller,
-    conversations: Conversations,
-    rows: ConversationList,
+    conversations: Service[ConversationService],
+    rows: Service[ConversationQueries],
 ) -> ConversationRow:
     """Return a conversation to the AI.
 
@@ -297,7 +303,10 @@ async def return_to_ai(
 
 @router.get("/{conversation_id}/messages/{message_id}/why", response_model=ReplyTraceResponse)
 async def get_reply_trace(
-    conversation_id: ConversationId, message_id: UUID, tenant: Reader, explanations: ReplyTraces
+    conversation_id: ConversationId,
+    message_id: UUID,
+    tenant: Reader,
+    explanations: Service[ReplyTraceService],
 ) -> TurnRow:
     """Get the trace of an AI reply.
 

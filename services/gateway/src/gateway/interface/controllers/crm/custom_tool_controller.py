@@ -5,8 +5,9 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from gateway.crm.dependencies import PathTenant
-from gateway.crm.tool_dependencies import CustomTools, ToolCaller
+from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -28,14 +29,16 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.WEBHOOKS_WRITE))]
 
 
 @router.get("")
-async def list_custom_tools(tenant: Reader, tools: CustomTools) -> list[CustomToolResponse]:
+async def list_custom_tools(
+    tenant: Reader, tools: Service[CustomToolService]
+) -> list[CustomToolResponse]:
     """List the shop's tools, oldest first."""
     return [CustomToolResponse.of(tool) for tool in await tools.list(tenant)]
 
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_custom_tool(
-    body: CustomToolBody, tenant: Writer, tools: CustomTools
+    body: CustomToolBody, tenant: Writer, tools: Service[CustomToolService]
 ) -> NewCustomToolResponse:
     """Give the agent a tool.
 
@@ -48,14 +51,16 @@ async def create_custom_tool(
 
 
 @router.get("/{tool_id}")
-async def get_custom_tool(tool_id: UUID, tenant: Reader, tools: CustomTools) -> CustomToolResponse:
+async def get_custom_tool(
+    tool_id: UUID, tenant: Reader, tools: Service[CustomToolService]
+) -> CustomToolResponse:
     """Get a tool."""
     return CustomToolResponse.of(await tools.get(tenant, tool_id))
 
 
 @router.put("/{tool_id}", responses=errors(409))
 async def replace_custom_tool(
-    tool_id: UUID, body: CustomToolBody, tenant: Writer, tools: CustomTools
+    tool_id: UUID, body: CustomToolBody, tenant: Writer, tools: Service[CustomToolService]
 ) -> CustomToolResponse:
     """Replace a tool. A saved `auth_value` is kept unless the URL's host changes."""
     tool = await tools.update(tenant, tool_id, body.definition(), auth_value=body.auth_value)
@@ -63,14 +68,16 @@ async def replace_custom_tool(
 
 
 @router.delete("/{tool_id}", status_code=204, responses=errors(409))
-async def delete_custom_tool(tool_id: UUID, tenant: Writer, tools: CustomTools) -> None:
+async def delete_custom_tool(
+    tool_id: UUID, tenant: Writer, tools: Service[CustomToolService]
+) -> None:
     """Delete a tool."""
     await tools.delete(tenant, tool_id)
 
 
 @router.post("/{tool_id}/rotate-secret", responses=errors(409))
 async def rotate_custom_tool_secret(
-    tool_id: UUID, tenant: Writer, tools: CustomTools
+    tool_id: UUID, tenant: Writer, tools: Service[CustomToolService]
 ) -> NewCustomToolResponse:
     """Issue a new signing secret. Calls are signed with the old one too for 24 hours."""
     secret, tool = await tools.rotate_secret(tenant, tool_id)
@@ -79,7 +86,7 @@ async def rotate_custom_tool_secret(
 
 @router.post("/{tool_id}/try")
 async def try_custom_tool(
-    tool_id: UUID, body: ToolTrialBody, tenant: Writer, caller: ToolCaller
+    tool_id: UUID, body: ToolTrialBody, tenant: Writer, caller: Service[CustomToolCaller]
 ) -> ToolTrialResponse:
     """Call the tool as a test, without a customer.
 

@@ -4,16 +4,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
 
-from commerce_agent.application.queries.customer_queries import CustomerRow
+from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
 from commerce_agent.application.queries.customer_timeline import TimelineEntry, TimelineKind
+from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.value_objects.ids import CustomerId
-from gateway.crm.dependencies import (
-    CurrentCaller,
-    CustomerList,
-    Customers,
-    PathTenant,
-    get_container,
-)
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -45,7 +40,7 @@ Owner = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 @router.get("")
 async def list_customers(
     tenant: Reader,
-    customers: CustomerList,
+    customers: Service[CustomerQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     search: Annotated[
@@ -61,8 +56,8 @@ async def list_customers(
 async def create_customer(
     body: CustomerCreate,
     tenant: Writer,
-    customers: Customers,
-    listed: CustomerList,
+    customers: Service[CustomerService],
+    listed: Service[CustomerQueries],
     response: Response,
 ) -> CustomerRow:
     """Create a customer.
@@ -78,7 +73,7 @@ async def create_customer(
 
 @router.get("/{customer_id}", response_model=CustomerResponse)
 async def get_customer(
-    customer_id: CustomerId, tenant: Reader, customers: CustomerList, response: Response
+    customer_id: CustomerId, tenant: Reader, customers: Service[CustomerQueries], response: Response
 ) -> CustomerRow:
     """Get a customer."""
     customer = await customers.get(tenant, customer_id)
@@ -92,7 +87,7 @@ async def get_customer_timeline(
     request: Request,
     tenant: Reader,
     caller: CurrentCaller,
-    customers: CustomerList,
+    customers: Service[CustomerQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[TimelineEntry]:
@@ -125,8 +120,8 @@ async def update_customer(
     customer_id: CustomerId,
     body: CustomerUpdate,
     tenant: Writer,
-    customers: Customers,
-    listed: CustomerList,
+    customers: Service[CustomerService],
+    listed: Service[CustomerQueries],
     expected: Annotated[int | None, Depends(expected_version)],
     response: Response,
 ) -> CustomerRow:
@@ -146,7 +141,10 @@ async def update_customer(
     "/{customer_id}/marketing-consent", response_model=CustomerResponse, responses=errors(409)
 )
 async def give_marketing_consent(
-    customer_id: CustomerId, tenant: Writer, customers: Customers, listed: CustomerList
+    customer_id: CustomerId,
+    tenant: Writer,
+    customers: Service[CustomerService],
+    listed: Service[CustomerQueries],
 ) -> CustomerRow:
     """Record that the customer agreed to receive marketing.
 
@@ -159,14 +157,16 @@ async def give_marketing_consent(
 
 @router.delete("/{customer_id}/marketing-consent", status_code=204)
 async def withdraw_marketing_consent(
-    customer_id: CustomerId, tenant: Writer, customers: Customers
+    customer_id: CustomerId, tenant: Writer, customers: Service[CustomerService]
 ) -> None:
     """Withdraw the customer's marketing consent. Order notifications continue."""
     await customers.set_marketing_consent(tenant, customer_id, given=False)
 
 
 @router.delete("/{customer_id}", status_code=204, responses=errors(409))
-async def erase_customer(customer_id: CustomerId, tenant: Owner, customers: Customers) -> None:
+async def erase_customer(
+    customer_id: CustomerId, tenant: Owner, customers: Service[CustomerService]
+) -> None:
     """Erase a customer and their conversations permanently.
 
     Finished orders remain, without the name. Returns 409 `customer_busy` if the customer has an
@@ -180,8 +180,8 @@ async def merge_customers(
     customer_id: CustomerId,
     body: CustomerMerge,
     tenant: Writer,
-    customers: Customers,
-    listed: CustomerList,
+    customers: Service[CustomerService],
+    listed: Service[CustomerQueries],
     response: Response,
 ) -> CustomerRow:
     """Merge another customer into this one.

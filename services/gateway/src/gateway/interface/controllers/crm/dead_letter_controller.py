@@ -5,7 +5,8 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from gateway.crm.dependencies import DeadLetters, PathTenant
+from gateway.application.services.dead_letter_service import DeadLetterService
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -21,7 +22,7 @@ router = APIRouter(
 @router.get("")
 async def list_dead_letters(
     tenant: Annotated[TenantId, Depends(PathTenant(Scope.WORK_READ))],
-    letters: DeadLetters,
+    letters: Service[DeadLetterService],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[DeadLetterResponse]:
@@ -34,7 +35,7 @@ async def list_dead_letters(
 async def redrive_dead_letter(
     dead_letter_id: UUID,
     tenant: Annotated[TenantId, Depends(PathTenant(Scope.WORK_WRITE))],
-    letters: DeadLetters,
+    letters: Service[DeadLetterService],
 ) -> None:
     """Put a dead letter's task back on its queue, due now.
 

@@ -7,8 +7,7 @@ from fastapi import APIRouter, Depends, Query
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter, FollowUpRow
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId
-from gateway.crm.dependencies import CurrentCaller, PathTenant
-from gateway.crm.follow_up_dependencies import FollowUps
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
@@ -21,6 +20,7 @@ from gateway.interface.schemas.follow_ups import (
     ScheduledMessageCreate,
     StockRequestCreate,
 )
+from gateway.wiring.container import FollowUpServices
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(
@@ -43,7 +43,7 @@ async def schedule_message(
     body: ScheduledMessageCreate,
     tenant: Writer,
     caller: CurrentCaller,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
 ) -> FollowUpRow:
     """Schedule a message. A time within the shop's quiet hours moves to their end.
 
@@ -66,7 +66,7 @@ async def record_stock_request(
     body: StockRequestCreate,
     tenant: Writer,
     caller: CurrentCaller,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
 ) -> FollowUpRow:
     """Have the customer told when a product is back. Repeating it returns the same request.
 
@@ -81,7 +81,7 @@ async def record_stock_request(
 @router.get("/follow-ups")
 async def list_follow_ups(
     tenant: Reader,
-    follow_ups: FollowUps,
+    follow_ups: Service[FollowUpServices],
     conversation_id: ConversationId | None = None,
     kind: FollowUpKind | None = None,
     is_open: Annotated[bool | None, Query(description="Waiting or scheduled.")] = None,
@@ -96,7 +96,7 @@ async def list_follow_ups(
 
 @router.get("/follow-ups/{follow_up_id}", response_model=FollowUpResponse)
 async def get_follow_up(
-    follow_up_id: FollowUpId, tenant: Reader, follow_ups: FollowUps
+    follow_up_id: FollowUpId, tenant: Reader, follow_ups: Service[FollowUpServices]
 ) -> FollowUpRow:
     """Get a follow-up with its outcome."""
     return await follow_ups.queries.get(tenant, follow_up_id)
@@ -104,7 +104,7 @@ async def get_follow_up(
 
 @router.post("/follow-ups/{follow_up_id}/cancel", response_model=FollowUpResponse)
 async def cancel_follow_up(
-    follow_up_id: FollowUpId, tenant: Writer, follow_ups: FollowUps
+    follow_up_id: FollowUpId, tenant: Writer, follow_ups: Service[FollowUpServices]
 ) -> FollowUpRow:
     """Cancel a follow-up. Returns 409 `follow_up_closed` unless it is waiting or scheduled."""
     await follow_ups.actions.cancel(tenant, follow_up_id)
@@ -113,7 +113,7 @@ async def cancel_follow_up(
 
 @router.post("/follow-ups/{follow_up_id}/send", response_model=FollowUpResponse)
 async def send_follow_up_now(
-    follow_up_id: FollowUpId, tenant: Writer, follow_ups: FollowUps
+    follow_up_id: FollowUpId, tenant: Writer, follow_ups: Service[FollowUpServices]
 ) -> FollowUpRow:
     """Send a follow-up now, even within quiet hours.
 
@@ -124,7 +124,9 @@ async def send_follow_up_now(
 
 
 @router.get("/follow-up-rules")
-async def list_follow_up_rules(tenant: RuleReader, follow_ups: FollowUps) -> FollowUpRulesResponse:
+async def list_follow_up_rules(
+    tenant: RuleReader, follow_ups: Service[FollowUpServices]
+) -> FollowUpRulesResponse:
     """List the switch, delay and texts of each automatic follow-up."""
     rules = await follow_ups.settings.rules(tenant)
     return FollowUpRulesResponse(data=[FollowUpRuleResponse.of(*each) for each in rules.items()])
@@ -132,7 +134,10 @@ async def list_follow_up_rules(tenant: RuleReader, follow_ups: FollowUps) -> Fol
 
 @router.put("/follow-up-rules/{follow_up_kind}")
 async def set_follow_up_rule(
-    follow_up_kind: AutomaticKind, body: FollowUpRuleBody, tenant: RuleWriter, follow_ups: FollowUps
+    follow_up_kind: AutomaticKind,
+    body: FollowUpRuleBody,
+    tenant: RuleWriter,
+    follow_ups: Service[FollowUpServices],
 ) -> FollowUpRuleResponse:
     """Replace the rule of an automatic follow-up.
 

@@ -5,10 +5,13 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import LabelId
-from gateway.crm.dependencies import CurrentCaller, PathTenant, TenantList
-from gateway.crm.inbox_dependencies import AiPause, InboxCounts, OutreachDep
+from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
+from gateway.application.services.conversations.outreach import Outreach
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -36,7 +39,7 @@ ShopWriter = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 async def get_inbox_summary(
     tenant: Reader,
     caller: CurrentCaller,
-    inbox: InboxCounts,
+    inbox: Service[SqlInboxQueries],
     status: ConversationStatus = ConversationStatus.OPEN,
     label_id: LabelId | None = None,
 ) -> InboxSummaryResponse:
@@ -51,14 +54,17 @@ async def get_inbox_summary(
 
 
 @router.get("/ai-pause")
-async def get_ai_pause(tenant: ShopReader, shops: TenantList) -> AiStateResponse:
+async def get_ai_pause(tenant: ShopReader, shops: Service[TenantQueries]) -> AiStateResponse:
     """Get whether the AI is paused for the whole shop."""
     return AiStateResponse.of(await shops.get(tenant))
 
 
 @router.put("/ai-pause")
 async def pause_ai(
-    tenant: ShopWriter, caller: CurrentCaller, ai: AiPause, shops: TenantList
+    tenant: ShopWriter,
+    caller: CurrentCaller,
+    ai: Service[AiPauseService],
+    shops: Service[TenantQueries],
 ) -> AiStateResponse:
     """Pause the AI for the whole shop.
 
@@ -71,7 +77,10 @@ async def pause_ai(
 
 @router.delete("/ai-pause")
 async def resume_ai(
-    tenant: ShopWriter, caller: CurrentCaller, ai: AiPause, shops: TenantList
+    tenant: ShopWriter,
+    caller: CurrentCaller,
+    ai: Service[AiPauseService],
+    shops: Service[TenantQueries],
 ) -> AiStateResponse:
     """Resume the AI. It answers customers who still wait; staff keep the chats they took over."""
     await ai.resume(tenant, actor=caller.name)
@@ -80,7 +89,7 @@ async def resume_ai(
 
 @router.post("/conversations", status_code=202, responses=errors(409))
 async def start_chat(
-    body: ChatStart, tenant: Writer, caller: CurrentCaller, outreach: OutreachDep
+    body: ChatStart, tenant: Writer, caller: CurrentCaller, outreach: Service[Outreach]
 ) -> SentMessageResponse:
     """Write to a phone number as a staff member, creating the conversation if needed.
 
@@ -106,7 +115,7 @@ async def send_product(
     body: ProductSend,
     tenant: Writer,
     caller: CurrentCaller,
-    outreach: OutreachDep,
+    outreach: Service[Outreach],
 ) -> SentMessageResponse:
     """Send a product's photo, description and prices as a staff member.
 
@@ -124,7 +133,7 @@ async def send_payment_link(
     body: PaymentLinkSend,
     tenant: Writer,
     caller: CurrentCaller,
-    outreach: OutreachDep,
+    outreach: Service[Outreach],
 ) -> SentMessageResponse:
     """Send the payment link of one of the customer's unpaid orders as a staff member.
 

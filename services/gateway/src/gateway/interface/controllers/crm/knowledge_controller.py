@@ -8,8 +8,7 @@ from pydantic import BeforeValidator
 from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH, MAX_RESULTS
 from commerce_agent.domain.entities.knowledge import MAX_TITLE_LENGTH, EntryKind
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
-from gateway.container import KnowledgeServices
-from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -33,6 +32,7 @@ from gateway.interface.schemas.knowledge import (
     QuestionAnswer,
     QuestionResponse,
 )
+from gateway.wiring.container import KnowledgeServices
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -40,13 +40,8 @@ router = APIRouter(
 )
 
 
-async def get_knowledge(request: Request) -> KnowledgeServices:
-    return get_container(request).knowledge
-
-
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.KNOWLEDGE_WRITE))]
-Knowledge = Annotated[KnowledgeServices, Depends(get_knowledge)]
 ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 _FILE = file_body(
     "application/pdf",
@@ -58,7 +53,7 @@ _FILE = file_body(
 
 @router.post("", status_code=201)
 async def create_knowledge_entry(
-    body: KnowledgeCreate, tenant: Writer, knowledge: Knowledge, response: Response
+    body: KnowledgeCreate, tenant: Writer, knowledge: Service[KnowledgeServices], response: Response
 ) -> KnowledgeResponse:
     """Add a question with its answer, or a text. It is searchable at once."""
     kind = EntryKind(body.kind) if body.kind else None
@@ -69,7 +64,7 @@ async def create_knowledge_entry(
 
 @router.get("")
 async def list_knowledge_entries(
-    tenant: Reader, knowledge: Knowledge, limit: Limit = 50, cursor: Cursor = None
+    tenant: Reader, knowledge: Service[KnowledgeServices], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[KnowledgeSummary]:
     """List entries, newest first."""
     page = await knowledge.queries.entries(tenant, limit=limit, cursor=cursor)
@@ -79,7 +74,7 @@ async def list_knowledge_entries(
 @router.get("/search")
 async def search_knowledge(
     tenant: Reader,
-    knowledge: Knowledge,
+    knowledge: Service[KnowledgeServices],
     q: Annotated[str, Query(max_length=MAX_QUERY_LENGTH, description="A question or words.")] = "",
     limit: Annotated[int, BeforeValidator(require_digits), Query(ge=1, le=MAX_RESULTS)] = 5,
 ) -> PageOf[KnowledgeHitResponse]:
@@ -92,7 +87,7 @@ async def search_knowledge(
 async def upload_knowledge_file(
     request: Request,
     tenant: Writer,
-    knowledge: Knowledge,
+    knowledge: Service[KnowledgeServices],
     name: Annotated[str, Query(max_length=255, description="The file's name.")] = "",
     title: Annotated[str, Query(max_length=MAX_TITLE_LENGTH)] = "",
 ) -> KnowledgeResponse:
@@ -107,7 +102,7 @@ async def upload_knowledge_file(
 
 @router.post("/pages", status_code=202)
 async def add_knowledge_page(
-    body: PageCreate, tenant: Writer, knowledge: Knowledge
+    body: PageCreate, tenant: Writer, knowledge: Service[KnowledgeServices]
 ) -> KnowledgeResponse:
     """Add a web page, or read it again if the shop has it. A worker downloads and reads it."""
     entry = await knowledge.documents.add_page(tenant, body.url, title=body.title)
@@ -118,7 +113,7 @@ async def add_knowledge_page(
 async def list_unanswered_questions(
     tenant: Writer,
     caller: CurrentCaller,
-    knowledge: Knowledge,
+    knowledge: Service[KnowledgeServices],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[QuestionResponse]:
@@ -137,7 +132,7 @@ async def answer_question(
     body: QuestionAnswer,
     tenant: Writer,
     caller: CurrentCaller,
-    knowledge: Knowledge,
+    knowledge: Service[KnowledgeServices],
 ) -> KnowledgeResponse:
     """Turn a question and its answer into an entry. `send` also needs `conversations:write`."""
     if body.send:
@@ -149,14 +144,16 @@ async def answer_question(
 
 
 @router.delete("/questions/{question_id}", status_code=204)
-async def dismiss_question(question_id: QuestionId, tenant: Writer, knowledge: Knowledge) -> None:
+async def dismiss_question(
+    question_id: QuestionId, tenant: Writer, knowledge: Service[KnowledgeServices]
+) -> None:
     """Take a question off the list without answering it."""
     await knowledge.questions.dismiss(tenant, question_id)
 
 
 @router.get("/{entry_id}")
 async def get_knowledge_entry(
-    entry_id: KnowledgeId, tenant: Reader, knowledge: Knowledge, response: Response
+    entry_id: KnowledgeId, tenant: Reader, knowledge: Service[KnowledgeServices], response: Response
 ) -> KnowledgeResponse:
     """Get an entry with its whole text."""
     entry = await knowledge.queries.entry(tenant, entry_id)
@@ -169,7 +166,7 @@ async def update_knowledge_entry(
     entry_id: KnowledgeId,
     body: KnowledgeUpdate,
     tenant: Writer,
-    knowledge: Knowledge,
+    knowledge: Service[KnowledgeServices],
     expected: ExpectedVersion,
     response: Response,
 ) -> KnowledgeResponse:
@@ -183,7 +180,7 @@ async def update_knowledge_entry(
 
 @router.post("/{entry_id}/refresh", status_code=202, responses=errors(409))
 async def refresh_knowledge_page(
-    entry_id: KnowledgeId, tenant: Writer, knowledge: Knowledge
+    entry_id: KnowledgeId, tenant: Writer, knowledge: Service[KnowledgeServices]
 ) -> KnowledgeResponse:
     """Read a web page again. Its present text stays in use until the new one is read."""
     return KnowledgeResponse.model_validate(await knowledge.documents.refresh(tenant, entry_id))
@@ -191,7 +188,7 @@ async def refresh_knowledge_page(
 
 @router.delete("/{entry_id}", status_code=204)
 async def delete_knowledge_entry(
-    entry_id: KnowledgeId, tenant: Writer, knowledge: Knowledge
+    entry_id: KnowledgeId, tenant: Writer, knowledge: Service[KnowledgeServices]
 ) -> None:
     """Delete an entry."""
     await knowledge.entries.remove(tenant, entry_id)

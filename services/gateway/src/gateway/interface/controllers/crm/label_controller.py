@@ -4,9 +4,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
+from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.domain.entities.label import Label
 from commerce_agent.domain.value_objects.ids import LabelId
-from gateway.crm.dependencies import CallerTenant, CurrentCaller, HelpdeskReader, Labels, PathTenant
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -42,7 +44,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
     responses=errors(409),
 )
 async def create_label(
-    body: LabelCreate, tenant: Writer, labels: Labels, response: Response
+    body: LabelCreate, tenant: Writer, labels: Service[LabelService], response: Response
 ) -> Label:
     """Create a label. Returns 409 `label_name_taken` if the shop already uses the name."""
     label = await labels.create(
@@ -53,7 +55,7 @@ async def create_label(
 
 
 @router.get("/tenants/{tenant_id}/labels")
-async def list_labels(tenant: Reader, desk: HelpdeskReader) -> PageOf[LabelResponse]:
+async def list_labels(tenant: Reader, desk: Service[SqlHelpdeskQueries]) -> PageOf[LabelResponse]:
     """List all labels, sorted by name."""
     return PageOf(
         data=[LabelResponse.model_validate(each) for each, _ in await desk.labels(tenant)]
@@ -62,7 +64,7 @@ async def list_labels(tenant: Reader, desk: HelpdeskReader) -> PageOf[LabelRespo
 
 @router.get("/tenants/{tenant_id}/labels/with-counts")
 async def list_labels_with_counts(
-    tenant: Reader, desk: HelpdeskReader
+    tenant: Reader, desk: Service[SqlHelpdeskQueries]
 ) -> PageOf[LabelWithCountResponse]:
     """List all labels with the number of conversations that have each."""
     counted = [
@@ -76,7 +78,7 @@ async def list_labels_with_counts(
 
 @router.get("/tenants/{tenant_id}/labels/{label_id}", response_model=LabelResponse)
 async def get_label(
-    label_id: LabelId, tenant: Reader, desk: HelpdeskReader, response: Response
+    label_id: LabelId, tenant: Reader, desk: Service[SqlHelpdeskQueries], response: Response
 ) -> Label:
     """Get a label."""
     label = await desk.label(tenant, label_id)
@@ -93,7 +95,7 @@ async def update_label(
     label_id: LabelId,
     body: LabelUpdate,
     tenant: Writer,
-    labels: Labels,
+    labels: Service[LabelService],
     expected: ExpectedVersion,
     response: Response,
 ) -> Label:
@@ -109,7 +111,7 @@ async def update_label(
 
 @router.get("/conversations/{conversation_id}/labels")
 async def list_conversation_labels(
-    conversation_id: ConversationId, tenant: ConversationReader, desk: HelpdeskReader
+    conversation_id: ConversationId, tenant: ConversationReader, desk: Service[SqlHelpdeskQueries]
 ) -> PageOf[AppliedLabelResponse]:
     """List a conversation's labels, with who applied each and why."""
     applied = await desk.labels_on(tenant, conversation_id)
@@ -122,8 +124,8 @@ async def label_conversation(
     body: LabelApply,
     tenant: ConversationWriter,
     caller: CurrentCaller,
-    labels: Labels,
-    desk: HelpdeskReader,
+    labels: Service[LabelService],
+    desk: Service[SqlHelpdeskQueries],
 ) -> LabelsAppliedResponse:
     """Apply labels to a conversation.
 
@@ -143,7 +145,7 @@ async def unlabel_conversation(
     label_id: LabelId,
     tenant: ConversationWriter,
     caller: CurrentCaller,
-    labels: Labels,
+    labels: Service[LabelService],
 ) -> None:
     """Remove a label from a conversation. The record of who applied it remains."""
     await labels.remove(tenant, conversation_id, label_id, actor=caller.name)
@@ -151,7 +153,10 @@ async def unlabel_conversation(
 
 @router.post("/labels/batch/apply", responses=errors(409))
 async def apply_labels(
-    body: BatchApply, tenant: ConversationWriter, caller: CurrentCaller, labels: Labels
+    body: BatchApply,
+    tenant: ConversationWriter,
+    caller: CurrentCaller,
+    labels: Service[LabelService],
 ) -> LabelsAppliedResponse:
     """Apply labels to several conversations.
 
@@ -166,7 +171,10 @@ async def apply_labels(
 
 @router.post("/labels/batch/undo")
 async def undo_labels(
-    body: BatchUndo, tenant: ConversationWriter, caller: CurrentCaller, labels: Labels
+    body: BatchUndo,
+    tenant: ConversationWriter,
+    caller: CurrentCaller,
+    labels: Service[LabelService],
 ) -> LabelsUndoneResponse:
     """Undo a batch of applied labels. Labels that were removed since are skipped."""
     removed = await labels.undo(tenant, body.batch_id, actor=caller.name)

@@ -6,7 +6,8 @@ from fastapi import APIRouter, Depends, Request
 
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.crm.dependencies import CurrentCaller, PathTenant, Staff, get_container
+from gateway.application.services.auth.staff import StaffService
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -38,7 +39,7 @@ async def _enrolled(tenant: Reader, request: Request) -> frozenset[UserId]:
 @router.get("")
 async def list_members(
     tenant: Reader,
-    staff: Staff,
+    staff: Service[StaffService],
     enrolled: Annotated[frozenset[UserId], Depends(_enrolled)] = frozenset(),
 ) -> list[ListedMember]:
     """List all members by name, including deactivated ones."""
@@ -50,7 +51,7 @@ async def list_members(
 
 @router.post("", status_code=201, response_model=MemberResponse, responses=errors(403, 409))
 async def add_member(
-    body: MemberCreate, tenant: Writer, staff: Staff, caller: CurrentCaller
+    body: MemberCreate, tenant: Writer, staff: Service[StaffService], caller: CurrentCaller
 ) -> Member:
     """Add a member to the shop.
 
@@ -66,7 +67,7 @@ async def update_member(
     user_id: UserId,
     body: MemberUpdate,
     tenant: Writer,
-    staff: Staff,
+    staff: Service[StaffService],
     caller: CurrentCaller,
 ) -> Member:
     """Update a member.

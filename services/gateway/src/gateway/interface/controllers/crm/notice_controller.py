@@ -5,9 +5,10 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 
 from commerce_agent.application.ports.notice_templates import NotificationTemplate
+from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.language import Language
-from gateway.crm.dependencies import NotificationTemplatesDep, PathTenant
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.notices import (
@@ -29,7 +30,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
 @router.get("")
 async def list_notification_templates(
-    tenant: Reader, notices: NotificationTemplatesDep
+    tenant: Reader, notices: Service[NotificationTemplateService]
 ) -> NotificationTemplatesResponse:
     """List the order notification templates for each occasion and language."""
     templates = await notices.list(tenant)
@@ -40,7 +41,7 @@ async def list_notification_templates(
 
 @router.post("/preview", response_model=PreviewResponse)
 async def preview_notification_template(
-    body: PreviewBody, _: Reader, notices: NotificationTemplatesDep
+    body: PreviewBody, _: Reader, notices: Service[NotificationTemplateService]
 ) -> PreviewResponse:
     """Preview a notification template without saving or sending it.
 
@@ -56,7 +57,7 @@ async def set_notification_template(
     language: Language,
     body: NotificationTemplateBody,
     tenant: Writer,
-    notices: NotificationTemplatesDep,
+    notices: Service[NotificationTemplateService],
 ) -> NotificationTemplate:
     """Customise or disable an order notification.
 
@@ -71,7 +72,7 @@ async def reset_notification_template(
     occasion: NotificationKind,
     language: Language,
     tenant: Writer,
-    notices: NotificationTemplatesDep,
+    notices: Service[NotificationTemplateService],
 ) -> NotificationTemplate:
     """Reset an order notification to the default template."""
     return await notices.reset(tenant, occasion, language)

@@ -8,18 +8,14 @@ from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.order_overview import OrderFilter
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
-from gateway.crm.dependencies import (
-    CurrentCaller,
-    OrderList,
-    Orders,
-    PathTenant,
-    get_container,
-)
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.errors import errors
@@ -64,7 +60,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", response_model=OrderResponse)
 async def create_order(
-    body: OrderCreate, tenant: Writer, orders: Orders, response: Response
+    body: OrderCreate, tenant: Writer, orders: Service[OrderService], response: Response
 ) -> Order:
     """Create a draft order for a customer, or return their existing one.
 
@@ -79,7 +75,7 @@ async def create_order(
 @router.get("")
 async def list_orders(
     tenant: Reader,
-    orders: OrderList,
+    orders: Service[OrderQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     status: OrderStatus | None = None,
@@ -126,7 +122,7 @@ async def export_orders(
 
 @router.get("/{order_id}", response_model=OrderResponse)
 async def get_order(
-    order_id: OrderId, tenant: Reader, orders: OrderList, response: Response
+    order_id: OrderId, tenant: Reader, orders: Service[OrderQueries], response: Response
 ) -> Order:
     """Get an order with its lines."""
     order = await orders.get(tenant, order_id)
@@ -136,7 +132,7 @@ async def get_order(
 
 @router.get("/{order_id}/timeline")
 async def get_order_timeline(
-    order_id: OrderId, tenant: Reader, orders: OrderList, request: Request
+    order_id: OrderId, tenant: Reader, orders: Service[OrderQueries], request: Request
 ) -> PageOf[TimelineEntryResponse]:
     """List what happened to an order and its payments since it was placed, oldest first."""
     await orders.get(tenant, order_id)
@@ -145,7 +141,9 @@ async def get_order_timeline(
 
 
 @router.post("/{order_id}/items", response_model=OrderResponse, responses=errors(409))
-async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Orders) -> Order:
+async def add_order_item(
+    order_id: OrderId, body: ItemAdd, tenant: Writer, orders: Service[OrderService]
+) -> Order:
     """Add an item to a draft order at its current price.
 
     The quantity is added to the line with the same variant, options and note, if there is one.
@@ -166,7 +164,11 @@ async def add_order_item(order_id: OrderId, body: ItemAdd, tenant: Writer, order
 
 @router.put("/{order_id}/items/{variant_id}", response_model=OrderResponse, responses=errors(409))
 async def set_order_item(
-    order_id: OrderId, variant_id: VariantId, body: ItemQuantity, tenant: Writer, orders: Orders
+    order_id: OrderId,
+    variant_id: VariantId,
+    body: ItemQuantity,
+    tenant: Writer,
+    orders: Service[OrderService],
 ) -> Order:
     """Set the quantity of a line in a draft order, and optionally its options and note.
 
@@ -184,7 +186,7 @@ async def set_order_item(
 
 @router.put("/{order_id}/delivery", response_model=OrderResponse, responses=errors(409))
 async def set_order_delivery(
-    order_id: OrderId, body: DeliveryBody, tenant: Writer, orders: Orders
+    order_id: OrderId, body: DeliveryBody, tenant: Writer, orders: Service[OrderService]
 ) -> Order:
     """Set an order's delivery details.
 
@@ -195,7 +197,7 @@ async def set_order_delivery(
 
 @router.post("/{order_id}/show", response_model=OrderRecapResponse, responses=errors(409))
 async def create_order_recap(
-    order_id: OrderId, tenant: Writer, orders: Orders
+    order_id: OrderId, tenant: Writer, orders: Service[OrderService]
 ) -> OrderRecapResponse:
     """Create the recap that the customer must agree to.
 
@@ -208,7 +210,7 @@ async def create_order_recap(
 
 @router.post("/{order_id}/confirm", response_model=OrderResponse, responses=errors(409))
 async def confirm_order(
-    order_id: OrderId, body: Confirmation, tenant: Writer, orders: Orders
+    order_id: OrderId, body: Confirmation, tenant: Writer, orders: Service[OrderService]
 ) -> Order:
     """Confirm an order: reserve its stock and assign its number.
 
@@ -220,7 +222,7 @@ async def confirm_order(
 
 
 @router.post("/{order_id}/change", response_model=OrderResponse, responses=errors(409))
-async def change_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
+async def change_order(order_id: OrderId, tenant: Writer, orders: Service[OrderService]) -> Order:
     """Start changing a placed, unpaid order: close its payment link and return a draft copy.
 
     Edit, `show` and `confirm` the draft as usual. Confirming it cancels the original, which keeps
@@ -235,7 +237,7 @@ async def cancel_order(
     order_id: OrderId,
     body: Cancellation,
     tenant: Writer,
-    orders: Orders,
+    orders: Service[OrderService],
     caller: CurrentCaller,
     expected: ExpectedVersion,
 ) -> Order:
@@ -252,7 +254,7 @@ async def cancel_order(
 
 
 @router.post("/{order_id}/prepare", response_model=OrderResponse, responses=errors(409))
-async def prepare_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
+async def prepare_order(order_id: OrderId, tenant: Writer, orders: Service[OrderService]) -> Order:
     """Mark an order as being prepared.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it.
@@ -261,7 +263,9 @@ async def prepare_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Or
 
 
 @router.post("/{order_id}/ship", response_model=OrderResponse, responses=errors(409))
-async def ship_order(order_id: OrderId, body: Shipment, tenant: Writer, orders: Orders) -> Order:
+async def ship_order(
+    order_id: OrderId, body: Shipment, tenant: Writer, orders: Service[OrderService]
+) -> Order:
     """Mark an order as shipped.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it.
@@ -270,7 +274,7 @@ async def ship_order(order_id: OrderId, body: Shipment, tenant: Writer, orders: 
 
 
 @router.post("/{order_id}/deliver", response_model=OrderResponse, responses=errors(409))
-async def deliver_order(order_id: OrderId, tenant: Writer, orders: Orders) -> Order:
+async def deliver_order(order_id: OrderId, tenant: Writer, orders: Service[OrderService]) -> Order:
     """Mark an order as delivered.
 
     Returns 409 `illegal_order_transition` if the order's status does not allow it.

@@ -5,17 +5,15 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.queries.conversation_queries import DraftRow, ParticipantRow
-from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.conversations.presence import PresentMember
-from gateway.crm.dependencies import (
-    ConversationList,
-    CurrentCaller,
-    Inbox,
-    PathTenant,
-    PresenceDep,
-    SignedInMember,
+from commerce_agent.application.queries.conversation_queries import (
+    ConversationQueries,
+    DraftRow,
+    ParticipantRow,
 )
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.domain.value_objects.ids import UserId
+from gateway.application.services.conversations.presence import Presence, PresentMember
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, SignedInMember
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.participants import (
@@ -39,7 +37,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 
 @router.get("/participants", response_model=list[ParticipantResponse])
 async def list_participants(
-    conversation_id: ConversationId, tenant: Reader, rows: ConversationList
+    conversation_id: ConversationId, tenant: Reader, rows: Service[ConversationQueries]
 ) -> Sequence[ParticipantRow]:
     """List a conversation's participants, sorted by name.
 
@@ -55,8 +53,8 @@ async def add_participant(
     user_id: UserId,
     tenant: Writer,
     caller: CurrentCaller,
-    inbox: Inbox,
-    rows: ConversationList,
+    inbox: Service[InboxService],
+    rows: Service[ConversationQueries],
 ) -> Sequence[ParticipantRow]:
     """Add a member to a conversation's participants.
 
@@ -72,7 +70,7 @@ async def remove_participant(
     user_id: UserId,
     tenant: Writer,
     caller: CurrentCaller,
-    inbox: Inbox,
+    inbox: Service[InboxService],
 ) -> None:
     """Remove a member from a conversation's participants."""
     await inbox.remove_participant(tenant, conversation_id, user_id, actor=caller.name)
@@ -80,7 +78,10 @@ async def remove_participant(
 
 @router.get("/presence", response_model=list[PresenceResponse])
 async def list_presence(
-    conversation_id: ConversationId, tenant: Reader, rows: ConversationList, presence: PresenceDep
+    conversation_id: ConversationId,
+    tenant: Reader,
+    rows: Service[ConversationQueries],
+    presence: Service[Presence],
 ) -> Sequence[PresentMember]:
     """List the members who are viewing or typing in a conversation, sorted by name."""
     await rows.get(tenant, conversation_id)
@@ -94,8 +95,8 @@ async def update_presence(
     tenant: Reader,
     member: SignedInMember,
     caller: CurrentCaller,
-    rows: ConversationList,
-    presence: PresenceDep,
+    rows: Service[ConversationQueries],
+    presence: Service[Presence],
 ) -> Sequence[PresentMember]:
     """Report that you are viewing or typing in a conversation.
 
@@ -108,7 +109,10 @@ async def update_presence(
 
 @router.get("/draft", response_model=DraftResponse)
 async def get_draft(
-    conversation_id: ConversationId, tenant: Reader, member: SignedInMember, rows: ConversationList
+    conversation_id: ConversationId,
+    tenant: Reader,
+    member: SignedInMember,
+    rows: Service[ConversationQueries],
 ) -> DraftRow | DraftResponse:
     """Get your private reply draft. Returns 403 `members_only` for an API key."""
     return await rows.draft(tenant, conversation_id, member) or DraftResponse()
@@ -120,8 +124,8 @@ async def save_draft(
     body: DraftUpdate,
     tenant: Writer,
     member: SignedInMember,
-    inbox: Inbox,
-    presence: PresenceDep,
+    inbox: Service[InboxService],
+    presence: Service[Presence],
 ) -> None:
     """Save your private reply draft, replacing the previous one.
 

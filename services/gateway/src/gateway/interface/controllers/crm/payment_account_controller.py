@@ -4,14 +4,13 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Response
 
-from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from gateway.crm.dependencies import (
-    AddedCaller,
-    Addresses,
-    CallerTenant,
-    PaymentAccounts,
-    PaymentProbe,
+from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountService,
 )
+from commerce_agent.domain.value_objects.ids import PaymentAccountId
+from gateway.application.public_urls import PublicAddresses
+from gateway.crm.dependencies import AddedCaller, CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -41,8 +40,8 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_payment_account(
     body: PaymentAccountCreate,
     tenant: Writer,
-    accounts: PaymentAccounts,
-    addresses: Addresses,
+    accounts: Service[PaymentAccountService],
+    addresses: Service[PublicAddresses],
     response: Response,
     caller: AddedCaller = None,
 ) -> PaymentAccountResponse:
@@ -62,7 +61,7 @@ async def create_payment_account(
 
 @router.get("")
 async def list_payment_accounts(
-    tenant: Reader, accounts: PaymentAccounts, addresses: Addresses
+    tenant: Reader, accounts: Service[PaymentAccountService], addresses: Service[PublicAddresses]
 ) -> PageOf[PaymentAccountResponse]:
     """List all payment accounts, oldest first."""
     return PageOf(
@@ -77,8 +76,8 @@ async def list_payment_accounts(
 async def get_payment_account(
     account_id: PaymentAccountId,
     tenant: Reader,
-    accounts: PaymentAccounts,
-    addresses: Addresses,
+    accounts: Service[PaymentAccountService],
+    addresses: Service[PublicAddresses],
     response: Response,
 ) -> PaymentAccountResponse:
     """Get a payment account."""
@@ -92,8 +91,8 @@ async def update_payment_account(
     account_id: PaymentAccountId,
     body: PaymentAccountUpdate,
     tenant: Writer,
-    accounts: PaymentAccounts,
-    addresses: Addresses,
+    accounts: Service[PaymentAccountService],
+    addresses: Service[PublicAddresses],
     expected: ExpectedVersion,
     response: Response,
     caller: AddedCaller = None,
@@ -113,7 +112,7 @@ async def update_payment_account(
 
 @router.delete("/{account_id}", status_code=204, responses=errors(409))
 async def delete_payment_account(
-    account_id: PaymentAccountId, tenant: Writer, accounts: PaymentAccounts
+    account_id: PaymentAccountId, tenant: Writer, accounts: Service[PaymentAccountService]
 ) -> None:
     """Delete a payment account and its keys.
 
@@ -124,7 +123,7 @@ async def delete_payment_account(
 
 @router.post("/{account_id}/test")
 async def test_payment_account(
-    account_id: PaymentAccountId, tenant: Writer, probe: PaymentProbe
+    account_id: PaymentAccountId, tenant: Writer, probe: Service[PaymentAccountProbe]
 ) -> AccountTestResponse:
     """Test a payment account's key with the provider. No money is moved."""
     problem = await probe.ask(tenant, account_id)

@@ -4,9 +4,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query
 
+from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from gateway.crm.dependencies import CallerTenant, CurrentCaller, PaymentList, Payments
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -21,7 +23,9 @@ Writer = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_WRITE))]
 
 
 @router.post("/orders/{order_id}/payment", responses=errors(409, 503))
-async def start_payment(order_id: OrderId, tenant: Writer, payments: Payments) -> PaymentResponse:
+async def start_payment(
+    order_id: OrderId, tenant: Writer, payments: Service[PaymentService]
+) -> PaymentResponse:
     """Create a payment link for an order, or return its open one.
 
     Returns 409 `nothing_to_pay` if the order is not awaiting payment, 409 `no_payment_account` if
@@ -33,7 +37,11 @@ async def start_payment(order_id: OrderId, tenant: Writer, payments: Payments) -
 
 @router.post("/orders/{order_id}/refund", responses=errors(409, 503))
 async def refund_order(
-    order_id: OrderId, body: Refund, tenant: Writer, payments: Payments, caller: CurrentCaller
+    order_id: OrderId,
+    body: Refund,
+    tenant: Writer,
+    payments: Service[PaymentService],
+    caller: CurrentCaller,
 ) -> PaymentResponse:
     """Refund a paid order in full or in part.
 
@@ -48,7 +56,7 @@ async def refund_order(
 @router.get("/payments")
 async def list_payments(
     tenant: Reader,
-    payments: PaymentList,
+    payments: Service[SqlPaymentQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     order_id: OrderId | None = None,
@@ -73,7 +81,7 @@ async def list_payments(
 
 @router.get("/payments/{payment_id}")
 async def get_payment(
-    payment_id: PaymentId, tenant: Reader, payments: PaymentList
+    payment_id: PaymentId, tenant: Reader, payments: Service[SqlPaymentQueries]
 ) -> PaymentResponse:
     """Get a payment."""
     return PaymentResponse.of(await payments.get(tenant, payment_id))
@@ -84,7 +92,7 @@ async def refund_payment(
     payment_id: PaymentId,
     body: Refund,
     tenant: Writer,
-    payments: Payments,
+    payments: Service[PaymentService],
     caller: CurrentCaller,
 ) -> PaymentResponse:
     """Refund a payment in full, by an amount or by items.
@@ -112,7 +120,7 @@ async def refund_payment(
 
 @router.post("/payments/{payment_id}/check", responses=errors(409, 503))
 async def check_payment(
-    payment_id: PaymentId, tenant: Writer, payments: Payments
+    payment_id: PaymentId, tenant: Writer, payments: Service[PaymentService]
 ) -> PaymentResponse:
     """Fetch a payment's status from its provider now, and apply it."""
     return PaymentResponse.of(await payments.check(tenant, payment_id))
@@ -120,7 +128,7 @@ async def check_payment(
 
 @router.get("/reconciliations")
 async def list_reconciliations(
-    tenant: Reader, payments: PaymentList, limit: Limit = 50, cursor: Cursor = None
+    tenant: Reader, payments: Service[SqlPaymentQueries], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[ReconciliationResponse]:
     """List the daily reconciliations of payments with the providers, newest first."""
     page = await payments.reconciliations(tenant, limit=limit, cursor=cursor)

@@ -9,13 +9,13 @@ from collections.abc import Awaitable, Mapping, Sequence
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
-from gateway.container import Container
 from gateway.interface.http.webhook_endpoint import (
     MAX_HEADER_LENGTH,
     UUID_PATTERN,
     WebhookEndpoint,
     WebhookTarget,
 )
+from gateway.wiring.container import Container
 from shared.inbox import InboxEvent
 
 PREFIX = "/v1/crm/webhook/payments/"

@@ -4,19 +4,13 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
 
-from commerce_agent.application.ports.catalogue_search import SearchResult
-from commerce_agent.application.queries.product_queries import ProductRow
+from commerce_agent.application.ports.catalogue_search import CatalogueSearch, SearchResult
+from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
+from commerce_agent.application.services.catalogue.product_service import ProductService
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.application.services.product_images import IMAGE_TYPES
-from gateway.crm.dependencies import (
-    AddedCaller,
-    Catalogue,
-    PathTenant,
-    ProductImages,
-    Products,
-    Search,
-)
+from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
+from gateway.crm.dependencies import AddedCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -52,7 +46,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", status_code=201, response_model=ProductResponse, responses=errors(409))
 async def create_product(
-    body: ProductCreate, tenant: Writer, products: Products, response: Response
+    body: ProductCreate, tenant: Writer, products: Service[ProductService], response: Response
 ) -> Product:
     """Create a product with its variants.
 
@@ -68,7 +62,7 @@ async def create_product(
 @router.get("")
 async def list_products(
     tenant: Reader,
-    catalogue: Catalogue,
+    catalogue: Service[ProductQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     category: Annotated[str | None, Query(max_length=100)] = None,
@@ -94,7 +88,7 @@ async def list_products(
 @router.get("/search", response_model=ProductSearchResponse)
 async def search_products(
     tenant: Reader,
-    catalogue: Search,
+    catalogue: Service[CatalogueSearch],
     query: Annotated[str, Query(max_length=200)] = "",
     category: Annotated[str | None, Query(max_length=100)] = None,
     limit: Annotated[int, Query(ge=1, le=50)] = 8,
@@ -105,7 +99,7 @@ async def search_products(
 
 @router.get("/{product_id}", response_model=ProductResponse)
 async def get_product(
-    product_id: ProductId, tenant: Reader, catalogue: Catalogue, response: Response
+    product_id: ProductId, tenant: Reader, catalogue: Service[ProductQueries], response: Response
 ) -> ProductRow:
     """Get a product with all its variants."""
     product = await catalogue.get(tenant, product_id)
@@ -118,7 +112,7 @@ async def update_product(
     product_id: ProductId,
     body: ProductUpdate,
     tenant: Writer,
-    products: Products,
+    products: Service[ProductService],
     expected: ExpectedVersion,
     response: Response,
 ) -> Product:
@@ -143,7 +137,7 @@ async def add_product_image(
     product_id: ProductId,
     request: Request,
     tenant: Writer,
-    pictures: ProductImages,
+    pictures: Service[ProductImageService],
     response: Response,
 ) -> Product:
     """Add an image to a product.
@@ -160,7 +154,7 @@ async def add_product_image(
 async def mark_sold_out(
     product_id: ProductId,
     tenant: StockWriter,
-    products: Products,
+    products: Service[ProductService],
     response: Response,
     variant_id: Annotated[VariantId | None, Query(description="By default all variants.")] = None,
 ) -> Product:
@@ -180,7 +174,7 @@ async def add_variant(
     product_id: ProductId,
     body: VariantCreate,
     tenant: Writer,
-    products: Products,
+    products: Service[ProductService],
     expected: ExpectedVersion,
     response: Response,
 ) -> Product:
@@ -202,7 +196,7 @@ async def update_variant(
     variant_id: VariantId,
     body: VariantUpdate,
     tenant: StockWriter,
-    products: Products,
+    products: Service[ProductService],
     expected: ExpectedVersion,
     response: Response,
     caller: AddedCaller = None,

@@ -4,8 +4,10 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Response
 
+from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.domain.value_objects.ids import QuickReplyId
-from gateway.crm.dependencies import CurrentCaller, HelpdeskReader, PathTenant, QuickReplies
+from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -39,7 +41,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_quick_reply(
-    body: QuickReplyCreate, tenant: Writer, replies: QuickReplies, response: Response
+    body: QuickReplyCreate, tenant: Writer, replies: Service[QuickReplyService], response: Response
 ) -> QuickReplyResponse:
     """Create a quick reply. Returns 409 `shortcut_taken` if the shop already uses the shortcut."""
     reply = await replies.create(tenant, body.draft())
@@ -50,7 +52,7 @@ async def create_quick_reply(
 @router.get("")
 async def list_quick_replies(
     tenant: Reader,
-    desk: HelpdeskReader,
+    desk: Service[SqlHelpdeskQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     category: Annotated[str | None, Query(max_length=60)] = None,
@@ -73,7 +75,7 @@ async def list_quick_replies(
 @router.get("/suggestions")
 async def suggest_quick_replies(
     tenant: Reader,
-    replies: QuickReplies,
+    replies: Service[QuickReplyService],
     heard: Annotated[str, Query(max_length=500, description="The customer's last message.")] = "",
     typed: Annotated[
         str, Query(max_length=33, description="The start of a shortcut, as typed so far.")
@@ -86,7 +88,7 @@ async def suggest_quick_replies(
 
 @router.post("/expand")
 async def expand_quick_reply(
-    body: ExpandBody, tenant: Reader, caller: CurrentCaller, replies: QuickReplies
+    body: ExpandBody, tenant: Reader, caller: CurrentCaller, replies: Service[QuickReplyService]
 ) -> ExpandedTextResponse:
     """Expand the shortcut at the start of a text, without sending anything."""
     expanded = await replies.expand(
@@ -97,7 +99,7 @@ async def expand_quick_reply(
 
 @router.get("/shortcut/{shortcut}")
 async def get_quick_reply_by_shortcut(
-    shortcut: str, tenant: Reader, replies: QuickReplies
+    shortcut: str, tenant: Reader, replies: Service[QuickReplyService]
 ) -> QuickReplyResponse:
     """Get an active quick reply by its shortcut. The leading slash is optional."""
     return QuickReplyResponse.of(await replies.behind(tenant, shortcut))
@@ -105,7 +107,7 @@ async def get_quick_reply_by_shortcut(
 
 @router.get("/{reply_id}")
 async def get_quick_reply(
-    reply_id: QuickReplyId, tenant: Reader, desk: HelpdeskReader, response: Response
+    reply_id: QuickReplyId, tenant: Reader, desk: Service[SqlHelpdeskQueries], response: Response
 ) -> QuickReplyResponse:
     """Get a quick reply."""
     reply = await desk.quick_reply(tenant, reply_id)
@@ -118,7 +120,7 @@ async def update_quick_reply(
     reply_id: QuickReplyId,
     body: QuickReplyUpdate,
     tenant: Writer,
-    replies: QuickReplies,
+    replies: Service[QuickReplyService],
     expected: ExpectedVersion,
     response: Response,
 ) -> QuickReplyResponse:
@@ -129,6 +131,8 @@ async def update_quick_reply(
 
 
 @router.delete("/{reply_id}", status_code=204)
-async def delete_quick_reply(reply_id: QuickReplyId, tenant: Writer, replies: QuickReplies) -> None:
+async def delete_quick_reply(
+    reply_id: QuickReplyId, tenant: Writer, replies: Service[QuickReplyService]
+) -> None:
     """Delete a quick reply."""
     await replies.remove(tenant, reply_id)

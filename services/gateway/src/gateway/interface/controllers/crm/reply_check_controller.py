@@ -5,8 +5,10 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
+from commerce_agent.application.services.tenants.tenant_service import TenantService
 from gateway.application.services.llm.checking_model import choose_checking_model
-from gateway.crm.dependencies import Models, PathTenant, Tenants
+from gateway.application.services.llm.configs import LLMConfigs
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody
@@ -28,14 +30,17 @@ class ReplyCheckBody(RequestBody):
 
 
 @router.get("/reply-check")
-async def get_reply_check(tenant: Reader, tenants: Tenants) -> ReplyCheckBody:
+async def get_reply_check(tenant: Reader, tenants: Service[TenantService]) -> ReplyCheckBody:
     """Get the model that checks the AI's replies."""
     return ReplyCheckBody(llm_config_name=(await tenants.get(tenant)).checking_model)
 
 
 @router.put("/reply-check")
 async def set_reply_check(
-    body: ReplyCheckBody, tenant: Writer, tenants: Tenants, models: Models
+    body: ReplyCheckBody,
+    tenant: Writer,
+    tenants: Service[TenantService],
+    models: Service[LLMConfigs],
 ) -> ReplyCheckBody:
     """Choose the model that checks the AI's replies.
 

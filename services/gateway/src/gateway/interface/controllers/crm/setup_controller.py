@@ -2,19 +2,14 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Depends, Query, Request
+from fastapi import APIRouter, Depends, Query
 
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.value_objects.business_hours import Shift
+from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.setup.model_choice import PROVIDERS
-from gateway.container import SetupServices
-from gateway.crm.dependencies import (
-    Addresses,
-    ChannelList,
-    CurrentCaller,
-    PathTenant,
-    Tenants,
-    get_container,
-)
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -34,41 +29,39 @@ from gateway.interface.schemas.setup import (
     SetupResponse,
 )
 from gateway.interface.simulator.delivery import Delivery
+from gateway.wiring.container import SetupServices
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["setup"], route_class=ApiRoute)
 
 
-async def get_setup_services(request: Request) -> SetupServices:
-    return get_container(request).setup
-
-
-Setup = Annotated[SetupServices, Depends(get_setup_services)]
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 Tester = Annotated[TenantId, Depends(PathTenant(Scope.SIMULATOR))]
 
 
 @router.get("/setup")
-async def get_setup(tenant: Reader, setup: Setup) -> SetupResponse:
+async def get_setup(tenant: Reader, setup: Service[SetupServices]) -> SetupResponse:
     """Get the set-up checklist."""
     return SetupResponse.model_validate(await setup.queries.progress(tenant))
 
 
 @router.post("/setup/address-check")
-async def check_public_address(_: Writer, setup: Setup) -> AddressCheckResponse:
+async def check_public_address(_: Writer, setup: Service[SetupServices]) -> AddressCheckResponse:
     """Check that the public HTTPS address leads to this installation."""
     return AddressCheckResponse(url=setup.address.base_url, state=await setup.address.check())
 
 
 @router.get("/hours")
-async def get_hours(tenant: Reader, tenants: Tenants) -> HoursResponse:
+async def get_hours(tenant: Reader, tenants: Service[TenantService]) -> HoursResponse:
     """Get the opening hours and holidays."""
     return HoursResponse.of(await tenants.get(tenant))
 
 
 @router.put("/hours")
-async def set_hours(body: HoursBody, tenant: Writer, tenants: Tenants) -> HoursResponse:
+async def set_hours(
+    body: HoursBody, tenant: Writer, tenants: Service[TenantService]
+) -> HoursResponse:
     """Replace the opening hours and holidays, both for timers and for what the AI says.
 
     The free text in `profile.hours` is cleared. Returns 422 `bad_business_hours`.
@@ -80,14 +73,14 @@ async def set_hours(body: HoursBody, tenant: Writer, tenants: Tenants) -> HoursR
 
 
 @router.get("/ai/behaviour")
-async def get_ai_behaviour(tenant: Reader, tenants: Tenants) -> AiBehaviourBody:
+async def get_ai_behaviour(tenant: Reader, tenants: Service[TenantService]) -> AiBehaviourBody:
     """Get the AI's persona, tone and hand-over rules."""
     return AiBehaviourBody.of(await tenants.get(tenant))
 
 
 @router.put("/ai/behaviour")
 async def set_ai_behaviour(
-    body: AiBehaviourBody, tenant: Writer, tenants: Tenants
+    body: AiBehaviourBody, tenant: Writer, tenants: Service[TenantService]
 ) -> AiBehaviourBody:
     """Replace the AI's persona, tone and hand-over rules. They apply from the next reply."""
     return AiBehaviourBody.of(await tenants.set_behaviour(tenant, body.behaviour()))
@@ -98,7 +91,7 @@ async def connect_model(
     body: ModelConnection,
     tenant: Annotated[TenantId, Depends(PathTenant(Scope.MODELS_WRITE))],
     caller: CurrentCaller,
-    setup: Setup,
+    setup: Service[SetupServices],
 ) -> ProbeResponse:
     """Test a provider's model, and let it answer customers if `ok` is true.
 
@@ -120,9 +113,9 @@ async def add_hosted_number(
     body: HostedNumberCreate,
     tenant: Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))],
     caller: CurrentCaller,
-    setup: Setup,
-    rows: ChannelList,
-    addresses: Addresses,
+    setup: Service[SetupServices],
+    rows: Service[ChannelQueries],
+    addresses: Service[PublicAddresses],
 ) -> ChannelResponse:
     """Create a channel on this installation's WAHA server. Start its session next.
 
@@ -135,7 +128,11 @@ async def add_hosted_number(
 
 @router.post("/ai/playground", status_code=202, responses=errors(503))
 async def write_in_playground(
-    body: PlaygroundMessage, tenant: Tester, caller: CurrentCaller, setup: Setup, deliver: Delivery
+    body: PlaygroundMessage,
+    tenant: Tester,
+    caller: CurrentCaller,
+    setup: Service[SetupServices],
+    deliver: Delivery,
 ) -> PlaygroundChat:
     """Write to the shop's agent as a test customer. The reply follows in the chat."""
     chat = await setup.playground.send(
@@ -146,7 +143,9 @@ async def write_in_playground(
 
 @router.get("/ai/playground")
 async def read_playground(
-    tenant: Tester, setup: Setup, chat: Annotated[str | None, Query(pattern=TEST_CHAT)] = None
+    tenant: Tester,
+    setup: Service[SetupServices],
+    chat: Annotated[str | None, Query(pattern=TEST_CHAT)] = None,
 ) -> PlaygroundChat:
     """Get the test chat that `chat` names."""
     return await _read(setup, tenant, chat) if chat else PlaygroundChat(chat="", messages=[])

@@ -12,12 +12,7 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
 from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from gateway.crm.dependencies import (
-    CurrentCaller,
-    PathTenant,
-    get_catalogue_sheets,
-    get_customer_sheets,
-)
+from gateway.crm.dependencies import CurrentCaller, PathTenant, provider
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.errors import errors
@@ -125,11 +120,15 @@ def _add_routes(
 
 
 _add_routes(
-    "products", get_catalogue_sheets, "SKU", read=Scope.PRODUCTS_READ, write=Scope.PRODUCTS_WRITE
+    "products",
+    provider(CatalogueSheets),
+    "SKU",
+    read=Scope.PRODUCTS_READ,
+    write=Scope.PRODUCTS_WRITE,
 )
 _add_routes(
     "customers",
-    get_customer_sheets,
+    provider(CustomerSheets),
     "telephone number",
     read=Scope.CUSTOMERS_READ,
     write=Scope.CUSTOMERS_WRITE,

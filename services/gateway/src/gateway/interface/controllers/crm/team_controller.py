@@ -5,12 +5,13 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Request
 
 from commerce_agent.domain.value_objects.ids import UserId
+from gateway.application.services.auth.staff import StaffService
 from gateway.crm.dependencies import (
     AddedCaller,
     CurrentCaller,
     PathTenant,
+    Service,
     SignedInMember,
-    Staff,
     get_container,
 )
 from gateway.domain.entities.api_key import Scope
@@ -42,14 +43,17 @@ Owner = Annotated[TenantId, Depends(PathTenant(Scope.ALL))]
 
 
 @router.get("/agent-rights")
-async def get_agent_rights(tenant: Reader, staff: Staff) -> AgentRightsResponse:
+async def get_agent_rights(tenant: Reader, staff: Service[StaffService]) -> AgentRightsResponse:
     """Get what the shop allows members with the role `agent`."""
     return AgentRightsResponse.of(await staff.agent_rights(tenant))
 
 
 @router.patch("/agent-rights")
 async def update_agent_rights(
-    body: AgentRightsUpdate, tenant: Writer, staff: Staff, caller: AddedCaller = None
+    body: AgentRightsUpdate,
+    tenant: Writer,
+    staff: Service[StaffService],
+    caller: AddedCaller = None,
 ) -> AgentRightsResponse:
     """Grant or withdraw rights of agents. The change applies within ten seconds.
 
@@ -80,7 +84,11 @@ async def set_two_factor_rule(
 
 @router.delete("/members/{user_id}/two-factor", status_code=204, responses=errors(403, 409))
 async def reset_two_factor(
-    user_id: UserId, tenant: Owner, staff: Staff, caller: CurrentCaller, request: Request
+    user_id: UserId,
+    tenant: Owner,
+    staff: Service[StaffService],
+    caller: CurrentCaller,
+    request: Request,
 ) -> None:
     """Turn off the two-step sign-in of a member who has lost their phone, and sign them out.
 
@@ -121,7 +129,7 @@ async def create_password_link(
 
 @router.put("/me/availability", responses=errors(403))
 async def set_own_availability(
-    body: Availability, tenant: Reader, member: SignedInMember, staff: Staff
+    body: Availability, tenant: Reader, member: SignedInMember, staff: Service[StaffService]
 ) -> MemberResponse:
     """Start or end your break. Returns 403 `members_only` for an API key."""
     changed = await staff.change(tenant, member, available=body.available)

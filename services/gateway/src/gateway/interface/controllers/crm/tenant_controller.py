@@ -4,14 +4,15 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request, Response
 
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.tenants.tenant_service import TenantService
 from commerce_agent.domain.entities.tenant import Tenant
 from gateway.crm.dependencies import (
     OperatedTenant,
     Operator,
     OwnTenant,
     PathTenant,
-    TenantList,
-    Tenants,
+    Service,
     get_container,
 )
 from gateway.domain.entities.api_key import Scope
@@ -39,7 +40,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", status_code=201, response_model=TenantResponse, responses=errors(409))
 async def create_tenant(
-    body: TenantCreate, _: Operator, tenants: Tenants, response: Response
+    body: TenantCreate, _: Operator, tenants: Service[TenantService], response: Response
 ) -> Tenant:
     """Create a shop.
 
@@ -55,14 +56,16 @@ async def create_tenant(
 
 @router.get("")
 async def list_tenants(
-    _: Operator, tenants: TenantList, limit: Limit = 50, cursor: Cursor = None
+    _: Operator, tenants: Service[TenantQueries], limit: Limit = 50, cursor: Cursor = None
 ) -> PageOf[TenantResponse]:
     """List all shops, oldest first. Operators only."""
     return page_of(await tenants.list(limit=limit, cursor=cursor), TenantResponse.model_validate)
 
 
 @router.get("/{tenant_id}", response_model=TenantResponse)
-async def get_tenant(tenant: OwnTenant, tenants: Tenants, response: Response) -> Tenant:
+async def get_tenant(
+    tenant: OwnTenant, tenants: Service[TenantService], response: Response
+) -> Tenant:
     """Get a shop. Operators can get any shop, other callers only their own."""
     shop = await tenants.get(tenant)
     set_etag(response, shop.version)
@@ -73,7 +76,7 @@ async def get_tenant(tenant: OwnTenant, tenants: Tenants, response: Response) ->
 async def update_tenant(
     body: TenantUpdate,
     tenant: Writer,
-    tenants: Tenants,
+    tenants: Service[TenantService],
     expected: ExpectedVersion,
     response: Response,
 ) -> Tenant:
@@ -90,7 +93,9 @@ async def update_tenant(
 
 
 @router.post("/{tenant_id}/suspend", response_model=TenantResponse, responses=errors(409))
-async def suspend_tenant(tenant: OperatedTenant, tenants: Tenants, request: Request) -> Tenant:
+async def suspend_tenant(
+    tenant: OperatedTenant, tenants: Service[TenantService], request: Request
+) -> Tenant:
     """Suspend a shop. Operators only.
 
     Within ten seconds its keys and sessions stop working, and it sends no more messages. Incoming
@@ -102,7 +107,9 @@ async def suspend_tenant(tenant: OperatedTenant, tenants: Tenants, request: Requ
 
 
 @router.post("/{tenant_id}/resume", response_model=TenantResponse, responses=errors(409))
-async def resume_tenant(tenant: OperatedTenant, tenants: Tenants, request: Request) -> Tenant:
+async def resume_tenant(
+    tenant: OperatedTenant, tenants: Service[TenantService], request: Request
+) -> Tenant:
     """Resume a suspended shop. Operators only.
 
     Returns 409 `tenant_being_deleted` once its deletion has begun.
@@ -113,13 +120,15 @@ async def resume_tenant(tenant: OperatedTenant, tenants: Tenants, request: Reque
 
 
 @router.get("/{tenant_id}/selling", response_model=SellingBody)
-async def get_selling_rules(tenant: Reader, tenants: Tenants) -> SellingBody:
+async def get_selling_rules(tenant: Reader, tenants: Service[TenantService]) -> SellingBody:
     """Get the selling rules: order numbers, reservations, quantities, shipping and fees."""
     return SellingBody.of(await tenants.selling(tenant))
 
 
 @router.put("/{tenant_id}/selling", response_model=SellingBody)
-async def set_selling_rules(body: SellingBody, tenant: Writer, tenants: Tenants) -> SellingBody:
+async def set_selling_rules(
+    body: SellingBody, tenant: Writer, tenants: Service[TenantService]
+) -> SellingBody:
     """Replace the selling rules.
 
     Confirmed orders keep their terms. Returns 422 `bad_selling_rules` or `bad_shipping_rule` for
@@ -129,13 +138,15 @@ async def set_selling_rules(body: SellingBody, tenant: Writer, tenants: Tenants)
 
 
 @router.get("/{tenant_id}/service", response_model=ServiceBody)
-async def get_service_rules(tenant: Reader, tenants: Tenants) -> ServiceBody:
+async def get_service_rules(tenant: Reader, tenants: Service[TenantService]) -> ServiceBody:
     """Get the service rules: business hours, SLA targets and automatic return to the AI."""
     return ServiceBody.of(await tenants.service(tenant))
 
 
 @router.put("/{tenant_id}/service", response_model=ServiceBody)
-async def set_service_rules(body: ServiceBody, tenant: Writer, tenants: Tenants) -> ServiceBody:
+async def set_service_rules(
+    body: ServiceBody, tenant: Writer, tenants: Service[TenantService]
+) -> ServiceBody:
     """Replace the service rules.
 
     Running SLA timers keep their due times. Returns 422 `bad_service_rules` or `bad_business_hours`

@@ -4,15 +4,14 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Response
 
+from commerce_agent.application.services.tickets.boards import (
+    TicketBoardService,
+    TicketTemplateService,
+)
 from commerce_agent.domain.entities.ticket_board import TicketBoard
 from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
-from gateway.crm.dependencies import (
-    CallerTenant,
-    CurrentCaller,
-    TicketBoards,
-    TicketList,
-    TicketTemplates,
-)
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -46,7 +45,7 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("/ticket-boards", status_code=201, response_model=BoardResponse, responses=errors(409))
 async def create_board(
-    body: BoardCreate, tenant: Writer, boards: TicketBoards, response: Response
+    body: BoardCreate, tenant: Writer, boards: Service[TicketBoardService], response: Response
 ) -> TicketBoard:
     """Create a ticket board.
 
@@ -60,7 +59,7 @@ async def create_board(
 
 
 @router.get("/ticket-boards")
-async def list_boards(tenant: Reader, tickets: TicketList) -> PageOf[BoardResponse]:
+async def list_boards(tenant: Reader, tickets: Service[SqlTicketQueries]) -> PageOf[BoardResponse]:
     """List all ticket boards, the default first.
 
     The default board is created with the shop's first ticket.
@@ -71,7 +70,7 @@ async def list_boards(tenant: Reader, tickets: TicketList) -> PageOf[BoardRespon
 
 @router.get("/ticket-boards/{board_id}", response_model=BoardResponse)
 async def get_board(
-    board_id: BoardId, tenant: Reader, tickets: TicketList, response: Response
+    board_id: BoardId, tenant: Reader, tickets: Service[SqlTicketQueries], response: Response
 ) -> TicketBoard:
     """Get a ticket board."""
     board = await tickets.board(tenant, board_id)
@@ -84,7 +83,7 @@ async def update_board(
     board_id: BoardId,
     body: BoardUpdate,
     tenant: Writer,
-    boards: TicketBoards,
+    boards: Service[TicketBoardService],
     expected: ExpectedVersion,
     response: Response,
 ) -> TicketBoard:
@@ -106,7 +105,9 @@ async def update_board(
 
 
 @router.delete("/ticket-boards/{board_id}", status_code=204, responses=errors(409))
-async def delete_board(board_id: BoardId, tenant: Writer, boards: TicketBoards) -> None:
+async def delete_board(
+    board_id: BoardId, tenant: Writer, boards: Service[TicketBoardService]
+) -> None:
     """Delete a ticket board.
 
     Returns 409 `ticket_board_in_use` if it is the default board, has tickets or is used by a
@@ -119,7 +120,7 @@ async def delete_board(board_id: BoardId, tenant: Writer, boards: TicketBoards) 
 async def list_board_tickets(
     board_id: BoardId,
     tenant: Reader,
-    tickets: TicketList,
+    tickets: Service[SqlTicketQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     column: Annotated[str | None, Query(max_length=80, description="A column's name.")] = None,
@@ -136,7 +137,10 @@ async def list_board_tickets(
     responses=errors(409),
 )
 async def create_ticket_template(
-    body: TemplateBody, tenant: Writer, templates: TicketTemplates, response: Response
+    body: TemplateBody,
+    tenant: Writer,
+    templates: Service[TicketTemplateService],
+    response: Response,
 ) -> TicketTemplateResponse:
     """Create a ticket template.
 
@@ -150,7 +154,7 @@ async def create_ticket_template(
 
 @router.get("/ticket-templates")
 async def list_ticket_templates(
-    tenant: Reader, tickets: TicketList
+    tenant: Reader, tickets: Service[SqlTicketQueries]
 ) -> PageOf[TicketTemplateResponse]:
     """List all ticket templates, sorted by name."""
     return PageOf(
@@ -160,7 +164,10 @@ async def list_ticket_templates(
 
 @router.get("/ticket-templates/{template_id}")
 async def get_ticket_template(
-    template_id: TicketTemplateId, tenant: Reader, tickets: TicketList, response: Response
+    template_id: TicketTemplateId,
+    tenant: Reader,
+    tickets: Service[SqlTicketQueries],
+    response: Response,
 ) -> TicketTemplateResponse:
     """Get a ticket template."""
     template = await tickets.template(tenant, template_id)
@@ -173,7 +180,7 @@ async def replace_ticket_template(
     template_id: TicketTemplateId,
     body: TemplateBody,
     tenant: Writer,
-    templates: TicketTemplates,
+    templates: Service[TicketTemplateService],
     expected: ExpectedVersion,
     response: Response,
 ) -> TicketTemplateResponse:
@@ -191,7 +198,7 @@ async def replace_ticket_template(
 
 @router.delete("/ticket-templates/{template_id}", status_code=204)
 async def delete_ticket_template(
-    template_id: TicketTemplateId, tenant: Writer, templates: TicketTemplates
+    template_id: TicketTemplateId, tenant: Writer, templates: Service[TicketTemplateService]
 ) -> None:
     """Delete a ticket template."""
     await templates.remove(tenant, template_id)
@@ -205,7 +212,7 @@ async def apply_ticket_template(
     body: LinksBody,
     tenant: TicketWriter,
     caller: CurrentCaller,
-    templates: TicketTemplates,
+    templates: Service[TicketTemplateService],
 ) -> AppliedTemplateResponse:
     """Create a ticket from a template.
 

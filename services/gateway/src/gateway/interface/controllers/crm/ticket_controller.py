@@ -5,10 +5,12 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Response
 
 from commerce_agent.application.queries.ticket_queries import TicketFilter
+from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.entities.ticket import Comment, Ticket
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
-from gateway.crm.dependencies import CallerTenant, CurrentCaller, TicketList, Tickets
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -41,7 +43,11 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 
 @router.post("", status_code=201, response_model=TicketResponse)
 async def create_ticket(
-    body: TicketCreate, tenant: Writer, caller: CurrentCaller, tickets: Tickets, response: Response
+    body: TicketCreate,
+    tenant: Writer,
+    caller: CurrentCaller,
+    tickets: Service[TicketService],
+    response: Response,
 ) -> Ticket:
     """Create a ticket and start its SLA timers.
 
@@ -57,7 +63,7 @@ async def create_ticket(
 @router.get("")
 async def list_tickets(
     tenant: Reader,
-    tickets: TicketList,
+    tickets: Service[SqlTicketQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     status: TicketStatus | None = None,
@@ -94,7 +100,7 @@ async def list_tickets(
 
 @router.get("/{ticket_id}", response_model=TicketResponse)
 async def get_ticket(
-    ticket_id: TicketId, tenant: Reader, tickets: TicketList, response: Response
+    ticket_id: TicketId, tenant: Reader, tickets: Service[SqlTicketQueries], response: Response
 ) -> Ticket:
     """Get a ticket with its SLA timers."""
     ticket = await tickets.get(tenant, ticket_id)
@@ -108,7 +114,7 @@ async def update_ticket(
     body: TicketUpdate,
     tenant: Writer,
     caller: CurrentCaller,
-    tickets: Tickets,
+    tickets: Service[TicketService],
     expected: ExpectedVersion,
     response: Response,
 ) -> Ticket:
@@ -125,7 +131,11 @@ async def update_ticket(
 
 @router.post("/{ticket_id}/assign", response_model=TicketResponse, responses=errors(409))
 async def assign_ticket(
-    ticket_id: TicketId, body: Assignment, tenant: Writer, caller: CurrentCaller, tickets: Tickets
+    ticket_id: TicketId,
+    body: Assignment,
+    tenant: Writer,
+    caller: CurrentCaller,
+    tickets: Service[TicketService],
 ) -> Ticket:
     """Assign a ticket to a member, or unassign it.
 
@@ -141,7 +151,7 @@ async def move_ticket(
     body: TicketMove,
     tenant: Writer,
     caller: CurrentCaller,
-    tickets: Tickets,
+    tickets: Service[TicketService],
     expected: ExpectedVersion,
 ) -> Ticket:
     """Move a ticket to another status, or to a column of its board.
@@ -177,7 +187,7 @@ async def add_ticket_comment(
     body: CommentCreate,
     tenant: Writer,
     caller: CurrentCaller,
-    tickets: Tickets,
+    tickets: Service[TicketService],
 ) -> Comment:
     """Add an internal or public comment to a ticket.
 
@@ -193,7 +203,7 @@ async def add_ticket_comment(
 async def list_ticket_comments(
     ticket_id: TicketId,
     tenant: Reader,
-    tickets: TicketList,
+    tickets: Service[SqlTicketQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[CommentResponse]:
@@ -206,7 +216,7 @@ async def list_ticket_comments(
 async def list_ticket_history(
     ticket_id: TicketId,
     tenant: Reader,
-    tickets: TicketList,
+    tickets: Service[SqlTicketQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
 ) -> PageOf[TicketEventResponse]:

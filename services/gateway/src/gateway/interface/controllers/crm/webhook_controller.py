@@ -8,7 +8,6 @@ from collections.abc import Awaitable, Mapping, Reversible
 from functools import lru_cache
 
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
-from gateway.container import Container
 from gateway.interface.http.webhook_endpoint import (
     CONTENT_LENGTH,
     MAX_HEADER_LENGTH,
@@ -16,6 +15,7 @@ from gateway.interface.http.webhook_endpoint import (
     WebhookEndpoint,
     WebhookTarget,
 )
+from gateway.wiring.container import Container
 from shared.inbox import InboxEvent
 from shared.kernel.ids import ChannelId
 

@@ -9,9 +9,11 @@ from fastapi import APIRouter, Depends, Response
 from commerce_agent.application.ports.webhooks.endpoints import (
     EndpointChanges,
     EndpointRow,
+    WebhookEndpoints,
 )
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
-from gateway.crm.dependencies import CallerTenant, Deliveries, WebhookEndpointsDep
+from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
+from gateway.crm.dependencies import CallerTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -42,14 +44,16 @@ Writer = Annotated[TenantId, Depends(CallerTenant(Scope.WEBHOOKS_WRITE))]
 
 
 @router.get("", response_model=list[EndpointResponse])
-async def list_endpoints(tenant: Reader, endpoints: WebhookEndpointsDep) -> Sequence[EndpointRow]:
+async def list_endpoints(
+    tenant: Reader, endpoints: Service[WebhookEndpoints]
+) -> Sequence[EndpointRow]:
     """List all webhook endpoints, oldest first."""
     return await endpoints.list(tenant)
 
 
 @router.post("", status_code=201, responses=errors(409))
 async def create_endpoint(
-    body: EndpointCreate, tenant: Writer, endpoints: WebhookEndpointsDep, response: Response
+    body: EndpointCreate, tenant: Writer, endpoints: Service[WebhookEndpoints], response: Response
 ) -> NewEndpointResponse:
     """Register a webhook endpoint.
 
@@ -66,7 +70,7 @@ async def create_endpoint(
 
 @router.get("/{endpoint_id}", response_model=EndpointResponse)
 async def get_endpoint(
-    endpoint_id: UUID, tenant: Reader, endpoints: WebhookEndpointsDep, response: Response
+    endpoint_id: UUID, tenant: Reader, endpoints: Service[WebhookEndpoints], response: Response
 ) -> EndpointRow:
     """Get a webhook endpoint with its subscribed events and state."""
     endpoint = await endpoints.get(tenant, endpoint_id)
@@ -79,7 +83,7 @@ async def update_endpoint(
     endpoint_id: UUID,
     body: EndpointUpdate,
     tenant: Writer,
-    endpoints: WebhookEndpointsDep,
+    endpoints: Service[WebhookEndpoints],
     expected: Annotated[int | None, Depends(expected_version)],
     response: Response,
 ) -> EndpointRow:
@@ -96,7 +100,7 @@ async def update_endpoint(
 
 @router.delete("/{endpoint_id}", status_code=204)
 async def delete_endpoint(
-    endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
+    endpoint_id: UUID, tenant: Writer, endpoints: Service[WebhookEndpoints]
 ) -> None:
     """Delete a webhook endpoint and its delivery log."""
     await endpoints.remove(tenant, endpoint_id)
@@ -104,7 +108,7 @@ async def delete_endpoint(
 
 @router.post("/{endpoint_id}/rotate-secret")
 async def rotate_endpoint_secret(
-    endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
+    endpoint_id: UUID, tenant: Writer, endpoints: Service[WebhookEndpoints]
 ) -> NewEndpointResponse:
     """Rotate a webhook endpoint's signing secret.
 
@@ -116,7 +120,7 @@ async def rotate_endpoint_secret(
 
 @router.post("/{endpoint_id}/ping", status_code=202, response_model=DeliveryResponse)
 async def ping_endpoint(
-    endpoint_id: UUID, tenant: Writer, endpoints: WebhookEndpointsDep
+    endpoint_id: UUID, tenant: Writer, endpoints: Service[WebhookEndpoints]
 ) -> DeliveryRow:
     """Send a `webhook.ping` event to an endpoint. The result appears in its delivery log."""
     return await endpoints.ping(tenant, endpoint_id)
@@ -126,8 +130,8 @@ async def ping_endpoint(
 async def list_endpoint_deliveries(
     endpoint_id: UUID,
     tenant: Reader,
-    endpoints: WebhookEndpointsDep,
-    deliveries: Deliveries,
+    endpoints: Service[WebhookEndpoints],
+    deliveries: Service[SqlWebhookDeliveries],
     limit: Limit = 50,
     cursor: Cursor = None,
     state: DeliveryState | None = None,
@@ -142,7 +146,7 @@ async def list_endpoint_deliveries(
 
 @router.post("/{endpoint_id}/replay", status_code=202)
 async def replay_endpoint(
-    endpoint_id: UUID, body: ReplaySince, tenant: Writer, endpoints: WebhookEndpointsDep
+    endpoint_id: UUID, body: ReplaySince, tenant: Writer, endpoints: Service[WebhookEndpoints]
 ) -> ReplayResponse:
     """Replay the events that a webhook endpoint missed since a given time.
 

@@ -4,10 +4,14 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
+from commerce_agent.application.queries.conversation_queries import ConversationQueries
+from commerce_agent.application.services.whatsapp_templates.chat_templates import ChatTemplates
+from commerce_agent.application.services.whatsapp_templates.template_service import (
+    WhatsAppTemplateService,
+)
 from commerce_agent.domain.entities.whatsapp_template import TemplateCategory
 from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
-from gateway.crm.dependencies import ConversationList, CurrentCaller, PathTenant
-from gateway.crm.template_dependencies import ChatTemplatesDep, WhatsAppTemplates
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -38,7 +42,7 @@ ChatWriter = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
 
 @router.get("/whatsapp-templates")
 async def list_whatsapp_templates(
-    tenant: Reader, templates: WhatsAppTemplates, channel_id: ChannelId | None = None
+    tenant: Reader, templates: Service[WhatsAppTemplateService], channel_id: ChannelId | None = None
 ) -> PageOf[WhatsAppTemplateResponse]:
     """List all templates by name, as of the last sync."""
     found = await templates.list(tenant, channel_id)
@@ -47,7 +51,7 @@ async def list_whatsapp_templates(
 
 @router.post("/whatsapp-templates", status_code=201, responses=errors(409, 503))
 async def create_whatsapp_template(
-    body: WhatsAppTemplateCreate, tenant: Writer, templates: WhatsAppTemplates
+    body: WhatsAppTemplateCreate, tenant: Writer, templates: Service[WhatsAppTemplateService]
 ) -> WhatsAppTemplateResponse:
     """Submit a template to Meta for review. Returns 409 if its name and language are taken."""
     template = await templates.create(
@@ -64,7 +68,7 @@ async def create_whatsapp_template(
 
 @router.post("/whatsapp-templates/standard", responses=errors(409, 503))
 async def create_standard_whatsapp_templates(
-    body: StandardTemplatesBody, tenant: Writer, templates: WhatsAppTemplates
+    body: StandardTemplatesBody, tenant: Writer, templates: Service[WhatsAppTemplateService]
 ) -> PageOf[WhatsAppTemplateResponse]:
     """Submit a ready-made template for each order notification that has none in this language."""
     created = await templates.create_standard(tenant, body.channel_id, body.language)
@@ -73,7 +77,7 @@ async def create_standard_whatsapp_templates(
 
 @router.post("/whatsapp-templates/sync", responses=errors(409, 503))
 async def sync_whatsapp_templates(
-    body: TemplateChannelBody, tenant: Writer, templates: WhatsAppTemplates
+    body: TemplateChannelBody, tenant: Writer, templates: Service[WhatsAppTemplateService]
 ) -> PageOf[WhatsAppTemplateResponse]:
     """Fetch a number's templates and their approval states from Meta now."""
     found = await templates.sync(tenant, body.channel_id)
@@ -82,7 +86,9 @@ async def sync_whatsapp_templates(
 
 @router.get("/whatsapp-templates/{whatsapp_template_id}")
 async def get_whatsapp_template(
-    whatsapp_template_id: WhatsAppTemplateId, tenant: Reader, templates: WhatsAppTemplates
+    whatsapp_template_id: WhatsAppTemplateId,
+    tenant: Reader,
+    templates: Service[WhatsAppTemplateService],
 ) -> WhatsAppTemplateResponse:
     """Get a template."""
     return WhatsAppTemplateResponse.of(await templates.get(tenant, whatsapp_template_id))
@@ -93,7 +99,7 @@ async def update_whatsapp_template(
     whatsapp_template_id: WhatsAppTemplateId,
     body: WhatsAppTemplateUpdate,
     tenant: Writer,
-    templates: WhatsAppTemplates,
+    templates: Service[WhatsAppTemplateService],
 ) -> WhatsAppTemplateResponse:
     """Choose what fills a template's placeholders, and the notification that it stands for."""
     notification = body.notification
@@ -107,7 +113,9 @@ async def update_whatsapp_template(
 
 @router.delete("/whatsapp-templates/{whatsapp_template_id}", status_code=204, responses=errors(503))
 async def delete_whatsapp_template(
-    whatsapp_template_id: WhatsAppTemplateId, tenant: Writer, templates: WhatsAppTemplates
+    whatsapp_template_id: WhatsAppTemplateId,
+    tenant: Writer,
+    templates: Service[WhatsAppTemplateService],
 ) -> None:
     """Delete a template, also at Meta."""
     await templates.delete(tenant, whatsapp_template_id)
@@ -118,7 +126,7 @@ async def preview_whatsapp_template(
     whatsapp_template_id: WhatsAppTemplateId,
     body: TemplateValuesBody,
     tenant: Reader,
-    templates: WhatsAppTemplates,
+    templates: Service[WhatsAppTemplateService],
 ) -> WhatsAppTemplatePreviewResponse:
     """Render a template, with an example for each value that is not given."""
     template = await templates.get(tenant, whatsapp_template_id)
@@ -130,8 +138,8 @@ async def preview_whatsapp_template(
 async def get_service_window(
     conversation_id: ConversationId,
     tenant: ChatReader,
-    chats: ConversationList,
-    templates: ChatTemplatesDep,
+    chats: Service[ConversationQueries],
+    templates: Service[ChatTemplates],
 ) -> ServiceWindowResponse:
     """Get the 24-hour window. Outside it, any message but a template fails as `window_closed`."""
     chat = await chats.get(tenant, conversation_id)
@@ -144,7 +152,7 @@ async def preview_template_in_conversation(
     conversation_id: ConversationId,
     body: TemplateChoiceBody,
     tenant: ChatWriter,
-    templates: ChatTemplatesDep,
+    templates: Service[ChatTemplates],
 ) -> WhatsAppTemplatePreviewResponse:
     """Render a template with the fields of this customer and order, without sending it."""
     preview = await templates.preview(tenant, conversation_id, body.choice())
@@ -159,7 +167,7 @@ async def send_template(
     body: TemplateChoiceBody,
     tenant: ChatWriter,
     caller: CurrentCaller,
-    templates: ChatTemplatesDep,
+    templates: Service[ChatTemplates],
 ) -> SentMessageResponse:
     """Send an approved template as staff, which takes the conversation over from the AI.
 

@@ -5,7 +5,8 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from gateway.crm.dependencies import CloudSetupDep, PathTenant
+from commerce_agent.application.services.channels.cloud_setup import CloudSetup
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -32,7 +33,7 @@ class NumberCheckResponse(ResponseBody):
 
 @router.post("/{channel_id}/check", responses=errors(409))
 async def check_cloud_number(
-    channel_id: ChannelId, tenant: Writer, setup: CloudSetupDep
+    channel_id: ChannelId, tenant: Writer, setup: Service[CloudSetup]
 ) -> NumberCheckResponse:
     """Test a Cloud API number's token, ids and app secret at Meta.
 
@@ -44,7 +45,7 @@ async def check_cloud_number(
 
 @router.post("/{channel_id}/register", responses=errors(409))
 async def register_cloud_number(
-    channel_id: ChannelId, body: NumberRegistration, tenant: Writer, setup: CloudSetupDep
+    channel_id: ChannelId, body: NumberRegistration, tenant: Writer, setup: Service[CloudSetup]
 ) -> NumberCheckResponse:
     """Register a number for the Cloud API, and test it.
 

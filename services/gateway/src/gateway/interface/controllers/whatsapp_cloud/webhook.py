@@ -11,7 +11,6 @@ from starlette.types import Scope
 from commerce_agent.application.services.channels.cloud_setup import HandshakeRefused
 from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
-from gateway.container import Container
 from gateway.interface.http.webhook_endpoint import (
     CONTENT_LENGTH,
     MAX_HEADER_LENGTH,
@@ -19,6 +18,7 @@ from gateway.interface.http.webhook_endpoint import (
     WebhookEndpoint,
     WebhookTarget,
 )
+from gateway.wiring.container import Container
 from shared.channels.capabilities import ChannelKind
 from shared.inbox import InboxEvent
 from shared.kernel.ids import ChannelId

@@ -4,9 +4,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
-from gateway.crm.dependencies import CurrentCaller, OrderAdjustments, PathTenant, TenantList
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -27,7 +29,10 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 
 @router.put("/voucher", response_model=OrderResponse, responses=errors(409))
 async def apply_order_voucher(
-    order_id: OrderId, body: VoucherCode, tenant: Writer, adjustments: OrderAdjustments
+    order_id: OrderId,
+    body: VoucherCode,
+    tenant: Writer,
+    adjustments: Service[OrderAdjustmentService],
 ) -> Order:
     """Put a voucher on a draft order, in place of any other. Confirming the order takes a use.
 
@@ -40,7 +45,7 @@ async def apply_order_voucher(
 
 @router.delete("/voucher", response_model=OrderResponse, responses=errors(409))
 async def remove_order_voucher(
-    order_id: OrderId, tenant: Writer, adjustments: OrderAdjustments
+    order_id: OrderId, tenant: Writer, adjustments: Service[OrderAdjustmentService]
 ) -> Order:
     """Take the voucher off a draft order."""
     return await adjustments.remove_voucher(tenant, order_id)
@@ -52,8 +57,8 @@ async def set_order_discount(
     body: DiscountBody,
     tenant: Writer,
     caller: CurrentCaller,
-    adjustments: OrderAdjustments,
-    tenants: TenantList,
+    adjustments: Service[OrderAdjustmentService],
+    tenants: Service[TenantQueries],
 ) -> Order:
     """Give a discount on a draft order, on top of its voucher.
 
@@ -67,7 +72,10 @@ async def set_order_discount(
 
 @router.delete("/discount", response_model=OrderResponse, responses=errors(409))
 async def remove_order_discount(
-    order_id: OrderId, tenant: Writer, caller: CurrentCaller, adjustments: OrderAdjustments
+    order_id: OrderId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    adjustments: Service[OrderAdjustmentService],
 ) -> Order:
     """Take the staff discount off a draft order."""
     caller.require_right(Right.DISCOUNT)
@@ -80,8 +88,8 @@ async def set_order_shipping_fee(
     body: ShippingFeeBody,
     tenant: Writer,
     caller: CurrentCaller,
-    adjustments: OrderAdjustments,
-    tenants: TenantList,
+    adjustments: Service[OrderAdjustmentService],
+    tenants: Service[TenantQueries],
 ) -> Order:
     """Set a draft order's shipping fee, also for an address outside the delivery area.
 
@@ -95,7 +103,10 @@ async def set_order_shipping_fee(
 
 @router.delete("/shipping-fee", response_model=OrderResponse, responses=errors(409))
 async def remove_order_shipping_fee(
-    order_id: OrderId, tenant: Writer, caller: CurrentCaller, adjustments: OrderAdjustments
+    order_id: OrderId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    adjustments: Service[OrderAdjustmentService],
 ) -> Order:
     """Let the shop's rules set a draft order's shipping fee again."""
     caller.require_right(Right.DISCOUNT)

@@ -4,7 +4,8 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
-from gateway.crm.dependencies import PathTenant, Tenants
+from commerce_agent.application.services.tenants.tenant_service import TenantService
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.discounts.tax import TaxBody
@@ -17,12 +18,12 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
 
 @router.get("")
-async def get_tax(tenant: Reader, tenants: Tenants) -> TaxBody:
+async def get_tax(tenant: Reader, tenants: Service[TenantService]) -> TaxBody:
     """Get the tax and service charge."""
     return TaxBody.of((await tenants.get(tenant)).tax)
 
 
 @router.put("")
-async def set_tax(body: TaxBody, tenant: Writer, tenants: Tenants) -> TaxBody:
+async def set_tax(body: TaxBody, tenant: Writer, tenants: Service[TenantService]) -> TaxBody:
     """Replace the tax and service charge. Placed orders keep their totals."""
     return TaxBody.of(await tenants.set_tax(tenant, body.rule()))

@@ -5,8 +5,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Response
 
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.domain.value_objects.ids import VoucherId
-from gateway.crm.dependencies import PathTenant, TenantList, VoucherList, Vouchers
+from commerce_agent.infrastructure.persistence.discounts.queries import SqlVoucherQueries
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -38,9 +41,9 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 async def create_voucher(
     body: VoucherCreate,
     tenant: Writer,
-    vouchers: Vouchers,
-    queries: VoucherList,
-    tenants: TenantList,
+    vouchers: Service[VoucherService],
+    queries: Service[SqlVoucherQueries],
+    tenants: Service[TenantQueries],
     response: Response,
 ) -> VoucherResponse:
     """Create a voucher.
@@ -57,8 +60,8 @@ async def create_voucher(
 @router.get("")
 async def list_vouchers(
     tenant: Reader,
-    queries: VoucherList,
-    tenants: TenantList,
+    queries: Service[SqlVoucherQueries],
+    tenants: Service[TenantQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
     search: Annotated[str, Query(max_length=100, description="Part of the code.")] = "",
@@ -72,8 +75,8 @@ async def list_vouchers(
 async def get_voucher(
     voucher_id: VoucherId,
     tenant: Reader,
-    queries: VoucherList,
-    tenants: TenantList,
+    queries: Service[SqlVoucherQueries],
+    tenants: Service[TenantQueries],
     response: Response,
 ) -> VoucherResponse:
     """Get a voucher with its uses."""
@@ -87,9 +90,9 @@ async def update_voucher(
     voucher_id: VoucherId,
     body: VoucherUpdate,
     tenant: Writer,
-    vouchers: Vouchers,
-    queries: VoucherList,
-    tenants: TenantList,
+    vouchers: Service[VoucherService],
+    queries: Service[SqlVoucherQueries],
+    tenants: Service[TenantQueries],
     expected: ExpectedVersion,
     response: Response,
 ) -> VoucherResponse:
@@ -103,6 +106,8 @@ async def update_voucher(
 
 
 @router.delete("/{voucher_id}", status_code=204, responses=errors(409))
-async def delete_voucher(voucher_id: VoucherId, tenant: Writer, vouchers: Vouchers) -> None:
+async def delete_voucher(
+    voucher_id: VoucherId, tenant: Writer, vouchers: Service[VoucherService]
+) -> None:
     """Delete a voucher. Returns 409 `voucher_in_use` if an order was ever placed with it."""
     await vouchers.remove(tenant, voucher_id)

@@ -4,11 +4,11 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request, Response
 
+from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment_proof import ProofNotFound
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
-from gateway.container import Container
-from gateway.crm.dependencies import CurrentCaller, OrderList, PathTenant, get_container
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -16,6 +16,7 @@ from gateway.interface.http.files import file_response
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
 from gateway.interface.schemas.orders import Cancellation, OrderResponse
 from gateway.interface.schemas.paying.proofs import PaymentProofResponse, ProofRejection
+from gateway.wiring.container import Container
 from shared.kernel.ids import TenantId
 from shared.media.shop import ShopMedia
 
@@ -49,7 +50,7 @@ async def get_payment_proof_file(
 
 @router.get("/orders/{order_id}/payment-proofs")
 async def list_order_payment_proofs(
-    order_id: OrderId, tenant: Reader, orders: OrderList, request: Request
+    order_id: OrderId, tenant: Reader, orders: Service[OrderQueries], request: Request
 ) -> PageOf[PaymentProofResponse]:
     """List all proofs of an order, oldest first."""
     await orders.get(tenant, order_id)

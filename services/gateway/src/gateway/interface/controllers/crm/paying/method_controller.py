@@ -5,17 +5,12 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
 
+from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
-from gateway.application.services.product_images import IMAGE_TYPES
-from gateway.crm.dependencies import (
-    Orders,
-    PathTenant,
-    ProductImages,
-    current_caller,
-    get_container,
-)
+from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
+from gateway.crm.dependencies import PathTenant, Service, current_caller, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -67,7 +62,7 @@ async def set_payment_methods(
 
 @router.put("/payment-methods/qris-image", openapi_extra=file_body(*IMAGE_TYPES))
 async def set_qris_image(
-    tenant: Writer, pictures: ProductImages, request: Request
+    tenant: Writer, pictures: Service[ProductImageService], request: Request
 ) -> PaymentMethodsResponse:
     """Store the shop's static QRIS code. The request body is the file.
 
@@ -85,7 +80,7 @@ async def set_qris_image(
     "/orders/{order_id}/payment-method", response_model=OrderResponse, responses=errors(409)
 )
 async def set_order_payment_method(
-    order_id: OrderId, body: PaymentMethodChoice, tenant: OrderWriter, orders: Orders
+    order_id: OrderId, body: PaymentMethodChoice, tenant: OrderWriter, orders: Service[OrderService]
 ) -> Order:
     """Choose how a draft order is paid.
 

@@ -5,11 +5,13 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 
 from commerce_agent.application.ports.couriers import NotTrackable
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.shipping.couriers import Tracking
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
-from gateway.crm.dependencies import OrderList, PathTenant, Shipping
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -29,7 +31,9 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 
 
 @router.post("/shipping-rates", responses=errors(503))
-async def estimate_shipping(body: RateRequest, tenant: Reader, shipping: Shipping) -> RatesResponse:
+async def estimate_shipping(
+    body: RateRequest, tenant: Reader, shipping: Service[ShippingService]
+) -> RatesResponse:
     """Get the shipping rates for an address and a weight, without an order.
 
     Returns 422 `place_unclear`, `outside_delivery_area` or `no_shipping_rate`, and 503
@@ -42,7 +46,10 @@ async def estimate_shipping(body: RateRequest, tenant: Reader, shipping: Shippin
 
 @router.get("/orders/{order_id}/shipping-rates", responses=errors(409, 503))
 async def list_order_shipping_rates(
-    order_id: OrderId, tenant: Reader, orders: OrderList, shipping: Shipping
+    order_id: OrderId,
+    tenant: Reader,
+    orders: Service[OrderQueries],
+    shipping: Service[ShippingService],
 ) -> RatesResponse:
     """Get the shipping rates for an order's address and weight."""
     return RatesResponse.of(await shipping.offer_for(await orders.get(tenant, order_id)))
@@ -52,7 +59,11 @@ async def list_order_shipping_rates(
     "/orders/{order_id}/shipping-service", response_model=OrderResponse, responses=errors(409, 503)
 )
 async def set_order_shipping_service(
-    order_id: OrderId, body: ServiceChoice, tenant: Writer, orders: OrderList, shipping: Shipping
+    order_id: OrderId,
+    body: ServiceChoice,
+    tenant: Writer,
+    orders: Service[OrderQueries],
+    shipping: Service[ShippingService],
 ) -> Order:
     """Get a quote for one courier service and save it with a draft order.
 
@@ -67,7 +78,10 @@ async def set_order_shipping_service(
     "/orders/{order_id}/tracking", response_model=TrackingResponse, responses=errors(409, 503)
 )
 async def get_order_tracking(
-    order_id: OrderId, tenant: Reader, orders: OrderList, shipping: Shipping
+    order_id: OrderId,
+    tenant: Reader,
+    orders: Service[OrderQueries],
+    shipping: Service[ShippingService],
 ) -> Tracking:
     """Ask the courier where an order's parcel is.
 

@@ -4,8 +4,9 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
+from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.domain.services.shipping.couriers import CourierAccount
-from gateway.crm.dependencies import PathTenant, Shipping
+from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -23,14 +24,16 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
 
 @router.get("/delivery-rules")
-async def get_delivery_rules(tenant: Reader, shipping: Shipping) -> DeliveryRulesBody:
+async def get_delivery_rules(
+    tenant: Reader, shipping: Service[ShippingService]
+) -> DeliveryRulesBody:
     """Get the delivery area, the zones and the lead time."""
     return DeliveryRulesBody.of(await shipping.settings.get(tenant))
 
 
 @router.put("/delivery-rules")
 async def set_delivery_rules(
-    body: DeliveryRulesBody, tenant: Writer, shipping: Shipping
+    body: DeliveryRulesBody, tenant: Writer, shipping: Service[ShippingService]
 ) -> DeliveryRulesBody:
     """Replace the delivery rules. Confirmed orders keep their fees.
 
@@ -40,14 +43,16 @@ async def set_delivery_rules(
 
 
 @router.get("/courier-account", response_model=CourierAccountResponse | None)
-async def get_courier_account(tenant: Reader, shipping: Shipping) -> CourierAccount | None:
+async def get_courier_account(
+    tenant: Reader, shipping: Service[ShippingService]
+) -> CourierAccount | None:
     """Get the account for courier rates, without its key; `null` if there is none."""
     return (await shipping.settings.get(tenant)).account
 
 
 @router.put("/courier-account", response_model=CourierAccountResponse, responses=errors(503))
 async def set_courier_account(
-    body: CourierAccountBody, tenant: Writer, shipping: Shipping
+    body: CourierAccountBody, tenant: Writer, shipping: Service[ShippingService]
 ) -> CourierAccount:
     """Connect Biteship or the sandbox. Returns 422 `courier_key_refused` for a wrong key."""
     return await shipping.settings.connect(
@@ -60,6 +65,6 @@ async def set_courier_account(
 
 
 @router.delete("/courier-account", status_code=204)
-async def delete_courier_account(tenant: Writer, shipping: Shipping) -> None:
+async def delete_courier_account(tenant: Writer, shipping: Service[ShippingService]) -> None:
     """Stop using courier rates and tracking, and delete the key."""
     await shipping.settings.disconnect(tenant)

@@ -2,8 +2,8 @@
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import dataclass, field
-from typing import Any, NoReturn
+from dataclasses import dataclass
+from typing import Self
 
 from commerce_agent.application.ports.alerts import AlertSettings
 from commerce_agent.application.ports.catalogue_search import CatalogueSearch
@@ -118,21 +118,9 @@ from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
 from shared.cache.port import Cache
-from shared.config.settings import (
-    PlatformSettings,
-)
+from shared.config.settings import PlatformSettings
 from shared.inbox import InboxWriter
 from shared.media.folder import MediaStore
-
-
-class _NotWired:
-    def __getattr__(self, name: str) -> NoReturn:
-        raise AttributeError(f"{name}: this container lacks the service; use bootstrap.build")
-
-
-def added_service() -> Any:
-    """Declare a field that is newer than a release, whose programs do not pass it."""
-    return field(default=_NotWired())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -161,9 +149,9 @@ class HelpdeskServices:
     ticket_queries: SqlTicketQueries
     customers: CustomerService
     sending: WhatsAppSender
-    inbox_queries: SqlInboxQueries = added_service()
-    follow_ups: FollowUpServices = added_service()
-    chat_templates: ChatTemplates = added_service()
+    inbox_queries: SqlInboxQueries
+    follow_ups: FollowUpServices
+    chat_templates: ChatTemplates
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -192,10 +180,10 @@ class AuthServices:
     authentication: Authentication
     login: StaffLogin
     staff: StaffService
-    password_links: PasswordLinks = added_service()
-    alert_settings: AlertSettings = added_service()
-    two_factor: TwoFactor = added_service()
-    audit_log: AuditLog = added_service()
+    password_links: PasswordLinks
+    alert_settings: AlertSettings
+    two_factor: TwoFactor
+    audit_log: AuditLog
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -208,10 +196,10 @@ class WebhookServices:
     webhook_deliveries: SqlWebhookDeliveries
     webhook_endpoints: WebhookEndpoints
     webhook_secrets: WebhookSecrets
-    cloud_webhook_access: WebhookAccess = added_service()
-    cloud_setup: CloudSetup = added_service()
-    custom_tools: CustomToolService = added_service()
-    tool_caller: CustomToolCaller = added_service()
+    cloud_webhook_access: WebhookAccess
+    cloud_setup: CloudSetup
+    custom_tools: CustomToolService
+    tool_caller: CustomToolCaller
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -243,8 +231,8 @@ class ConversationServices:
     message_files: MessageFileReader
     ticket_boards: TicketBoardService
     notices: NotificationTemplateService
-    ai_pause: AiPauseService = added_service()
-    whatsapp_templates: WhatsAppTemplateService = added_service()
+    ai_pause: AiPauseService
+    whatsapp_templates: WhatsAppTemplateService
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -262,26 +250,26 @@ class CommerceServices:
     customer_sheets: CustomerSheets
     orders: OrderService
     order_queries: OrderQueries
-    order_overviews: OrderOverviews = added_service()
-    order_export: OrderExport = added_service()
-    vouchers: VoucherService = added_service()
-    voucher_queries: SqlVoucherQueries = added_service()
-    order_adjustments: OrderAdjustmentService = added_service()
-    staff_orders: StaffOrderService = added_service()
-    shipping: ShippingService = added_service()
+    order_overviews: OrderOverviews
+    order_export: OrderExport
+    vouchers: VoucherService
+    voucher_queries: SqlVoucherQueries
+    order_adjustments: OrderAdjustmentService
+    staff_orders: StaffOrderService
+    shipping: ShippingService
     payments: PaymentService
-    manual_payments: ManualPaymentService = added_service()
-    payment_settings: PaymentSettingsService = added_service()
-    payment_proofs: PaymentProofService = added_service()
-    payment_checks: SqlPaymentCheckQueries = added_service()
-    cash_orders: CashOrderService = added_service()
+    manual_payments: ManualPaymentService
+    payment_settings: PaymentSettingsService
+    payment_proofs: PaymentProofService
+    payment_checks: SqlPaymentCheckQueries
+    cash_orders: CashOrderService
     payment_queries: SqlPaymentQueries
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe
     sandbox_page: SandboxPage
-    reports: ReportService = added_service()
-    customer_timeline: SqlCustomerTimeline = added_service()
-    import_wizard: ImportWizard = added_service()
+    reports: ReportService
+    customer_timeline: SqlCustomerTimeline
+    import_wizard: ImportWizard
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -299,8 +287,8 @@ class SetupServices:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Container(AuthServices, WebhookServices, JobServices, ConversationServices, CommerceServices):
-    """Every object that lives as long as the process."""
+class CoreServices:
+    """Settings, shared connections, and the features that have a group of their own."""
 
     settings: PlatformSettings
     stopping: asyncio.Event
@@ -309,8 +297,32 @@ class Container(AuthServices, WebhookServices, JobServices, ConversationServices
     idempotency: IdempotencyStore
     readiness: ReadinessService
     addresses: PublicAddresses
-    unit_of_work: UnitOfWorkFactory = added_service()
-    setup: SetupServices = added_service()
+    unit_of_work: UnitOfWorkFactory
+    setup: SetupServices
     media: MediaStore
-    knowledge: KnowledgeServices = added_service()
-    broadcasts: BroadcastServices = added_service()
+    knowledge: KnowledgeServices
+    broadcasts: BroadcastServices
+
+
+@dataclass(frozen=True, kw_only=True)
+class Container(
+    CoreServices, AuthServices, WebhookServices, JobServices, ConversationServices, CommerceServices
+):
+    """Every object that lives as long as the process.
+
+    Declare a new service in an area, without a default: mypy then checks that it is built.
+    """
+
+    @classmethod
+    def of(
+        cls,
+        core: CoreServices,
+        auth: AuthServices,
+        webhooks: WebhookServices,
+        jobs: JobServices,
+        conversations: ConversationServices,
+        commerce: CommerceServices,
+    ) -> Self:
+        """Join the areas."""
+        areas = (core, auth, webhooks, jobs, conversations, commerce)
+        return cls(**{name: service for area in areas for name, service in vars(area).items()})
