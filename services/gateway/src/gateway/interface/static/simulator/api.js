@@ -27,7 +27,9 @@ export class Api {
   }
 
   headers(more = {}) {
-    const own = this.key ? { authorization: `Bearer ${this.key}` } : { "x-form-token": document.body.dataset.formToken };
+    const own = this.key
+      ? { authorization: `Bearer ${this.key}` }
+      : { "x-form-token": document.body.dataset.formToken };
     return { ...more, ...own };
   }
 

@@ -11,7 +11,9 @@ export async function askCart(api, act) {
     const asked = search.value;
     const { data } = await api.catalogue(asked);
     if (asked !== search.value) return;
-    document.getElementById("catalogue").replaceChildren(...data.map((item) => entry(item, chosen)));
+    document
+      .getElementById("catalogue")
+      .replaceChildren(...data.map((item) => entry(item, chosen)));
   };
   dialog.querySelector("form").reset();
   search.oninput = show;
@@ -27,16 +29,24 @@ export function cartCard({ order }) {
   const list = document.createElement("ul");
   list.className = "cart-card";
   for (const item of order.items) {
-    list.appendChild(document.createElement("li")).textContent = `${item.quantity} × ${item.name || item.sku}`;
+    list.appendChild(document.createElement("li")).textContent =
+      `${item.quantity} × ${item.name || item.sku}`;
   }
   return list;
 }
 
 function entry({ sku, name }, chosen) {
   const label = document.createElement("label");
-  const input = Object.assign(document.createElement("input"), { type: "number", min: 0, max: 99, placeholder: "0" });
+  const input = Object.assign(document.createElement("input"), {
+    type: "number",
+    min: 0,
+    max: 99,
+    placeholder: "0",
+  });
   input.value = chosen.get(sku)?.quantity || "";
-  input.addEventListener("input", () => chosen.set(sku, { sku, name: name.slice(0, 100), quantity: Number(input.value) }));
+  input.addEventListener("input", () =>
+    chosen.set(sku, { sku, name: name.slice(0, 100), quantity: Number(input.value) }),
+  );
   label.append(name, input);
   return label;
 }

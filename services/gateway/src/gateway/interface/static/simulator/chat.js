@@ -57,7 +57,13 @@ export class ChatView {
   // What was just typed, shown before the server has it. The real bubble takes its place, also when
   // the news of it is quicker than the server's answer to the sending.
   pending(text) {
-    const message = { from_customer: true, text, content: { type: "text" }, status: "waiting", created_at: new Date().toISOString() };
+    const message = {
+      from_customer: true,
+      text,
+      content: { type: "text" },
+      status: "waiting",
+      created_at: new Date().toISOString(),
+    };
     const row = this.#row(message, new Date());
     this.typed.push({ text, row });
     this.list.append(row);
@@ -85,10 +91,17 @@ export class ChatView {
 
   #add(message) {
     const at = new Date(message.created_at);
-    const day = at.toLocaleDateString(document.documentElement.lang === "id" ? "id" : "en-GB", { day: "numeric", month: "long", year: "numeric" });
+    const day = at.toLocaleDateString(document.documentElement.lang === "id" ? "id" : "en-GB", {
+      day: "numeric",
+      month: "long",
+      year: "numeric",
+    });
     if (day !== this.lastDay) {
       this.lastDay = day;
-      const today = new Date().toLocaleDateString(document.documentElement.lang === "id" ? "id" : "en-GB", { day: "numeric", month: "long", year: "numeric" });
+      const today = new Date().toLocaleDateString(
+        document.documentElement.lang === "id" ? "id" : "en-GB",
+        { day: "numeric", month: "long", year: "numeric" },
+      );
       this.list.append(tag("li", "day", day === today ? t("Today") : day));
     }
     const row = this.#row(message, at);
@@ -112,7 +125,8 @@ export class ChatView {
     const row = tag("li", `row ${message.from_customer ? "out" : "in"}`);
     const bubble = tag("div", "bubble");
     const kind = message.content.type;
-    if (message.content.url) bubble.append(kind === "image" ? this.#picture(message) : this.#file(message));
+    if (message.content.url)
+      bubble.append(kind === "image" ? this.#picture(message) : this.#file(message));
     if (kind === "order") bubble.append(cartCard(message.content));
     if (kind === "location") bubble.append(place(message.content));
     if (message.text) {
@@ -121,7 +135,11 @@ export class ChatView {
       bubble.append(text);
     }
     const meta = tag("span", "meta");
-    const time = tag("time", "", at.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" }));
+    const time = tag(
+      "time",
+      "",
+      at.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" }),
+    );
     time.dateTime = message.created_at;
     meta.append(time);
     if (message.from_customer) meta.append(ticks(message.status));
@@ -155,17 +173,27 @@ export class ChatView {
     const image = tag("img", "picture");
     image.alt = t("Photo");
     const follow = this.isAtEnd();
-    image.addEventListener("load", () => { if (follow) this.toEnd(); });
-    this.api.picture(message.content.url).then((url) => { image.src = url; });
+    image.addEventListener("load", () => {
+      if (follow) this.toEnd();
+    });
+    this.api.picture(message.content.url).then((url) => {
+      image.src = url;
+    });
     return image;
   }
 
   #file({ content }) {
     const player = { voice: "audio", video: "video" }[content.type];
-    const shown = tag(player || "a", player ? "player" : "document", player ? "" : content.filename || t("File"));
+    const shown = tag(
+      player || "a",
+      player ? "player" : "document",
+      player ? "" : content.filename || t("File"),
+    );
     if (player) shown.controls = true;
     else shown.download = content.filename || "";
-    this.api.picture(content.url).then((url) => { shown[player ? "src" : "href"] = url; });
+    this.api.picture(content.url).then((url) => {
+      shown[player ? "src" : "href"] = url;
+    });
     return shown;
   }
 }
@@ -178,7 +206,9 @@ function place(content) {
   const map = tag("span", "map");
   map.append(icon("pin"));
   link.append(map, tag("strong", "", content.name || t("Location")));
-  const where = content.address || `${Number(content.latitude).toFixed(5)}, ${Number(content.longitude).toFixed(5)}`;
+  const where =
+    content.address ||
+    `${Number(content.latitude).toFixed(5)}, ${Number(content.longitude).toFixed(5)}`;
   link.append(tag("small", "", where));
   return link;
 }

@@ -1,15 +1,50 @@
 // The small dialogs: a new customer, a location, an API key.
 
-const GIVEN = ["Ayu", "Bagus", "Citra", "Dewi", "Eko", "Fitri", "Galih", "Hana", "Indra", "Kartika", "Lestari", "Made", "Nadia", "Putri", "Rizky", "Sari", "Tono", "Wulan", "Yusuf"];
-const FAMILY = ["Anggraini", "Hidayat", "Kusuma", "Maharani", "Nugroho", "Pratama", "Rahmawati", "Santoso", "Saputra", "Setiawan", "Siregar", "Utami", "Wibowo", "Wijaya"];
+const GIVEN = [
+  "Ayu",
+  "Bagus",
+  "Citra",
+  "Dewi",
+  "Eko",
+  "Fitri",
+  "Galih",
+  "Hana",
+  "Indra",
+  "Kartika",
+  "Lestari",
+  "Made",
+  "Nadia",
+  "Putri",
+  "Rizky",
+  "Sari",
+  "Tono",
+  "Wulan",
+  "Yusuf",
+];
+const FAMILY = [
+  "Anggraini",
+  "Hidayat",
+  "Kusuma",
+  "Maharani",
+  "Nugroho",
+  "Pratama",
+  "Rahmawati",
+  "Santoso",
+  "Saputra",
+  "Setiawan",
+  "Siregar",
+  "Utami",
+  "Wibowo",
+  "Wijaya",
+];
 const PLACES = [
   ["Monas", -6.1754, 106.8272],
   ["Kota Tua", -6.1352, 106.8133],
-  ["Bundaran HI", -6.1950, 106.8230],
-  ["SCBD", -6.2265, 106.8090],
+  ["Bundaran HI", -6.195, 106.823],
+  ["SCBD", -6.2265, 106.809],
   ["Blok M", -6.2443, 106.7985],
   ["Kemang", -6.2607, 106.8137],
-  ["Pantai Indah Kapuk", -6.1090, 106.7400],
+  ["Pantai Indah Kapuk", -6.109, 106.74],
   ["Taman Mini", -6.3024, 106.8951],
 ];
 
@@ -31,10 +66,14 @@ export function ask(dialog, act) {
       }
     };
     form.addEventListener("submit", submit);
-    dialog.addEventListener("close", () => {
-      form.removeEventListener("submit", submit);
-      resolve(null);
-    }, { once: true });
+    dialog.addEventListener(
+      "close",
+      () => {
+        form.removeEventListener("submit", submit);
+        resolve(null);
+      },
+      { once: true },
+    );
     failed.hidden = true;
     dialog.showModal();
   });
@@ -58,22 +97,27 @@ export function askLocation(act) {
     fields.namedItem("name").value = name;
     fields.namedItem("latitude").value = latitude;
     fields.namedItem("longitude").value = longitude;
-    for (const button of places.children) button.classList.toggle("on", button.textContent === name);
+    for (const button of places.children)
+      button.classList.toggle("on", button.textContent === name);
   };
-  places.replaceChildren(...PLACES.map((place) => {
-    const button = document.createElement("button");
-    button.type = "button";
-    button.className = "pill";
-    button.textContent = place[0];
-    button.addEventListener("click", () => choose(place));
-    return button;
-  }));
+  places.replaceChildren(
+    ...PLACES.map((place) => {
+      const button = document.createElement("button");
+      button.type = "button";
+      button.className = "pill";
+      button.textContent = place[0];
+      button.addEventListener("click", () => choose(place));
+      return button;
+    }),
+  );
   choose(PLACES[0]);
-  return ask(dialog, (data) => act({
-    latitude: Number(data.get("latitude")),
-    longitude: Number(data.get("longitude")),
-    name: data.get("name") || null,
-  }));
+  return ask(dialog, (data) =>
+    act({
+      latitude: Number(data.get("latitude")),
+      longitude: Number(data.get("longitude")),
+      name: data.get("name") || null,
+    }),
+  );
 }
 
 export function askKey(act) {

@@ -18,7 +18,9 @@ export function formatted(text) {
 
 export function isOnlyEmoji(text) {
   const short = text.trim();
-  return short.length > 0 && short.length <= 14 && ONLY_EMOJI.test(short) && !/^[\d\s#*]+$/.test(short);
+  return (
+    short.length > 0 && short.length <= 14 && ONLY_EMOJI.test(short) && !/^[\d\s#*]+$/.test(short)
+  );
 }
 
 function append(parent, text) {
@@ -57,7 +59,7 @@ function styled(text, { mark, tag, plain }) {
     for (let end = text.indexOf(mark, inner); end > inner; end = text.indexOf(mark, end + 1)) {
       const content = text.slice(inner, end);
       if (!plain && content.includes("\n")) break;
-      if (!plain && (/^\s|\s$/.test(content))) continue;
+      if (!plain && /^\s|\s$/.test(content)) continue;
       const after = text[end + mark.length];
       if (after && /[\p{L}\p{N}]/u.test(after)) continue;
       const node = document.createElement(tag);

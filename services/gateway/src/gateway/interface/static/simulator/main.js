@@ -11,17 +11,40 @@ import { base64, encoded } from "./photo.js";
 import { listen } from "./stream.js";
 
 const SUGGESTIONS = {
-  id: ["halo, ada kopi apa?", "brp harga croissant?", "ada yg manis ga?", "mau bicara dengan orang"],
-  en: ["hi, what coffee do you have?", "how much is a croissant?", "anything sweet?", "I want to talk to a person"],
+  id: [
+    "halo, ada kopi apa?",
+    "brp harga croissant?",
+    "ada yg manis ga?",
+    "mau bicara dengan orang",
+  ],
+  en: [
+    "hi, what coffee do you have?",
+    "how much is a croissant?",
+    "anything sweet?",
+    "I want to talk to a person",
+  ],
 };
 const SUGGESTIONS_FOR_ANY_SHOP = {
   id: ["halo, jual apa saja?", "buka jam berapa?", "ongkirnya berapa?", "mau bicara dengan orang"],
-  en: ["hi, what do you sell?", "when are you open?", "how much is delivery?", "I want to talk to a person"],
+  en: [
+    "hi, what do you sell?",
+    "when are you open?",
+    "how much is delivery?",
+    "I want to talk to a person",
+  ],
 };
 const OWNERS = {
   ai: { text: "AI", icon: "spark", who: t("The AI answers. A person can take over at any time.") },
-  person: { text: t("Staff"), icon: "person", who: t("A person has this conversation. The AI is silent until it is given back.") },
-  paused: { text: t("Paused"), icon: "pause", who: t("Somebody typed on the shop's phone. The AI waits.") },
+  person: {
+    text: t("Staff"),
+    icon: "person",
+    who: t("A person has this conversation. The AI is silent until it is given back."),
+  },
+  paused: {
+    text: t("Paused"),
+    icon: "pause",
+    who: t("Somebody typed on the shop's phone. The AI waits."),
+  },
 };
 const LOOK_AGAIN = [400, 1200];
 const PEOPLE_EVERY = 10000;
@@ -45,7 +68,9 @@ async function start() {
   decorate();
   const info = await withKey(() => api.info());
   const wanted = document.body.dataset.tenant;
-  shop = info.tenants.find((each) => each.slug === wanted || each.tenant_id === wanted) || info.tenants[0];
+  shop =
+    info.tenants.find((each) => each.slug === wanted || each.tenant_id === wanted) ||
+    info.tenants[0];
   if (!shop) throw new Error(t("No shop has a simulated number."));
   api.tenant = shop.slug;
   showShop(info.tenants);
@@ -83,10 +108,14 @@ async function open(next) {
   chat.clear();
   await refresh();
   chat.toEnd();
-  stopListening = listen(api.eventsPath(address), () => api.headers(), (name, data) => {
-    if (name === "typing") chat.setTyping(data.on);
-    else refresh();
-  });
+  stopListening = listen(
+    api.eventsPath(address),
+    () => api.headers(),
+    (name, data) => {
+      if (name === "typing") chat.setTyping(data.on);
+      else refresh();
+    },
+  );
   refreshPeople();
   if (matchMedia("(pointer: fine)").matches) $("text").focus();
 }
@@ -173,17 +202,22 @@ function showShop(shops) {
   $("model").classList.toggle("offline", shop.offline);
   $("notice").textContent = shop.offline
     ? `🤖 ${t("Offline demo model. It knows the catalogue, and simple questions.")}`
-    : "🤖 " + t("Answers are written by %(model)s.", { model: shop.model });
+    : `🤖 ${t("Answers are written by %(model)s.", { model: shop.model })}`;
   $("notice").hidden = false;
   document.title = `${shop.name} · ${t("WhatsApp simulator")}`;
   $("shop-pick").hidden = shops.length < 2;
-  $("shop-select").replaceChildren(...shops.map((each) => new Option(each.name, each.slug, false, each === shop)));
+  $("shop-select").replaceChildren(
+    ...shops.map((each) => new Option(each.name, each.slug, false, each === shop)),
+  );
   $("shop-select").addEventListener("change", (event) => {
     location.assign(`/simulator/${encodeURIComponent(event.target.value)}`);
   });
   const known = "test" in document.body.dataset ? SUGGESTIONS_FOR_ANY_SHOP : SUGGESTIONS;
   const tries = known[shop.language] || known.id;
-  for (const [box, texts] of [[$("tries"), tries], [$("suggestions"), tries.slice(0, 2)]]) {
+  for (const [box, texts] of [
+    [$("tries"), tries],
+    [$("suggestions"), tries.slice(0, 2)],
+  ]) {
     box.replaceChildren(...texts.map(suggestion));
   }
 }
@@ -213,7 +247,9 @@ function toast(text) {
   $("toast").textContent = text;
   $("toast").hidden = false;
   clearTimeout(toast.ends);
-  toast.ends = setTimeout(() => { $("toast").hidden = true; }, 5000);
+  toast.ends = setTimeout(() => {
+    $("toast").hidden = true;
+  }, 5000);
 }
 
 function grow() {
@@ -235,7 +271,10 @@ function decorate() {
   $("send").append(icon("send"));
   $("status-icons").append(phoneSigns());
   const tellTime = () => {
-    $("clock").textContent = new Date().toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" });
+    $("clock").textContent = new Date().toLocaleTimeString("en-GB", {
+      hour: "2-digit",
+      minute: "2-digit",
+    });
   };
   tellTime();
   setInterval(tellTime, 10000);

@@ -19,10 +19,14 @@ export class PeopleView {
     const avatar = make("span", `avatar ${tone(customer.name)}`, initials(customer.name));
     avatar.setAttribute("aria-hidden", "true");
     const lines = make("span", "lines");
-    lines.append(make("strong", "", customer.name), make("small", "", plain(customer.last_text) || customer.phone));
+    lines.append(
+      make("strong", "", customer.name),
+      make("small", "", plain(customer.last_text) || customer.phone),
+    );
     const side = make("span", "side");
     if (customer.last_at) side.append(make("time", "", when(customer.last_at)));
-    if (customer.unseen && customer.address !== chosen) side.append(make("b", "count", String(customer.unseen)));
+    if (customer.unseen && customer.address !== chosen)
+      side.append(make("b", "count", String(customer.unseen)));
     button.append(avatar, lines, side);
     button.addEventListener("click", () => this.onPick(customer));
     const entry = make("li", "");

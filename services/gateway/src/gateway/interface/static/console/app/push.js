@@ -6,7 +6,9 @@ import { registration } from "./register.js";
 
 const card = document.getElementById("push");
 const form = document.getElementById("push-form");
-const key = Uint8Array.from(atob(card.dataset.key.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
+const key = Uint8Array.from(atob(card.dataset.key.replaceAll("-", "+").replaceAll("_", "/")), (c) =>
+  c.charCodeAt(0),
+);
 
 async function currentState() {
   const pushManager = (await registration)?.pushManager;
@@ -20,13 +22,28 @@ async function currentState() {
 
 async function showState() {
   const state = await currentState();
-  for (const each of card.querySelectorAll("[data-state]")) each.hidden = each.dataset.state !== state;
+  for (const each of card.querySelectorAll("[data-state]"))
+    each.hidden = each.dataset.state !== state;
 }
 
 function deviceName() {
-  const find = (names) => Object.entries(names).find(([mark]) => navigator.userAgent.includes(mark))?.[1];
-  const browser = find({ Edg: "Edge", Samsung: "Samsung Internet", Firefox: "Firefox", Chrome: "Chrome", Safari: "Safari" });
-  const system = find({ Android: "Android", iPhone: "iPhone", iPad: "iPad", Windows: "Windows", Mac: "Mac", Linux: "Linux" });
+  const find = (names) =>
+    Object.entries(names).find(([mark]) => navigator.userAgent.includes(mark))?.[1];
+  const browser = find({
+    Edg: "Edge",
+    Samsung: "Samsung Internet",
+    Firefox: "Firefox",
+    Chrome: "Chrome",
+    Safari: "Safari",
+  });
+  const system = find({
+    Android: "Android",
+    iPhone: "iPhone",
+    iPad: "iPad",
+    Windows: "Windows",
+    Mac: "Mac",
+    Linux: "Linux",
+  });
   return [browser, system].filter(Boolean).join(" · ");
 }
 
@@ -35,7 +52,9 @@ async function subscribe() {
   const { pushManager } = await navigator.serviceWorker.ready;
   // An earlier subscription may be another member's or another shop's.
   await (await pushManager.getSubscription())?.unsubscribe();
-  const { endpoint, keys } = (await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key })).toJSON();
+  const { endpoint, keys } = (
+    await pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key })
+  ).toJSON();
   for (const [name, value] of Object.entries({ endpoint, ...keys, name: deviceName() })) {
     form.elements.namedItem(name).value = value;
   }
@@ -48,7 +67,9 @@ document.getElementById("push-on").addEventListener("click", async ({ currentTar
   try {
     await subscribe();
   } catch {
-    toast(t("This browser could not turn on alerts. They do not work in a private window."), { error: true });
+    toast(t("This browser could not turn on alerts. They do not work in a private window."), {
+      error: true,
+    });
   }
   button.disabled = false;
   showState();

@@ -2,7 +2,9 @@
 
 const CACHE = "offline";
 const OFFLINE_PAGE = `/console/offline${location.search}`;
-const STYLES = ["tokens", "components", "layout"].map((name) => `/static/console/shell/${name}.css`);
+const STYLES = ["tokens", "components", "layout"].map(
+  (name) => `/static/console/shell/${name}.css`,
+);
 
 addEventListener("install", (event) => {
   skipWaiting();
@@ -16,12 +18,19 @@ addEventListener("fetch", (event) => {
   const { pathname } = new URL(request.url);
   const isPage = request.mode === "navigate" && request.method === "GET";
   if (!isPage && !STYLES.includes(pathname)) return;
-  event.respondWith(fetch(request).catch(() => caches.match(isPage ? OFFLINE_PAGE : pathname, { ignoreVary: true })));
+  event.respondWith(
+    fetch(request).catch(() =>
+      caches.match(isPage ? OFFLINE_PAGE : pathname, { ignoreVary: true }),
+    ),
+  );
 });
 
 addEventListener("push", (event) => {
   const { title, body, url, tag, lang } = event.data.json();
-  const icons = { icon: "/static/console/app/icon-192.png", badge: "/static/console/app/badge.png" };
+  const icons = {
+    icon: "/static/console/app/icon-192.png",
+    badge: "/static/console/app/badge.png",
+  };
   event.waitUntil(registration.showNotification(title, { body, tag, lang, data: url, ...icons }));
 });
 

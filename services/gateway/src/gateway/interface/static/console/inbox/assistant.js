@@ -31,11 +31,15 @@ async function ask({ assist, language = "" }) {
   showError(form, "");
   showStatus(t("The AI is writing…"));
   try {
-    const result = await request(`${chatUrl()}/${assist}`, { method: "POST", body: new URLSearchParams({ text, language }) });
+    const result = await request(`${chatUrl()}/${assist}`, {
+      method: "POST",
+      body: new URLSearchParams({ text, language }),
+    });
     if (!form.isConnected) return; // another chat is open now
     showStatus("");
     if (assist === "summary") return showSummary(result);
-    if (text !== textField().value || mode !== composerMode()) return showStatus(t("You changed the text meanwhile, so it was kept."));
+    if (text !== textField().value || mode !== composerMode())
+      return showStatus(t("You changed the text meanwhile, so it was kept."));
     replaced = text;
     setText(result);
     showStatus(t("Written by the AI. Check it before you send."), { undo: true });
@@ -62,12 +66,16 @@ document.addEventListener("click", ({ target }) => {
 });
 
 // Captured, so that Escape closes only the menu.
-document.addEventListener("keydown", (event) => {
-  if (event.key !== "Escape" || !isMenuOpen()) return;
-  event.stopPropagation();
-  toggleMenu(false);
-  $("assistant-toggle").focus();
-}, true);
+document.addEventListener(
+  "keydown",
+  (event) => {
+    if (event.key !== "Escape" || !isMenuOpen()) return;
+    event.stopPropagation();
+    toggleMenu(false);
+    $("assistant-toggle").focus();
+  },
+  true,
+);
 
 // Undo ends with the text that it belongs to, so a note cannot come back as a reply.
 document.addEventListener("submit", ({ target }) => target.id === "composer" && showStatus(""));

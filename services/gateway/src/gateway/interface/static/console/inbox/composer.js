@@ -58,7 +58,9 @@ async function send(form) {
   scrollToEnd();
   const body = new URLSearchParams({ as: mode, text });
   try {
-    await (withFiles ? sendFiles(url, text, enqueue) : enqueue(() => request(`${url}/messages`, { method: "POST", body })));
+    await (withFiles
+      ? sendFiles(url, text, enqueue)
+      : enqueue(() => request(`${url}/messages`, { method: "POST", body })));
   } catch ({ message }) {
     if (!form.isConnected) {
       storeDraft(url, mode, text);
@@ -99,7 +101,8 @@ document.addEventListener("click", ({ target, detail }) => {
 });
 // A text that was scheduled leaves the composer.
 document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
-  if (ctx.sourceElement.matches("[data-clears-composer]") && ctx.response.headers.has("x-done")) setText("");
+  if (ctx.sourceElement.matches("[data-clears-composer]") && ctx.response.headers.has("x-done"))
+    setText("");
 });
 document.addEventListener("chat:closing", () => saveTimer && saveDraft());
 addEventListener("pagehide", () => saveTimer && saveDraft());

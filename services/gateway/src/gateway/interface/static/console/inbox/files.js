@@ -34,7 +34,8 @@ export async function sendFiles(url, caption, enqueue) {
 
 function add(picked) {
   for (const file of picked) {
-    if (file.size > MAX_BYTES) toast(t("%(name)s is larger than 16 MB.", { name: file.name }), { error: true });
+    if (file.size > MAX_BYTES)
+      toast(t("%(name)s is larger than 16 MB.", { name: file.name }), { error: true });
     else if (!file.size) toast(t("%(name)s is empty.", { name: file.name }), { error: true });
     else $("files").append(chip(file));
   }
@@ -48,15 +49,25 @@ function chip(file) {
     image.addEventListener("load", () => URL.revokeObjectURL(image.src));
     item.append(image);
   }
-  const name = Object.assign(document.createElement("span"), { className: "truncate", textContent: file.name });
-  const remove = Object.assign(document.createElement("button"), { type: "button", textContent: "×", ariaLabel: t("Remove %(name)s", { name: file.name }) });
+  const name = Object.assign(document.createElement("span"), {
+    className: "truncate",
+    textContent: file.name,
+  });
+  const remove = Object.assign(document.createElement("button"), {
+    type: "button",
+    textContent: "×",
+    ariaLabel: t("Remove %(name)s", { name: file.name }),
+  });
   remove.addEventListener("click", () => item.remove());
   item.append(name, remove);
   files.set(item, file);
   return item;
 }
 
-document.addEventListener("click", ({ target }) => target.closest("#attach") && $("picked").click());
+document.addEventListener(
+  "click",
+  ({ target }) => target.closest("#attach") && $("picked").click(),
+);
 
 document.addEventListener("change", ({ target }) => {
   if (target.id !== "picked") return;

@@ -12,8 +12,12 @@ const RETRY_MS = 3000;
 export async function loadItems(url, known = []) {
   const byRevision = new Map(known.map((item) => [item.dataset.revision, item]));
   const template = document.createElement("template");
-  template.innerHTML = await request(url, { headers: { "x-known": [...byRevision.keys()].join(" ") } });
-  return [...template.content.children].map((item) => (item.id ? document.adoptNode(item) : byRevision.get(item.textContent)));
+  template.innerHTML = await request(url, {
+    headers: { "x-known": [...byRevision.keys()].join(" ") },
+  });
+  return [...template.content.children].map((item) =>
+    item.id ? document.adoptNode(item) : byRevision.get(item.textContent),
+  );
 }
 
 // Returns a function that runs tasks one after another, so that none works on an outdated list.

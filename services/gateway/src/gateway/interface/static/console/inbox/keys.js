@@ -12,7 +12,7 @@ function openNeighbour(step) {
   next?.click();
 }
 
-function escape(field) {
+function dismiss(field) {
   if (field) field.blur();
   else if ($("why")?.firstElementChild) $("why").replaceChildren();
   else if ($("talk").matches(".shows-panel")) $("talk").classList.remove("shows-panel");
@@ -20,11 +20,12 @@ function escape(field) {
 }
 
 document.addEventListener("keydown", (event) => {
-  if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.metaKey || event.altKey)
+    return;
   if (!event.key || document.querySelector("dialog[open]")) return;
   const field = event.target.closest(FIELDS);
   const key = event.key.toLowerCase();
-  if (key === "escape") return escape(field);
+  if (key === "escape") return dismiss(field);
   if (field) return;
   const control = document.querySelector(`[data-key="${CSS.escape(key)}"]`);
   if (key === "j" || key === "k") openNeighbour(key === "j" ? 1 : -1);

@@ -15,7 +15,8 @@ let latest;
 
 // Parts of the page learn of a change of chat from chat:closing and chat:opened.
 async function show(path) {
-  const mine = latest = Symbol();
+  const mine = Symbol();
+  latest = mine;
   $("talk").setAttribute("aria-busy", "true");
   try {
     const html = path === INBOX ? "" : await request(`${path}/chat`);
@@ -40,7 +41,8 @@ function opened() {
   if (!chatUrl()) return;
   document.dispatchEvent(new Event("chat:opened"));
   // The list is hidden on a phone, and the focus with it.
-  if (!$("conversations").checkVisibility({ visibilityProperty: true })) $("thread").focus({ focusVisible: false });
+  if (!$("conversations").checkVisibility({ visibilityProperty: true }))
+    $("thread").focus({ focusVisible: false });
   markRead();
 }
 
@@ -55,7 +57,9 @@ async function markRead() {
 function openTicketDialog(button) {
   const form = $("new-ticket").querySelector("form");
   form.setAttribute("hx-post", button.dataset.ticket);
-  form.elements.text.value = button.parentElement.querySelector(".text, .kind, .file")?.textContent.trim().slice(0, 2000) ?? "";
+  form.elements.text.value =
+    button.parentElement.querySelector(".text, .kind, .file")?.textContent.trim().slice(0, 2000) ??
+    "";
   $("new-ticket").showModal();
 }
 
@@ -67,7 +71,8 @@ document.addEventListener("click", async (event) => {
   const link = target.closest(".person, #back");
   if (!link || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
-  if (link.pathname !== chatUrl() && await show(link.pathname)) history.pushState(null, "", link.pathname + location.search);
+  if (link.pathname !== chatUrl() && (await show(link.pathname)))
+    history.pushState(null, "", link.pathname + location.search);
 });
 
 let search = location.search;

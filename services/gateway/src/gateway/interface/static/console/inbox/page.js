@@ -10,7 +10,12 @@ export const composerMode = () => $("composer").elements.as.value;
 // Returns the response's text. Throws an error whose message is meant for the user.
 export async function request(url, options = {}) {
   const token = JSON.parse(document.body.getAttribute("hx-headers:inherited"));
-  const headers = { ...token, "hx-request": "true", "hx-current-url": location.href, ...options.headers };
+  const headers = {
+    ...token,
+    "hx-request": "true",
+    "hx-current-url": location.href,
+    ...options.headers,
+  };
   let response, text;
   try {
     response = await fetch(url, { ...options, headers });
@@ -21,6 +26,8 @@ export async function request(url, options = {}) {
   if (response.ok) return text;
   if (response.headers.has("hx-redirect")) location.href = response.headers.get("hx-redirect");
   const isProblem = response.headers.get("content-type")?.startsWith("application/problem+json");
-  const message = isProblem ? JSON.parse(text).detail : t("The server is not answering. Try again in a moment.");
+  const message = isProblem
+    ? JSON.parse(text).detail
+    : t("The server is not answering. Try again in a moment.");
   throw Object.assign(new Error(message), { status: response.status });
 }

@@ -7,7 +7,8 @@ const TOKENS = { reply: /^\/\S*$/, note: /(?<=^|\s)@\S*$/ };
 const options = () => [...$("suggestions").children];
 const offered = () => ($("suggestions").hidden ? [] : options().filter((option) => !option.hidden));
 const selected = () => offered().find((option) => option.ariaSelected === "true");
-const beforeCaret = () => textField().value.slice(0, composerMode() === "note" ? textField().selectionStart : undefined);
+const beforeCaret = () =>
+  textField().value.slice(0, composerMode() === "note" ? textField().selectionStart : undefined);
 const token = () => beforeCaret().match(TOKENS[composerMode()])?.[0];
 
 function select(option) {
@@ -19,7 +20,10 @@ function select(option) {
 
 function offer(start) {
   for (const option of options()) {
-    option.hidden = option.dataset.mode !== composerMode() || !start || !option.dataset.fills.toLowerCase().startsWith(start.toLowerCase());
+    option.hidden =
+      option.dataset.mode !== composerMode() ||
+      !start ||
+      !option.dataset.fills.toLowerCase().startsWith(start.toLowerCase());
   }
   $("suggestions").hidden = options().every((option) => option.hidden);
   select(offered().find((option) => option.dataset.fills === start) ?? offered()[0]);
@@ -27,8 +31,13 @@ function offer(start) {
 
 // The server expands a shortcut when it is sent, so the composer shows what it stands for.
 function preview() {
-  const shortcut = composerMode() === "reply" && textField().value.match(/^(\/\S+)\s/)?.[1].toLowerCase();
-  const text = options().find((option) => option.dataset.fills === shortcut)?.lastElementChild.textContent;
+  const shortcut =
+    composerMode() === "reply" &&
+    textField()
+      .value.match(/^(\/\S+)\s/)?.[1]
+      .toLowerCase();
+  const text = options().find((option) => option.dataset.fills === shortcut)?.lastElementChild
+    .textContent;
   Object.assign($("quick-preview"), { textContent: text ?? "", hidden: !text });
 }
 

@@ -17,13 +17,17 @@ export function scrollToEnd() {
 async function update() {
   const list = $("messages");
   if (!list) return;
-  const items = await loadItems(`${chatUrl()}/messages`, [...list.querySelectorAll("[data-revision]")].slice(-MAX_KNOWN));
+  const items = await loadItems(
+    `${chatUrl()}/messages`,
+    [...list.querySelectorAll("[data-revision]")].slice(-MAX_KNOWN),
+  );
   if (!list.isConnected) return;
   if (items.some((item) => item.matches(".row") && $(item.id))) {
     let previous;
     for (const item of items.filter(({ id }) => id !== "earlier")) {
       const shown = $(item.id);
-      if (!shown) previous ? previous.after(item) : list.querySelector("[data-revision]").before(item);
+      if (!shown)
+        previous ? previous.after(item) : list.querySelector("[data-revision]").before(item);
       else if (shown !== item) shown.replaceWith(item);
       previous = item;
     }
@@ -51,11 +55,17 @@ async function loadEarlier(button) {
 afterRefreshOf("talk-head", () => enqueue(update));
 document.addEventListener("click", ({ target }) => {
   const button = target.closest("#earlier button");
-  if (button) enqueue(() => loadEarlier(button)).catch(({ message }) => toast(message, { error: true }));
+  if (button)
+    enqueue(() => loadEarlier(button)).catch(({ message }) => toast(message, { error: true }));
 });
-document.addEventListener("scroll", ({ target }) => {
-  if (target.id === "thread") atEnd = target.scrollHeight - target.scrollTop - target.clientHeight < NEAR_END_PX;
-}, true);
+document.addEventListener(
+  "scroll",
+  ({ target }) => {
+    if (target.id === "thread")
+      atEnd = target.scrollHeight - target.scrollTop - target.clientHeight < NEAR_END_PX;
+  },
+  true,
+);
 
 // A photo that loads late, or a growing composer, must not hide the last message.
 const resized = new ResizeObserver(() => atEnd && $("thread") && scrollToEnd());

@@ -19,13 +19,20 @@ async function shrink(file) {
   try {
     const image = await createImageBitmap(file);
     const scale = Math.min(1, MAX_SIDE / Math.max(image.width, image.height));
-    const canvas = new OffscreenCanvas(Math.ceil(image.width * scale), Math.ceil(image.height * scale));
+    const canvas = new OffscreenCanvas(
+      Math.ceil(image.width * scale),
+      Math.ceil(image.height * scale),
+    );
     const context = canvas.getContext("2d");
     context.fillStyle = "#fff";
     context.fillRect(0, 0, canvas.width, canvas.height);
     context.imageSmoothingQuality = "high";
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
-    return new File([await canvas.convertToBlob({ type: "image/jpeg", quality: 0.85 })], file.name, { type: "image/jpeg" });
+    return new File(
+      [await canvas.convertToBlob({ type: "image/jpeg", quality: 0.85 })],
+      file.name,
+      { type: "image/jpeg" },
+    );
   } catch {
     return file; // the server says what is wrong with it
   }

@@ -41,12 +41,17 @@ export function startAttention() {
   showCounts();
   document.addEventListener("htmx:after:swap", showCounts);
   status.addEventListener("region:refreshed", showCounts);
-  document.addEventListener("live:changed", ({ detail }) => detail.name === "order.paid" && chime());
+  document.addEventListener(
+    "live:changed",
+    ({ detail }) => detail.name === "order.paid" && chime(),
+  );
   // This also notices an ended session and a connection that died silently.
   setInterval(refresh, CHECK_MS, status);
   // Browsers allow sound only after a tap or a key.
   for (const type of ["click", "keydown"]) {
-    addEventListener(type, ({ isTrusted }) => { if (isTrusted) audio ??= new AudioContext(); });
+    addEventListener(type, ({ isTrusted }) => {
+      if (isTrusted) audio ??= new AudioContext();
+    });
   }
   const toggle = document.querySelector("[data-sound-switch]");
   if (!toggle) return;

@@ -8,7 +8,12 @@ export async function confirmThenRepeat({ sourceElement, request }) {
   const dialog = document.body.appendChild(document.createElement("dialog"));
   dialog.id = "confirmation";
   dialog.setAttribute("aria-labelledby", "confirmation-title");
-  await htmx.swap({ text: await response.text(), target: dialog, swap: "innerHTML", sourceElement: dialog });
+  await htmx.swap({
+    text: await response.text(),
+    target: dialog,
+    swap: "innerHTML",
+    sourceElement: dialog,
+  });
   dialog.addEventListener("close", () => dialog.remove());
   dialog.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
     if (ctx.response.status !== 204) return;
@@ -21,10 +26,16 @@ export async function confirmThenRepeat({ sourceElement, request }) {
 }
 
 // The question before a destructive action was answered the first time.
-document.addEventListener("htmx:confirm", (event) => {
-  if (event.detail.ctx.sourceElement !== repeated) return;
-  event.stopPropagation();
-  event.preventDefault();
-  event.detail.issueRequest();
-}, { capture: true });
-document.addEventListener("htmx:before:request", () => { repeated = null; });
+document.addEventListener(
+  "htmx:confirm",
+  (event) => {
+    if (event.detail.ctx.sourceElement !== repeated) return;
+    event.stopPropagation();
+    event.preventDefault();
+    event.detail.issueRequest();
+  },
+  { capture: true },
+);
+document.addEventListener("htmx:before:request", () => {
+  repeated = null;
+});

@@ -30,7 +30,8 @@ document.addEventListener("htmx:confirm", (event) => {
   const control = ctx.request.submitter ?? ctx.sourceElement;
   const ownLabel = control.matches("button") && (control.textContent.trim() || control.ariaLabel);
   dialog.querySelector("p").textContent = ctx.confirm;
-  dialog.querySelector("[value=yes]").textContent = control.dataset.confirmLabel || ownLabel || t("Continue");
+  dialog.querySelector("[value=yes]").textContent =
+    control.dataset.confirmLabel || ownLabel || t("Continue");
   dialog.returnValue = "";
   dialog.onclose = () => (dialog.returnValue === "yes" ? issueRequest() : dropRequest());
   dialog.showModal();

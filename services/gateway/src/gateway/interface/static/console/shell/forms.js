@@ -8,8 +8,8 @@ import { toast, toastOnNextPage } from "./toast.js";
 const formOf = (ctx) => ctx?.request?.form ?? null;
 
 function clearErrors(form) {
-  form.querySelectorAll(".field-error").forEach((each) => each.remove());
-  form.querySelectorAll(".form-error").forEach((each) => { each.hidden = true; });
+  for (const each of form.querySelectorAll(".field-error")) each.remove();
+  for (const each of form.querySelectorAll(".form-error")) each.hidden = true;
   for (const input of form.querySelectorAll("[aria-invalid]")) {
     input.removeAttribute("aria-invalid");
     input.removeAttribute("aria-describedby");
@@ -22,8 +22,15 @@ function showFieldError(form, { pointer, detail }) {
   const input = form.querySelector(`[name="${name}"]:not([type=hidden])`);
   const field = input?.closest("fieldset.field") ?? input?.closest(".field");
   if (!field?.checkVisibility()) return false;
-  const id = `field-error-${errorCount += 1}`;
-  field.append(Object.assign(document.createElement("p"), { id, className: "field-error", textContent: detail }));
+  errorCount += 1;
+  const id = `field-error-${errorCount}`;
+  field.append(
+    Object.assign(document.createElement("p"), {
+      id,
+      className: "field-error",
+      textContent: detail,
+    }),
+  );
   input.setAttribute("aria-invalid", "true");
   input.setAttribute("aria-describedby", id);
   return true;
@@ -43,11 +50,15 @@ function showError(form, { detail, errors = [] }) {
 
 // Edited fields hold back their region's refresh until they are saved or reset.
 const forgetEdits = (element) => {
-  for (const each of [element, ...element.querySelectorAll("[data-edited]")]) each.removeAttribute("data-edited");
+  for (const each of [element, ...element.querySelectorAll("[data-edited]")])
+    each.removeAttribute("data-edited");
 };
 document.addEventListener("input", ({ target }) => {
   if (!target.closest("[data-region]") || target.closest("[data-filters]")) return;
-  target.toggleAttribute("data-edited", target.value !== target.defaultValue || target.type === "checkbox");
+  target.toggleAttribute(
+    "data-edited",
+    target.value !== target.defaultValue || target.type === "checkbox",
+  );
 });
 document.addEventListener("reset", ({ target }) => forgetEdits(target));
 
@@ -73,9 +84,13 @@ document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
   const { headers, status } = ctx.response;
   if (headers.has("hx-redirect")) return;
   const isProblem = headers.get("content-type")?.startsWith("application/problem+json");
-  const problem = isProblem ? JSON.parse(ctx.text) : { detail: t("The server is not answering. Try again in a moment.") };
+  const problem = isProblem
+    ? JSON.parse(ctx.text)
+    : { detail: t("The server is not answering. Try again in a moment.") };
   if (problem.code === "confirmation_required") {
-    return confirmThenRepeat(ctx).catch(() => showError(formOf(ctx), { detail: t("No connection. Check it and try again.") }));
+    return confirmThenRepeat(ctx).catch(() =>
+      showError(formOf(ctx), { detail: t("No connection. Check it and try again.") }),
+    );
   }
   showError(formOf(ctx), status === 413 ? { detail: t("This is too large to send.") } : problem);
 });

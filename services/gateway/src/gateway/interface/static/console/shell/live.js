@@ -16,7 +16,9 @@ export function setOnline(online) {
     offlineTimer = clearTimeout(offlineTimer);
     banner.hidden = true;
   } else {
-    offlineTimer ??= setTimeout(() => { banner.hidden = false; }, OFFLINE_AFTER_MS);
+    offlineTimer ??= setTimeout(() => {
+      banner.hidden = false;
+    }, OFFLINE_AFTER_MS);
   }
 }
 
@@ -37,7 +39,8 @@ function listen() {
   let source, timer;
   const connect = () => {
     source = new EventSource("/console/stream");
-    for (const type of TYPES) source.addEventListener(type, ({ data }) => publish(type, JSON.parse(data)));
+    for (const type of TYPES)
+      source.addEventListener(type, ({ data }) => publish(type, JSON.parse(data)));
     source.onerror = () => {
       source.close();
       publish("offline");
@@ -64,7 +67,9 @@ async function lead(steal) {
     await navigator.locks.request("console-live", options, () => {
       leading = true;
       stop = listen();
-      return new Promise((resolve) => { release = resolve; });
+      return new Promise((resolve) => {
+        release = resolve;
+      });
     });
   } catch {
     if (!stop) return; // a newer request replaced this one

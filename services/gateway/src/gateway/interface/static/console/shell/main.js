@@ -24,7 +24,10 @@ for (const region of document.querySelectorAll("main [data-region][data-source]"
 setInterval(() => {
   for (const time of document.querySelectorAll("[data-since], [data-until]")) {
     const elapsed = Date.now() - new Date(time.dateTime);
-    const minutes = Math.max(0, Math.floor(("until" in time.dataset ? -elapsed : elapsed) / MINUTE));
+    const minutes = Math.max(
+      0,
+      Math.floor(("until" in time.dataset ? -elapsed : elapsed) / MINUTE),
+    );
     const hours = Math.floor(minutes / 60);
     if (minutes < 60) time.textContent = t("%(count)s min", { count: minutes });
     else if (hours < 24) time.textContent = t("%(count)s h", { count: hours });

@@ -64,7 +64,9 @@ function concerns(region, { name, ids }) {
 }
 
 document.addEventListener("live:changed", ({ detail }) => {
-  regions().filter((region) => concerns(region, detail)).forEach(refresh);
+  regions()
+    .filter((region) => concerns(region, detail))
+    .forEach(refresh);
 });
 
 setInterval(() => {
@@ -92,6 +94,10 @@ for (const type of ["input", "submit"]) {
     if (!form) return;
     event.preventDefault();
     clearTimeout(typingTimer);
-    typingTimer = setTimeout(applyFilters, event.target.type === "search" ? TYPING_DELAY_MS : 0, form);
+    typingTimer = setTimeout(
+      applyFilters,
+      event.target.type === "search" ? TYPING_DELAY_MS : 0,
+      form,
+    );
   });
 }

@@ -63,7 +63,8 @@ board.addEventListener("dragover", (event) => {
     const { top, height } = card.getBoundingClientRect();
     return card !== dragged && event.clientY < top + height / 2;
   });
-  if (dragged.parentElement !== list || dragged.nextElementSibling !== (below ?? null)) list.insertBefore(dragged, below);
+  if (dragged.parentElement !== list || dragged.nextElementSibling !== (below ?? null))
+    list.insertBefore(dragged, below);
 });
 
 board.addEventListener("drop", (event) => {
