@@ -31,6 +31,12 @@ from shared.kernel.money import Money
 router = console_router("/console/vouchers", Scope.PRODUCTS_READ)
 
 _MAX_FOUND: Final = 20
+_NEW_FORM_VALUES: Final = {
+    "kind": "percent",
+    "covers": "all",
+    "max_uses_per_customer": 1,
+    "active": True,
+}
 
 Search = Annotated[str, Query(max_length=100)]
 Day = Annotated[date, Field(ge=date(2000, 1, 1), le=date(2999, 1, 1))]
@@ -162,19 +168,35 @@ async def _form_page(view: View, overview: VoucherOverview | None) -> Response:
     terms = overview.voucher.terms if overview else None
     return await view.page(
         "console/discounts/voucher.html",
-        overview=overview,
-        terms=terms,
-        amounts=_amounts(terms, view.shop.currency),
-        days=days_of(terms, view.zone),
+        voucher=overview.voucher if overview else None,
+        uses=overview.uses if overview else 0,
+        form=_form_values(view, terms) if terms else _NEW_FORM_VALUES,
         choices=await _product_choices(view, sorted(terms.discount.product_ids) if terms else []),
     )
 
 
-def _amounts(terms: VoucherTerms | None, currency: str) -> dict[str, Money | None]:
-    """Return the values of the form's money fields."""
-    names = ("amount_off", "max_discount", "min_spend")
-    values = {name: getattr(terms.discount, name) if terms else None for name in names}
-    return {name: Money(value, currency) if value else None for name, value in values.items()}
+def _form_values(view: View, terms: VoucherTerms) -> dict[str, object]:
+    """Return what the fields of `VoucherForm` show for a voucher."""
+    discount = terms.discount
+    first_day, last_day = days_of(terms, view.zone)
+    kind = "amount" if discount.amount_off else "percent"
+
+    def money(amount: int | None) -> Money | None:
+        return Money(amount, view.shop.currency) if amount else None
+
+    return {
+        "kind": "shipping" if discount.free_shipping else kind,
+        "percent": str(discount.percent_off).rstrip("%") if discount.percent_off else None,
+        "amount": money(discount.amount_off),
+        "max_discount": money(discount.max_discount),
+        "min_spend": money(discount.min_spend),
+        "covers": "some" if discount.product_ids else "all",
+        "first_day": first_day,
+        "last_day": last_day,
+        "max_uses": terms.max_uses,
+        "max_uses_per_customer": terms.max_uses_per_customer,
+        "active": terms.active,
+    }
 
 
 async def _product_choices(
