@@ -16,10 +16,13 @@ RUN_ENVIRONMENT := .venv/.synced-run
 ENVIRONMENT := .venv/.synced
 BENCH_ENVIRONMENT := .venv/.synced-bench
 BIN := .venv/bin
+# Biome formats and lints JavaScript and CSS. Its makers publish it on npm, not on PyPI.
+BIOME_VERSION := 2.6.11
+BIOME := .tools/biome/.installed-$(BIOME_VERSION)
 # Two workers take whole modules, in the order that tests/conftest.py gives them.
 PYTEST := $(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder
 
-.PHONY: help setup run test test-all screenshots scenarios fault mutants bench check docs images-check lock
+.PHONY: help setup run test test-all screenshots scenarios fault mutants bench check format docs images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
@@ -50,9 +53,10 @@ mutants: $(ENVIRONMENT) ## Plant faults in scratch copies and see that the tests
 bench: $(BENCH_ENVIRONMENT) ## Measure against limits and peers; ARGS=ingest runs one scenario
 	$(BIN)/python -m bench $(ARGS)
 
-check: $(ENVIRONMENT) ## Lint, types, import directions, dependency hygiene, OpenAPI, containers, workflows
+check: $(ENVIRONMENT) $(BIOME) ## Format, lint, types, import directions, dependency hygiene, OpenAPI, containers, workflows
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
+	$(BIN)/python .ci/web_files.py check
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 	$(BIN)/deptry shared cli/src $(wildcard services/*/src)
@@ -61,6 +65,11 @@ check: $(ENVIRONMENT) ## Lint, types, import directions, dependency hygiene, Ope
 	$(BIN)/check-jsonschema --builtin-schema vendor.compose-spec docker-compose.yml
 	$(BIN)/check-jsonschema --builtin-schema vendor.github-workflows .github/workflows/*.yml
 	$(BIN)/zizmor --offline --quiet .github
+
+format: $(ENVIRONMENT) $(BIOME) ## Format Python, templates, JavaScript and CSS
+	$(BIN)/ruff check --select I --fix --quiet
+	$(BIN)/ruff format
+	$(BIN)/python .ci/web_files.py format
 
 docs: $(ENVIRONMENT) ## Build the documentation site in build/docs/site; fails on a broken link
 	$(BIN)/python .ci/build_docs.py
@@ -104,6 +113,14 @@ env -u UV_DEFAULT_INDEX -u UV_INDEX_URL -u UV_EXTRA_INDEX_URL $(UV) sync --locke
 	&& $(UV) pip install --require-hashes -r .venv/requirements.txt \
 	&& $(UV) pip install --no-deps -e .; }
 endef
+
+$(BIOME):
+	@command -v npm >/dev/null || { \
+		echo "Checking JavaScript and CSS needs Node.js with npm, and npm was not found."; \
+		echo "Install it and try again, on Debian and Ubuntu: apt install npm"; exit 1; }
+	rm -rf $(@D) && mkdir -p $(@D)
+	npm install --prefix $(@D) --ignore-scripts --no-audit --no-fund @biomejs/biome@$(BIOME_VERSION)
+	@touch $@
 
 .tools/bin/uv:
 	@test -n "$(PYTHON)" || { \
