@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from shared.version import VERSION
 from tests.support.recipe import RECIPES, recipe
 
 ROOT = Path(__file__).parents[3]
@@ -54,3 +55,9 @@ def test_the_contents_list_every_page() -> None:
     docs = ROOT / "docs"
     listed = {docs / path for path in LINK.findall((docs / "contents.md").read_text())}
     assert set(docs.rglob("*.md")) - listed == {docs / "contents.md", docs / "audit.md"}
+
+
+def test_the_changelog_the_checklist_and_the_chart_have_the_current_version() -> None:
+    assert re.findall(r"^## (.+)", (ROOT / "CHANGELOG.md").read_text(), re.MULTILINE)[0] == VERSION
+    assert f"leads to {VERSION}." in (ROOT / "docs/operations/upgrade.md").read_text()
+    assert f"\nversion: {VERSION}\n" in (ROOT / "infra/helm/ai-platform/Chart.yaml").read_text()
