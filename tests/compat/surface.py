@@ -4,16 +4,18 @@ and events.
     python -m tests.compat.surface tests/compat/releases/<commit>
 
 records the tree as a release. `test_releases.py` compares every recorded release with today's.
+Of the Python names, only those that docs/public-interface.md lists are recorded.
 """
 
-import ast
 import dataclasses
 import enum
 import importlib
 import inspect
 import json
 import pkgutil
+import re
 import sys
+from collections import defaultdict
 from pathlib import Path
 
 import typer
@@ -25,6 +27,7 @@ from shared.config.settings import PlatformSettings
 from shared.kernel.errors import DomainError
 from shared.kernel.events import DomainEvent
 
+PAGE = Path(__file__).parents[2] / "docs" / "public-interface.md"
 PACKAGES = ("shared", "llm_worker", "commerce_agent", "gateway", "messenger", "ai_platform")
 NOT_OFFERED = (
     "llm_worker.infrastructure.llm.providers.",
@@ -39,35 +42,26 @@ def modules():
                 yield importlib.import_module(found.name)
 
 
+def listed_names():
+    """Return module → the names in its rows of the public interface's tables."""
+    listed = defaultdict(list)
+    for module, cell in re.findall(r"^\| `([\w.]+)` \| (.+) \|$", PAGE.read_text(), re.MULTILINE):
+        listed[module] += re.findall(r"`([^`]+)`", cell)
+    return listed
+
+
 def python_names():
-    """Return module → public name → its parameters, or ``None`` if it is not called."""
-    return {module.__name__: dict(_names_of(module)) for module in modules()}
+    """Return module → listed name → its parameters, or ``None`` if it is not called."""
+    return {
+        module: {name: parameters(_find(module, name)) for name in names}
+        for module, names in listed_names().items()
+    }
 
 
-def _names_of(module):
-    for name, node in _defined(ast.parse(inspect.getsource(module) if _has_code(module) else "")):
-        value = getattr(module, name)
-        is_definition = isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef)
-        yield name, parameters(value) if is_definition else None
-        if isinstance(node, ast.ClassDef):
-            for member, inner in _defined(node):
-                is_method = isinstance(inner, ast.FunctionDef | ast.AsyncFunctionDef)
-                found = inspect.getattr_static(value, member) if is_method else None
-                yield f"{name}.{member}", parameters(found)
-
-
-def _has_code(module):
-    return Path(module.__file__).stat().st_size > 0
-
-
-def _defined(scope):
-    for node in scope.body:
-        targets = getattr(node, "targets", None) or [getattr(node, "target", None)]
-        names = [target.id for target in targets if isinstance(target, ast.Name)]
-        if isinstance(node, ast.ClassDef | ast.FunctionDef | ast.AsyncFunctionDef):
-            names = [node.name]
-        if not isinstance(node, ast.For):
-            yield from ((name, node) for name in names if not name.startswith("_"))
+def _find(module, name):
+    owner, _, member = name.partition(".")
+    value = getattr(importlib.import_module(module), owner)
+    return inspect.getattr_static(value, member) if member else value
 
 
 def parameters(value):
