@@ -14,7 +14,33 @@ nothing about HTTP or queues: each of those layers maps the categories in one pl
 """
 
 from datetime import timedelta
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Self
+
+
+class Detail(str):
+    """An error's English text, which keeps the message id and values that it was made from.
+
+    The id is the English template, with ``%(name)s`` for each value. A text without values is its
+    own id and is never formatted. A value that is a `Detail` is translated too.
+    """
+
+    message_id: str
+    values: dict[str, str]
+
+    def __new__(cls, message_id: str, /, **values: object) -> Self:
+        texts = {k: v if isinstance(v, Detail) else format(v) for k, v in values.items()}
+        return cls.restore(message_id % texts if texts else message_id, message_id, texts)
+
+    @classmethod
+    def restore(cls, detail: str, message_id: str, values: dict[str, str]) -> Self:
+        """Rebuild a detail from its `parts`. Earlier releases stored no id and no values."""
+        self = str.__new__(cls, detail)
+        self.message_id, self.values = message_id or detail, values
+        return self
+
+    def parts(self) -> dict[str, Any]:
+        """Return what must be stored to translate the text later."""
+        return {"detail": str(self), "message_id": self.message_id, "values": self.values}
 
 
 class DomainError(Exception):
@@ -30,7 +56,7 @@ class DomainError(Exception):
             cls.message = cls.__doc__.strip().split("\n")[0]
 
     def __init__(self, detail: str = "", /, **data: Any) -> None:
-        self.detail = detail or self.message
+        self.detail = detail if isinstance(detail, Detail) else Detail(detail or self.message)
         self.data = data
         super().__init__(self.detail)
 

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 
 class CurrencyMismatch(Invalid):
@@ -19,7 +19,13 @@ class Money:
 
     def __add__(self, other: "Money") -> "Money":
         if other.currency != self.currency:
-            raise CurrencyMismatch(f"Cannot add amounts in {self.currency} and {other.currency}")
+            raise CurrencyMismatch(
+                Detail(
+                    "Cannot add amounts in %(currency)s and %(other)s",
+                    currency=self.currency,
+                    other=other.currency,
+                )
+            )
         return Money(self.amount + other.amount, self.currency)
 
     def __mul__(self, quantity: int) -> "Money":

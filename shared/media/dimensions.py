@@ -12,6 +12,7 @@ from contextlib import suppress
 from itertools import islice
 from typing import Final, TypeAlias
 
+from shared.kernel.errors import Detail
 from shared.media.kinds import image_type
 
 MAX_SIDE: Final = 16_384
@@ -35,12 +36,15 @@ def oversize_reason(data: bytes) -> str | None:
     with suppress(struct.error, IndexError):  # the file ends inside a header
         for width, height in islice(blocks, _MAX_BLOCKS):
             if max(width, height) > MAX_SIDE or width * height > MAX_PIXELS:
-                return (
-                    f"The picture is {width} x {height} pixels. The limit is {MAX_SIDE} on a side "
-                    f"and {MAX_PIXELS // 10**6} megapixels."
+                return Detail(
+                    "The picture is %(size)s pixels. The limit is %(side)s on a side "
+                    "and %(megapixels)s megapixels.",
+                    size=f"{width} x {height}",
+                    side=MAX_SIDE,
+                    megapixels=MAX_PIXELS // 10**6,
                 )
         if next(blocks, None) is not None:
-            return "The picture has too many blocks. Save it again and retry."
+            return Detail("The picture has too many blocks. Save it again and retry.")
     return None
 
 

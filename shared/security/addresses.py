@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 from urllib.parse import urlsplit
 
-from shared.kernel.errors import Forbidden
+from shared.kernel.errors import Detail, Forbidden
 
 _MAX_URL_LENGTH = 2000
 _NAT64 = ip_network("64:ff9b::/96")
@@ -30,14 +30,23 @@ class AllowedHosts:
         """Raise `AddressRefused` for anything but https, unless the host is listed."""
         if scheme != "https" and not self.covers(host, port):
             raise AddressRefused(
-                f"{host}:{port} must be reached by https, or be listed in OUTBOUND_ALLOW_HOSTS"
+                Detail(
+                    "%(host)s:%(port)s must be reached by https,"
+                    " or be listed in OUTBOUND_ALLOW_HOSTS",
+                    host=host,
+                    port=port,
+                )
             )
 
     def check(self, host: str, port: int, addresses: Iterable[str]) -> None:
         """Raise `AddressRefused` if one of the addresses is not public and the host not listed."""
         if not self.covers(host, port) and not all(map(is_public, addresses)):
             raise AddressRefused(
-                f"{host}:{port} is not a public address, nor listed in OUTBOUND_ALLOW_HOSTS"
+                Detail(
+                    "%(host)s:%(port)s is not a public address, nor listed in OUTBOUND_ALLOW_HOSTS",
+                    host=host,
+                    port=port,
+                )
             )
 
     def refusal(self, url: str) -> str | None:

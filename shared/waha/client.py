@@ -16,6 +16,7 @@ import orjson
 
 from shared.channels.addresses import ChatAddress, is_chat, normalise, phone_of
 from shared.channels.json_fields import Unreadable, as_dict, dig, name, read_json, read_timestamp
+from shared.kernel.errors import Detail
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
 from shared.waha.identity import native_of
 from shared.waha.refusals import is_unknown_message
@@ -243,7 +244,11 @@ class WahaClient:
     async def _list(self, path: str, query: Mapping[str, Any]) -> list[dict[str, Any]]:
         response = await self._json("GET", path, query)
         if not isinstance(response, list):
-            raise WahaUnavailable(f"WAHA did not answer {path.rpartition('/')[2]} with a list")
+            raise WahaUnavailable(
+                Detail(
+                    "WAHA did not answer %(request)s with a list", request=path.rpartition("/")[2]
+                )
+            )
         return [item for item in response if isinstance(item, dict)]
 
     async def _json(
@@ -276,7 +281,7 @@ class WahaClient:
                 _raise_for_status(response.status_code)
                 return await read_at_most(response, limit)
         except (httpx2.HTTPError, TimeoutError) as error:
-            raise WahaUnavailable(f"WAHA: {type(error).__name__}") from error
+            raise WahaUnavailable(Detail("WAHA: %(cause)s", cause=type(error).__name__)) from error
 
 
 def _code(response: Any) -> str:
@@ -292,8 +297,8 @@ def _raise_for_status(status: int) -> None:
     if status in (401, 403):
         raise WahaUnauthorized(status=status)
     if status in (408, 425, 429) or (status >= 500 and status != 501):
-        raise WahaUnavailable(f"WAHA answered {status}", status=status)
-    raise WahaRefused(f"WAHA answered {status}", status=status)
+        raise WahaUnavailable(Detail("WAHA answered %(status)s", status=status), status=status)
+    raise WahaRefused(Detail("WAHA answered %(status)s", status=status), status=status)
 
 
 async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
@@ -306,7 +311,9 @@ async def read_at_most(answer: httpx2.Response, limit: int) -> bytes:
     async for chunk in answer.aiter_bytes():
         body += chunk
         if len(body) > limit:
-            raise WahaRefused(f"WAHA's response is larger than {limit} bytes", status=413)
+            raise WahaRefused(
+                Detail("WAHA's response is larger than %(limit)s bytes", limit=limit), status=413
+            )
     return bytes(body)
 
 

@@ -3,7 +3,6 @@
 ``python -m tests.support.translations`` prints the missing entries, ready for a ``.po`` file.
 """
 
-import ast
 import io
 import json
 import re
@@ -18,17 +17,12 @@ from babel.messages.pofile import read_po
 from jinja2 import Environment
 
 from commerce_agent.domain.value_objects import system_text
+from tests.support import error_texts
 
 ROOT = Path(__file__).parents[2]
 GATEWAY = ROOT / "services/gateway/src/gateway"
 INTERFACE = GATEWAY / "interface"
 CATALOGUES = sorted((INTERFACE / "locales/id").glob("*.po"))
-ERROR_SOURCES = (
-    GATEWAY,
-    ROOT / "services/commerce-agent/src",
-    ROOT / "services/llm-worker/src/llm_worker",
-    ROOT / "shared",
-)
 _OWN_LANGUAGE = {"docs.html", "pay/page.html"}
 """The API reference is English; the payment page has its texts in the customer's language."""
 _PRODUCT_NAMES = re.compile(r"AI Platform|WhatsApp|WAHA|Midtrans|Xendit|QRIS|Excel|CSV|SKU|AI|API")
@@ -54,7 +48,7 @@ def source_texts():
             found |= {("script", text): path for _, text in texts}
     ticket_texts = (*chain.from_iterable(system_text.TEXTS.values()), *system_text.DETAILS)
     found |= {(None, text): Path(system_text.__file__) for text in ticket_texts}
-    return found | _error_messages()
+    return found | error_texts.of_the_platform().ids
 
 
 def _extract(method, path, keywords, options):
@@ -63,24 +57,6 @@ def _extract(method, path, keywords, options):
         (context, text if isinstance(text, str) else text[0]): path
         for _, text, _, context in messages
     }
-
-
-def _error_messages():
-    found = {}
-    for path in (path for root in ERROR_SOURCES for path in root.rglob("*.py")):
-        source = path.read_text()
-        is_for_the_model = "agent_tools" in path.parts
-        if is_for_the_model or "    message = " not in source:
-            continue
-        for kind in (node for node in ast.parse(source).body if isinstance(node, ast.ClassDef)):
-            values = {
-                node.targets[0].id: node.value.value
-                for node in kind.body
-                if isinstance(node, ast.Assign) and isinstance(node.value, ast.Constant)
-            }
-            if {"code", "message"} <= values.keys():
-                found[f"error {values['code']}", values["message"]] = path
-    return found
 
 
 def translations():
@@ -113,19 +89,23 @@ def wrong_placeholders():
     """Return the translations that would fail or lose a value when they are filled."""
     return [
         f"{name}: {translation!r} does not have the placeholders of {text!r}"
-        for (context, text), by_file in translations().items()
+        for (_, text), by_file in translations().items()
         for name, translation in by_file.items()
-        if not _fits(context or "", text, translation)
+        if _placeholders(text) != _placeholders(translation)
     ]
 
 
-def _fits(context, text, translation):
-    if not context.startswith("error "):
-        return set(_PLACEHOLDER.findall(text)) == set(_PLACEHOLDER.findall(translation))
-    try:
-        return bool(translation.format(*range(text.count("{}"))))
-    except (IndexError, KeyError, ValueError):
-        return False
+def _placeholders(text):
+    """Return the placeholders of a text. ``%(name).0s`` leaves a value out on purpose."""
+    return set(_PLACEHOLDER.findall(text.replace(").0s", ")s")))
+
+
+def assembled_errors():
+    """Return the errors that have no message id, because their text is put together first."""
+    return [
+        f"{path.relative_to(ROOT)}:{expression.lineno}: give this text and its values to Detail()"
+        for path, expression in error_texts.of_the_platform().assembled
+    ]
 
 
 def unmarked_texts():
@@ -173,5 +153,5 @@ class _VisibleText(HTMLParser):
 
 
 if __name__ == "__main__":
-    problems = [*missing_entries(), *wrong_placeholders(), *unmarked_texts()]
+    problems = [*missing_entries(), *wrong_placeholders(), *assembled_errors(), *unmarked_texts()]
     sys.exit("\n".join(problems) or None)

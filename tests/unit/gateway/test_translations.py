@@ -1,13 +1,12 @@
 """Everything that a page can show exists in Indonesian."""
 
+from pathlib import Path
+
 import pytest
 
-from commerce_agent.domain.value_objects.language import Language
-from commerce_agent.domain.value_objects.text import BadText
-from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.negotiation import preferred_language
-from gateway.interface.i18n.translations import use_language
 from tests.support import translations
+from tests.support.error_texts import ErrorTexts
 
 
 def test_every_text_is_translated():
@@ -22,6 +21,32 @@ def test_no_text_has_two_different_translations():
 
 def test_translations_keep_their_placeholders():
     assert translations.wrong_placeholders() == []
+
+
+def test_every_error_has_a_message_id():
+    assert translations.assembled_errors() == []
+
+
+@pytest.mark.parametrize(
+    ("statements", "ids", "assembled"),
+    [
+        ('raise Bad("a" if x else "b")', {"a", "b"}, 0),
+        ('text = "a"; raise Bad(text)', {"a"}, 0),
+        ('return Detail("a %(x)s", x=f"{x:,}")', {"a %(x)s"}, 0),
+        ('raise ValueError(f"a {x}")', set(), 0),
+        ('raise Bad(f"a {x}")', set(), 1),
+        ('raise Bad("a %s" % x)', set(), 1),
+        ('raise Bad("a {}".format(x))', set(), 1),
+        ('raise Bad(Detail(f"a {x}"))', set(), 1),
+        ('text = f"a {x}"; raise Bad(text)', set(), 1),
+        ('kind = Bad; raise kind(f"a {x}")', set(), 1),
+        ('raise type(x)(f"a {x}")', set(), 1),
+    ],
+)
+def test_error_texts_are_found_in_the_source(statements, ids, assembled):
+    source = f"class Bad(DomainError): ...\ndef check(x): {statements}"
+    found = ErrorTexts({Path("rules.py"): source})
+    assert ({text for _, text in found.ids}, len(found.assembled)) == (ids, assembled)
 
 
 def test_templates_mark_all_their_words():
@@ -40,10 +65,3 @@ def test_templates_mark_all_their_words():
 )
 def test_the_browsers_best_supported_language_is_chosen(header, language):
     assert preferred_language(header) == language
-
-
-def test_an_error_without_a_translation_of_its_cause_still_names_it():
-    with use_language(Language.INDONESIAN):
-        assert error_message(BadText()) == "Teks tidak valid."
-        assert error_message(BadText("a new cause")) == "Teks tidak valid. (a new cause)"
-    assert error_message(BadText("a new cause")) == "A new cause."

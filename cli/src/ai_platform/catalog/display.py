@@ -90,6 +90,8 @@ def report_as_json(report: ImportReport) -> dict[str, Any]:
     """The report with the fields that the REST API returns."""
     fields = asdict(report) | {"rows": report.rows}
     del fields["expected"], fields["sample"]
+    for fault in fields["faults"]:
+        del fault["message_id"], fault["values"]
     return fields
 
 

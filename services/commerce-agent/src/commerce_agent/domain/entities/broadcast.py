@@ -11,7 +11,7 @@ from commerce_agent.domain.services.broadcasts.texts import validate_text
 from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.ids import BroadcastId, ProductId, WhatsAppTemplateId
 from commerce_agent.domain.value_objects.text import line, paragraph
-from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId, new_id
 
@@ -219,7 +219,10 @@ class Broadcast(Aggregate):
 
     def _require(self, is_allowed: bool) -> None:
         if not is_allowed:
-            detail = f"this is not possible while the broadcast's status is {self.status}"
+            detail = Detail(
+                "this is not possible while the broadcast's status is %(status)s",
+                status=self.status,
+            )
             raise BroadcastStatusConflict(detail, status=self.status.value)
 
     def _move(

@@ -18,7 +18,7 @@ from commerce_agent.domain.value_objects.phone import Phone
 from commerce_agent.domain.value_objects.text import line
 from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.channels.capabilities import ChannelKind as ChannelKind
-from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId
 
@@ -218,7 +218,9 @@ class Channel(Aggregate):
         ids = {"phone_number_id": self.session, "business_account_id": self.business_account_id}
         for name, value in ids.items():
             if not _META_ID.fullmatch(value or ""):
-                raise BadChannel(f"{name} must be the digits that Meta shows", field=name)
+                raise BadChannel(
+                    Detail("%(name)s must be the digits that Meta shows", name=name), field=name
+                )
         if self.api_key_ciphertext is None or self.verify_token_ciphertext is None:
             raise BadChannel("a whatsapp_cloud channel needs an access_token and a verify_token")
 

@@ -74,6 +74,7 @@ from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.recap import Recap
 from commerce_agent.domain.value_objects.refunds import Refunds
 from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel.errors import Detail
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import CurrencyMismatch, Money
@@ -305,12 +306,14 @@ class Order(Aggregate):
         _validate_quantity(quantity, most, others=self.units_of(variant_id))
         added = new_line(product, variant_id, quantity, options=options, note=note)
         if added.unit_price.currency != self.currency:
-            raise CurrencyMismatch(f"this order's currency is {self.currency}")
+            raise CurrencyMismatch(
+                Detail("this order's currency is %(currency)s", currency=self.currency)
+            )
         existing = next((each for each in self.lines if each.id == added.id), None)
         if existing is not None:
             return self.set_quantity(existing.id, existing.quantity + quantity, most=most, at=at)
         if len(self.lines) >= MAX_LINES:
-            raise BadOrder(f"an order has at most {MAX_LINES} lines")
+            raise BadOrder(Detail("an order has at most %(limit)s lines", limit=MAX_LINES))
         self._set_lines((*self.lines, added))
         self._record_units(variant_id, at)
         return added
@@ -378,7 +381,9 @@ class Order(Aggregate):
         """
         self._require_open()
         if any(each.currency != self.currency for each in asked.values()):
-            raise CurrencyMismatch(f"this order's currency is {self.currency}")
+            raise CurrencyMismatch(
+                Detail("this order's currency is %(currency)s", currency=self.currency)
+            )
         current = tuple(
             with_price(each, asked[each.variant_id], (options or {}).get(each.id, each.options))
             if each.variant_id in asked
@@ -489,7 +494,9 @@ class Order(Aggregate):
         """
         if not self.holds_stock:
             raise IllegalOrderTransition(
-                f"an order that is {self.status.value} has no reserved stock"
+                Detail(
+                    "an order that is %(status)s has no reserved stock", status=self.status.value
+                )
             )
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
@@ -631,7 +638,9 @@ class Order(Aggregate):
             IllegalOrderTransition: the order is not paid, or was prepaid and has left the shop.
         """
         if not self.can_reopen:
-            raise IllegalOrderTransition(f"an order that is {self.status.value} cannot be reopened")
+            raise IllegalOrderTransition(
+                Detail("an order that is %(status)s cannot be reopened", status=self.status.value)
+            )
         if not self.is_paid_at_hand_over:
             self.fulfilment_status = FulfilmentStatus.UNFULFILLED
         expires = self.fulfilment_status is FulfilmentStatus.UNFULFILLED
@@ -662,7 +671,11 @@ class Order(Aggregate):
             self.status = OrderStatus(target.value)
         elif not self.fulfilment_status.can_transition_to(target):
             raise IllegalOrderTransition(
-                f"an order that is {self.fulfilment_status.value} cannot become {target.value}",
+                Detail(
+                    "an order that is %(status)s cannot become %(target)s",
+                    status=self.fulfilment_status.value,
+                    target=target.value,
+                ),
                 status=self.fulfilment_status.value,
                 target=target.value,
             )
@@ -684,7 +697,11 @@ class Order(Aggregate):
     def _require_transition(self, target: OrderStatus) -> None:
         if not self.status.can_transition_to(target):
             raise IllegalOrderTransition(
-                f"an order that is {self.status.value} cannot become {target.value}",
+                Detail(
+                    "an order that is %(status)s cannot become %(target)s",
+                    status=self.status.value,
+                    target=target.value,
+                ),
                 status=self.status.value,
                 target=target.value,
             )

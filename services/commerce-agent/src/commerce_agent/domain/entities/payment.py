@@ -19,7 +19,7 @@ from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, P
 from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from commerce_agent.domain.value_objects.payment_method import ManualMethod, PaymentMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
@@ -463,7 +463,11 @@ class Payment(Aggregate):
     def _transition_to(self, target: PaymentStatus, at: datetime) -> None:
         if not self.status.can_become(target):
             raise IllegalPaymentTransition(
-                f"a payment that is {self.status.value} cannot become {target.value}",
+                Detail(
+                    "a payment that is %(status)s cannot become %(target)s",
+                    status=self.status.value,
+                    target=target.value,
+                ),
                 status=self.status.value,
                 target=target.value,
             )

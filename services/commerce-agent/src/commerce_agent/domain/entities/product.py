@@ -19,7 +19,7 @@ from commerce_agent.domain.value_objects.currency import currency as read_curren
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import OptionGroup, validate_option_groups
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
-from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import CurrencyMismatch, Money
@@ -43,7 +43,9 @@ class SkuTaken(Conflict):
     message = "Another variant of this shop has this SKU."
 
     def __init__(self, skus: Sequence[str]) -> None:
-        super().__init__(f"already in use: {', '.join(skus[:5])}", skus=list(skus))
+        super().__init__(
+            Detail("already in use: %(skus)s", skus=", ".join(skus[:5])), skus=list(skus)
+        )
 
 
 class StockBelowReserved(Conflict):
@@ -320,7 +322,7 @@ class Product(Aggregate):
 
     def _append_variant(self, draft: VariantDraft, *, currency: str) -> Variant:
         if len(self.variants) >= MAX_VARIANTS:
-            raise BadProduct(f"a product has at most {MAX_VARIANTS} variants")
+            raise BadProduct(Detail("a product has at most %(limit)s variants", limit=MAX_VARIANTS))
         sku = _sku(draft.sku)
         if any(variant.sku == sku for variant in self.variants):
             raise SkuTaken([sku])
@@ -371,7 +373,13 @@ def _variant_name(text: str) -> str:
 
 def _price(price: Money, currency: str) -> Money:
     if read_currency(price.currency) != currency:
-        raise CurrencyMismatch(f"this shop's currency is {currency}, not {price.currency}")
+        raise CurrencyMismatch(
+            Detail(
+                "this shop's currency is %(currency)s, not %(other)s",
+                currency=currency,
+                other=price.currency,
+            )
+        )
     if not 0 <= price.amount <= MAX_PRICE:
         raise BadProduct("a price must not be negative or have more than 12 digits")
     return price

@@ -27,7 +27,7 @@ from commerce_agent.domain.value_objects.ids import (
 from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
-from shared.kernel.errors import Conflict, NotFound
+from shared.kernel.errors import Conflict, Detail, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id
 
@@ -219,7 +219,11 @@ class Ticket(Aggregate):
             return
         if not self.status.can_become(target):
             raise IllegalTicketTransition(
-                f"a ticket that is {self.status} cannot become {target}",
+                Detail(
+                    "a ticket that is %(status)s cannot become %(target)s",
+                    status=self.status,
+                    target=target,
+                ),
                 status=self.status.value,
             )
         before, self.status = self.status, target
@@ -389,7 +393,10 @@ class _EventFields(TypedDict):
 
 def _check_count(entries: tuple[Any, ...], max_count: int, field: str) -> None:
     if len(entries) > max_count:
-        raise BadText(f"{field} must have at most {max_count} entries", field=field)
+        raise BadText(
+            Detail("%(field)s must have at most %(limit)s entries", field=field, limit=max_count),
+            field=field,
+        )
 
 
 def _to_json(value: Any) -> Any:

@@ -21,7 +21,7 @@ from commerce_agent.domain.value_objects.template_content import (
     TemplateContent,
 )
 from commerce_agent.domain.value_objects.text import tidy_line
-from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId, new_id
 
@@ -255,7 +255,9 @@ class WhatsAppTemplate(Aggregate):
         if not self.is_sendable:
             raise TemplateNotSendable
         if missing := [name for name in self.variables if name not in values]:
-            raise TemplateVariablesMissing(f"no value for: {', '.join(missing)}", names=missing)
+            raise TemplateVariablesMissing(
+                Detail("no value for: %(names)s", names=", ".join(missing)), names=missing
+            )
         content = self.content
         texts = {slot: _parameter(values[self.variable_of(slot)]) for slot in content.slots}
         if len(content.render_body(texts.__getitem__)) > MAX_BODY_LENGTH:

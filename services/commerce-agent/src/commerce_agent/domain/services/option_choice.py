@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.domain.value_objects.options import ChosenOption, OptionGroup
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 
 class UnknownOption(Invalid):
@@ -64,11 +64,15 @@ def choose_options(
     chosen = tuple(each for each in _offered(groups) if each in wanted)
     for group in groups:
         if not group.multiple and sum(each.group == group.name for each in chosen) > 1:
-            raise TooManyOptions(f"choose only one for {group.name}", choices=_listed([group]))
+            raise TooManyOptions(
+                Detail("choose only one for %(name)s", name=group.name), choices=_listed([group])
+            )
     answered = {each.group for each in chosen}
     if missing := [each for each in groups if each.required and each.name not in answered]:
         names = ", ".join(each.name for each in missing)
-        raise OptionRequired(f"a choice is required for: {names}", choices=_listed(missing))
+        raise OptionRequired(
+            Detail("a choice is required for: %(names)s", names=names), choices=_listed(missing)
+        )
     return chosen
 
 
@@ -80,8 +84,12 @@ def find_option(groups: Sequence[OptionGroup], request: OptionRequest) -> Chosen
         words = _words(request.choice)
         found = [each for each in offered if _is_described(each, words)]
     if len(found) != 1:
-        problem = "could mean several options" if found else "is not an option of this product"
-        raise UnknownOption(f'"{request.choice[:60]}" {problem}', choices=_listed(groups))
+        problem = (
+            '"%(choice)s" could mean several options'
+            if found
+            else '"%(choice)s" is not an option of this product'
+        )
+        raise UnknownOption(Detail(problem, choice=request.choice[:60]), choices=_listed(groups))
     return found[0]
 
 

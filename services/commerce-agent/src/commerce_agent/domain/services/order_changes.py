@@ -13,6 +13,7 @@ from commerce_agent.domain.services.pricing import discounts
 from commerce_agent.domain.value_objects.adjustments import Adjustments
 from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from shared.kernel.errors import Detail
 
 
 def is_changeable(order: Order) -> bool:
@@ -78,11 +79,13 @@ def _carried_adjustments(order: Order) -> Adjustments:
 
 def _obstacle(order: Order) -> tuple[str, str] | None:
     if order.status.is_paid:
-        return "paid", "The order is paid and cannot be changed."
+        return "paid", Detail("The order is paid and cannot be changed.")
     if order.proof_at is not None:
-        return "proof", "The order cannot be changed while its payment proof is being checked."
+        return "proof", Detail(
+            "The order cannot be changed while its payment proof is being checked."
+        )
     if order.status is not OrderStatus.CONFIRMED or order.called_off is not None:
-        return "not_awaiting_payment", "Only an order that awaits payment can be changed."
+        return "not_awaiting_payment", Detail("Only an order that awaits payment can be changed.")
     if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
-        return "prepared", "The shop has started on this order, so it cannot be changed."
+        return "prepared", Detail("The shop has started on this order, so it cannot be changed.")
     return None

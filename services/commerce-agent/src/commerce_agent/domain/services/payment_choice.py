@@ -8,7 +8,7 @@ from commerce_agent.domain.services.shipping.area import Coverage
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
-from shared.kernel.errors import Conflict
+from shared.kernel.errors import Conflict, Detail
 from shared.kernel.money import Money
 
 
@@ -69,7 +69,11 @@ class PaymentChoices:
     def refusal(self, method: PaymentMethod) -> PaymentMethodUnavailable:
         obstacle = str(self.obstacle(method))
         return PaymentMethodUnavailable(
-            f"This order cannot be paid by {method}: {obstacle.replace('_', ' ')}.",
+            Detail(
+                "This order cannot be paid by %(method)s: %(obstacle)s.",
+                method=method,
+                obstacle=obstacle.replace("_", " "),
+            ),
             reason=obstacle,
             choices=[each.value for each in self.available],
         )

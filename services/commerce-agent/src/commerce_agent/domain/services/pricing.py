@@ -12,7 +12,7 @@ from commerce_agent.domain.entities.order_line import OrderLine
 from commerce_agent.domain.value_objects.adjustments import Adjustments
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.tax import TaxRule
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 
 MAX_TIERS = 20
@@ -91,7 +91,7 @@ class ShippingRule:
         if self.free_from is not None and self.free_from < 0:
             raise BadShippingRule("free_from must not be negative")
         if len(self.tiers) > MAX_TIERS:
-            raise BadShippingRule(f"at most {MAX_TIERS} tiers")
+            raise BadShippingRule(Detail("at most %(limit)s tiers", limit=MAX_TIERS))
         distances = [tier.kilometres for tier in self.tiers]
         if any(not 0 < distance <= 20_000 for distance in distances) or distances != sorted(
             set(distances)

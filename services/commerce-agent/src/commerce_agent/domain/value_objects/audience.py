@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.domain.value_objects.ids import LabelId, ProductId
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 _MAX_IDS: Final = 50
 _MAX_NUMBERS: Final = {
@@ -42,10 +42,18 @@ class Audience:
     def __post_init__(self) -> None:
         for name in ("label_ids", "product_ids"):
             if len(getattr(self, name)) > _MAX_IDS:
-                raise BadAudience(f"{name} may have at most {_MAX_IDS} entries", field=name)
+                raise BadAudience(
+                    Detail(
+                        "%(name)s may have at most %(limit)s entries", name=name, limit=_MAX_IDS
+                    ),
+                    field=name,
+                )
         for name, maximum in _MAX_NUMBERS.items():
             if not 0 <= (getattr(self, name) or 0) <= maximum:
-                raise BadAudience(f"{name} must be between 0 and {maximum}", field=name)
+                raise BadAudience(
+                    Detail("%(name)s must be between 0 and %(limit)s", name=name, limit=maximum),
+                    field=name,
+                )
         if self.max_orders is not None and (self.min_orders or 0) > self.max_orders:
             raise BadAudience("min_orders is greater than max_orders", field="max_orders")
         within = self.wrote_within_days

@@ -6,7 +6,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from itertools import count, pairwise
 from zoneinfo import ZoneInfo
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 _MAX_SHIFTS = 6
 _MAX_HOLIDAYS = 400
@@ -54,14 +54,18 @@ class BusinessHours:
 
     def __post_init__(self) -> None:
         if len(self.holidays) > _MAX_HOLIDAYS:
-            raise BadBusinessHours(f"at most {_MAX_HOLIDAYS} holidays are allowed")
+            raise BadBusinessHours(
+                Detail("at most %(limit)s holidays are allowed", limit=_MAX_HOLIDAYS)
+            )
         if not self.week:
             return
         if len(self.week) != 7 or not any(self.week):
             raise BadBusinessHours("a week must have seven days and at least one shift")
         for shifts in self.week:
             if len(shifts) > _MAX_SHIFTS:
-                raise BadBusinessHours(f"a day has at most {_MAX_SHIFTS} shifts")
+                raise BadBusinessHours(
+                    Detail("a day has at most %(limit)s shifts", limit=_MAX_SHIFTS)
+                )
             if any(later.opens < earlier.closes for earlier, later in pairwise(shifts)):
                 raise BadBusinessHours("the shifts of a day must be in order and must not overlap")
 

@@ -4,7 +4,7 @@ from functools import lru_cache
 
 from babel.numbers import get_currency_precision, is_currency
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 
 class UnknownCurrency(Invalid):
@@ -20,7 +20,9 @@ _NO_MINOR_UNIT = frozenset({"IDR"})
 def currency(code: str) -> str:
     """Validate and upper-case a currency code such as ``IDR``. Raises `UnknownCurrency`."""
     if len(code) != 3 or not code.isascii() or not is_currency(code.upper()):
-        raise UnknownCurrency(f"{code[:10]!r} is not an ISO 4217 currency code")
+        raise UnknownCurrency(
+            Detail("%(code)s is not an ISO 4217 currency code", code=repr(code[:10]))
+        )
     return code.upper()
 
 

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 EVENTS: Final = frozenset(
     f"{subject}.{event}"
@@ -48,5 +48,9 @@ def parse_event_filter(names: list[str]) -> list[str]:
     known = EVENTS | {f"{subject}.*" for subject in SUBJECTS} | {"*"}
     unknown = [name for name in names if name not in known]
     if unknown or not names:
-        raise UnknownEvent(f"no event is called {unknown[0]!r}" if unknown else "name an event")
+        raise UnknownEvent(
+            Detail("no event is called %(name)s", name=repr(unknown[0]))
+            if unknown
+            else "name an event"
+        )
     return sorted(set(names))

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from itertools import groupby
 
 from commerce_agent.domain.value_objects.text import line
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import CurrencyMismatch, Money
 
 MAX_GROUPS = 10
@@ -62,7 +62,9 @@ def validate_option_groups(groups: Sequence[OptionGroup], currency: str) -> tupl
     Raises `BadOptionGroup`, `OptionNameRepeated`, `BadText`, `CurrencyMismatch`.
     """
     if len(groups) > MAX_GROUPS:
-        raise BadOptionGroup(f"a product has at most {MAX_GROUPS} option groups")
+        raise BadOptionGroup(
+            Detail("a product has at most %(limit)s option groups", limit=MAX_GROUPS)
+        )
     cleaned = tuple(_group(each, currency) for each in groups)
     _require_unique(each.name for each in cleaned)
     return cleaned
@@ -79,9 +81,13 @@ def options_text(options: Iterable[ChosenOption]) -> str:
 def _group(group: OptionGroup, currency: str) -> OptionGroup:
     name = line(group.name, field="option group", longest=MAX_OPTION_NAME)
     if not 1 <= len(group.choices) <= MAX_CHOICES:
-        raise BadOptionGroup(f"{name} must have 1 to {MAX_CHOICES} choices")
+        raise BadOptionGroup(
+            Detail("%(name)s must have 1 to %(limit)s choices", name=name, limit=MAX_CHOICES)
+        )
     if group.required and not group.available:
-        raise BadOptionGroup(f"{name} is required, so one of its choices must be available")
+        raise BadOptionGroup(
+            Detail("%(name)s is required, so one of its choices must be available", name=name)
+        )
     choices = tuple(_choice(each, currency) for each in group.choices)
     _require_unique(each.name for each in choices)
     return replace(group, name=name, choices=choices)
@@ -89,7 +95,7 @@ def _group(group: OptionGroup, currency: str) -> OptionGroup:
 
 def _choice(choice: OptionChoice, currency: str) -> OptionChoice:
     if choice.surcharge.currency != currency:
-        raise CurrencyMismatch(f"this shop's currency is {currency}")
+        raise CurrencyMismatch(Detail("this shop's currency is %(currency)s", currency=currency))
     if not 0 <= choice.surcharge.amount <= MAX_SURCHARGE:
         raise BadOptionGroup("a surcharge must be between 0 and one billion")
     return replace(choice, name=line(choice.name, field="choice", longest=MAX_OPTION_NAME))
@@ -99,5 +105,5 @@ def _require_unique(names: Iterable[str]) -> None:
     seen: set[str] = set()
     for name in names:
         if name.casefold() in seen:
-            raise OptionNameRepeated(f"{name} appears twice", name=name)
+            raise OptionNameRepeated(Detail("%(name)s appears twice", name=name), name=name)
         seen.add(name.casefold())

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from enum import StrEnum
 from typing import Final
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 MAX_DAYS: Final = 1830
 DEFAULT_DAYS: Final = 30
@@ -41,7 +41,13 @@ class Period:
         """Validate a user's choice; the default is the last 30 days. Raises `BadPeriod`."""
         last = last or today
         if last.year not in _YEARS or (first and first.year not in _YEARS):
-            raise BadPeriod(f"dates must be in the years {_YEARS[0]} to {_YEARS[-1]}")
+            raise BadPeriod(
+                Detail(
+                    "dates must be in the years %(first)s to %(last)s",
+                    first=_YEARS[0],
+                    last=_YEARS[-1],
+                )
+            )
         period = cls(first or last - timedelta(days=DEFAULT_DAYS - 1), last)
         if not 1 <= period.days <= MAX_DAYS:
             raise BadPeriod

@@ -4,7 +4,7 @@ import re
 import unicodedata
 from collections.abc import Iterable
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 
 class BadText(Invalid):
@@ -30,7 +30,7 @@ def line(value: str, *, field: str, longest: int = NAME_LENGTH) -> str:
     """
     cleaned = _validate(value, field, longest, breaks=False)
     if not cleaned:
-        raise BadText(f"{field} must not be empty", field=field)
+        raise BadText(Detail("%(field)s must not be empty", field=field), field=field)
     return cleaned
 
 
@@ -48,7 +48,10 @@ def lines(values: Iterable[str], *, field: str, most: int, longest: int) -> tupl
     """Validate a list of at most ``most`` non-empty lines. Raises `BadText`."""
     cleaned = tuple(line(value, field=field, longest=longest) for value in values)
     if len(cleaned) > most:
-        raise BadText(f"{field} must have at most {most} entries", field=field)
+        raise BadText(
+            Detail("%(field)s must have at most %(limit)s entries", field=field, limit=most),
+            field=field,
+        )
     return cleaned
 
 
@@ -64,10 +67,15 @@ def _validate(value: str, field: str, max_length: int, *, breaks: bool) -> str:
     unified = value.replace("\r\n", "\n") if breaks else value
     # Most texts are printable as a whole, which avoids checking each character.
     if not unified.isprintable() and any(_is_hidden(c, breaks=breaks) for c in unified):
-        raise BadText(f"{field} contains invisible control characters", field=field)
+        raise BadText(
+            Detail("%(field)s contains invisible control characters", field=field), field=field
+        )
     cleaned = _SPACES.sub(" ", unicodedata.normalize("NFC", unified)).strip()
     if len(cleaned) > max_length:
-        raise BadText(f"{field} is longer than {max_length} characters", field=field)
+        raise BadText(
+            Detail("%(field)s is longer than %(limit)s characters", field=field, limit=max_length),
+            field=field,
+        )
     return cleaned
 
 

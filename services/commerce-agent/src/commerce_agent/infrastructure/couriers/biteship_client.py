@@ -26,6 +26,7 @@ from commerce_agent.domain.services.shipping.couriers import (
 )
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
+from shared.kernel.errors import Detail
 
 M = TypeVar("M", bound=BaseModel)
 
@@ -149,7 +150,7 @@ class BiteshipClient:
             raise CourierKeyRefused
         # An empty balance has no code, so the message is the only explanation.
         reason = tidy_line(str(body.get("error")))
-        raise CouriersUnavailable(f"Biteship says: {reason}", reason=reason)
+        raise CouriersUnavailable(Detail("Biteship says: %(reason)s", reason=reason), reason=reason)
 
 
 def _readable(model: type[M], items: object) -> Iterator[M]:

@@ -9,6 +9,7 @@ from itertools import islice
 from typing import Final
 
 from commerce_agent.application.services.imports.table import Record, Table
+from shared.kernel.errors import Detail
 
 FORMULA_SIGNS: Final = ("=", "+", "-", "@", "\t", "\r")
 """Text that starts with one of these would be run by the program that opens the file."""
@@ -16,7 +17,9 @@ _SEPARATORS: Final = ",;\t|"
 _SAMPLE_ROWS: Final = 60
 _MAX_FIELD_LENGTH: Final = 1 << 30
 """The module's default of 128 KB is less than descriptions with embedded images need."""
-_OPEN_QUOTE: Final = 'a quote (") opens in this row and is not closed: remove it or close it'
+_OPEN_QUOTE: Final = Detail(
+    'a quote (") opens in this row and is not closed: remove it or close it'
+)
 
 
 def read_csv(text: str) -> Table:

@@ -7,6 +7,7 @@ from typing import Final
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.options import BadImportOption
 from commerce_agent.application.services.imports.report import Warnings
+from shared.kernel.errors import Detail
 
 _BYTE_ORDER_MARKS: Final = {
     codecs.BOM_UTF32_LE: "utf-32",  # before UTF-16, whose mark it starts with
@@ -34,12 +35,16 @@ def decode(data: bytes, encoding: str | None, warnings: Warnings) -> str:
             text = data.decode(encoding)
             text.encode()  # codecs such as unicode_escape can produce lone surrogates
         except (LookupError, ValueError) as error:
-            raise BadImportOption(f"the file is not in the encoding {encoding[:40]!r}") from error
+            raise BadImportOption(
+                Detail("the file is not in the encoding %(encoding)s", encoding=repr(encoding[:40]))
+            ) from error
     elif wide := _wide_encoding(data):
         try:
             text = data.decode(wide)
         except UnicodeDecodeError as error:
-            raise UnreadableFile(f"the file starts as {wide.upper()} but is damaged") from error
+            raise UnreadableFile(
+                Detail("the file starts as %(encoding)s but is damaged", encoding=wide.upper())
+            ) from error
     elif b"\0" in data and _CONTROL.search(data):
         raise UnreadableFile
     else:  # fixed-width exports pad their texts with NUL

@@ -27,7 +27,7 @@ from commerce_agent.application.services.imports.report import (
     RowError,
 )
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 INPUT: Final = "input"
 TIMEOUT_SECONDS: Final = 300
@@ -75,7 +75,7 @@ def write_report(folder: Path, report: FileReport) -> None:
 
 
 def write_error(folder: Path, error: Invalid) -> None:
-    result = {"error": error.code, "detail": error.detail, "data": error.data}
+    result = {"error": error.code, "detail": error.detail.parts(), "data": error.data}
     (folder / _RESULT).write_bytes(orjson.dumps(result))
 
 
@@ -83,7 +83,7 @@ def read_report(folder: Path) -> FileReport:
     """Read the parser's report, or raise the error that the parser recorded."""
     result = orjson.loads((folder / _RESULT).read_bytes())
     if "error" in result:
-        raise _ERRORS[result["error"]](result["detail"], **result["data"])
+        raise _ERRORS[result["error"]](Detail.restore(**result["detail"]), **result["data"])
     lists = {
         "columns_read": ColumnRead,
         "columns_not_read": NotRead,

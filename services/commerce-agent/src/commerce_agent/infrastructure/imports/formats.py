@@ -10,6 +10,7 @@ from commerce_agent.infrastructure.imports.csv_reader import read_csv
 from commerce_agent.infrastructure.imports.encoding import decode
 from commerce_agent.infrastructure.imports.vcard_reader import read_vcards
 from commerce_agent.infrastructure.imports.workbook_reader import read_workbook
+from shared.kernel.errors import Detail
 
 _WORKBOOKS: Final = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
 _UNSUPPORTED: Final = {
@@ -28,7 +29,9 @@ def read_tables(data: bytes, warnings: Warnings, *, encoding: str | None = None)
     start = data[:200].removeprefix(b"\xef\xbb\xbf").lstrip()
     for pattern, kind in _UNSUPPORTED.items():
         if re.match(pattern, start, re.DOTALL):
-            raise UnreadableFile(f"this file is {kind}: save the list as .xlsx or CSV")
+            raise UnreadableFile(
+                Detail("this file is %(kind)s: save the list as .xlsx or CSV", kind=kind)
+            )
     text = decode(data, encoding, warnings)
     is_vcard = re.match(r"\s*BEGIN:VCARD", text, re.IGNORECASE)
     return [read_vcards(text) if is_vcard else read_csv(text)]

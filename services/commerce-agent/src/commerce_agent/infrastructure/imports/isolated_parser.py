@@ -16,6 +16,7 @@ import structlog
 from commerce_agent.application.ports.imports.sheets import ParsedSheet, SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.options import ParseRequest
 from commerce_agent.infrastructure.imports import exchange
+from shared.kernel.errors import Detail
 
 MAX_PARSERS: Final = 2
 """Subprocesses at a time; further files wait."""
@@ -55,7 +56,10 @@ class IsolatedParser:
             status = await asyncio.wait_for(process.wait(), self._timeout)
         except TimeoutError as error:
             raise UnreadableFile(
-                f"reading this file takes more than {self._timeout:g} seconds: split it"
+                Detail(
+                    "reading this file takes more than %(limit)s seconds: split it",
+                    limit=f"{self._timeout:g}",
+                )
             ) from error
         finally:
             if process.returncode is None:

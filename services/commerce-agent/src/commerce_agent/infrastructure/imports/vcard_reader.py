@@ -7,7 +7,9 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from commerce_agent.application.services.imports.table import MAX_COLUMNS, Record, Table
+from shared.kernel.errors import Detail
 
+_NOT_CLOSED: Final = Detail("this card has no END:VCARD; the file may be cut off")
 _PROPERTY: Final = re.compile(r'(?:[\w-]+\.)?([\w-]+)((?:;(?:"[^"]*"|[^:;"])*)*):(.*)', re.DOTALL)
 _COLUMNS: Final = ("Name", "Phone", "Address", "Note")
 _READ: Final = frozenset({"FN", "N", "TEL", "ADR", "NOTE", "VERSION", "PRODID"})
@@ -38,7 +40,7 @@ def read_vcards(text: str) -> Table:
     records = [Record(0, [*_COLUMNS, *(f"vCard {name}" for name in others)])]
     for card in cards:
         present = [name in card.properties or None for name in others]
-        problem = "" if card.is_closed else "this card has no END:VCARD; the file may be cut off"
+        problem = "" if card.is_closed else _NOT_CLOSED
         records.append(Record(card.line, [*_cells(card), *present], problem))
     return Table(lambda: iter(records), layout="vcard", marks_errors=True)
 

@@ -35,6 +35,7 @@ from commerce_agent.infrastructure.imports.xlsx_archive import (
     check_limits,
     read_cell_details,
 )
+from shared.kernel.errors import Detail
 
 MAX_SHEETS: Final = 255
 MAX_AREA: Final = 5_000_000
@@ -62,7 +63,9 @@ def read_workbook(data: bytes) -> list[Table]:
         book = CalamineWorkbook.from_filelike(io.BytesIO(data))
     sheets = [each for each in book.sheets_metadata if each.typ == SheetTypeEnum.WorkSheet]
     if len(sheets) > MAX_SHEETS:
-        raise UnreadableFile(f"this workbook has more than {MAX_SHEETS} sheets")
+        raise UnreadableFile(
+            Detail("this workbook has more than %(limit)s sheets", limit=MAX_SHEETS)
+        )
     xlsx = archive if archive and "xl/workbook.xml" in archive.namelist() else None
 
     @lru_cache(maxsize=1)
@@ -92,15 +95,24 @@ def _translated_errors() -> Iterator[None]:
         yield
     except _DAMAGED as error:
         if "Cell limit exceeded" in str(error):  # calamine's own, far above ours
-            raise UnreadableFile(f"a sheet is too large; {_AREA_ADVICE}") from error
+            raise UnreadableFile(
+                Detail("a sheet is too large; %(advice)s", advice=_AREA_ADVICE)
+            ) from error
         raise UnreadableFile("this workbook is damaged or protected by a password") from error
 
 
 def _check_area(sheet: CalamineSheet) -> None:
     rows, columns = (index + 1 for index in sheet.end or (0, 0))
     if columns > MAX_COLUMNS or rows * columns > MAX_AREA:
-        reach = f"the sheet {sheet.name[:40]!r} reaches to row {rows:,} and column {columns:,}"
-        raise UnreadableFile(f"{reach}; {_AREA_ADVICE}")
+        raise UnreadableFile(
+            Detail(
+                "the sheet %(sheet)s reaches to row %(row)s and column %(column)s; %(advice)s",
+                sheet=repr(sheet.name[:40]),
+                row=f"{rows:,}",
+                column=f"{columns:,}",
+                advice=_AREA_ADVICE,
+            )
+        )
 
 
 def _records(sheet: CalamineSheet, details: CellDetails) -> Iterator[Record]:
@@ -140,7 +152,11 @@ def _cell(value: object, position: tuple[int, int], details: CellDetails) -> Cel
         return DateText(value)
     if len(text := str(value)) > MAX_CELL_LENGTH:
         raise UnreadableFile(
-            f"a cell in row {position[0] + 1} has more than {MAX_CELL_LENGTH:,} characters"
+            Detail(
+                "a cell in row %(row)s has more than %(limit)s characters",
+                row=position[0] + 1,
+                limit=f"{MAX_CELL_LENGTH:,}",
+            )
         )
     return text.strip() or None
 

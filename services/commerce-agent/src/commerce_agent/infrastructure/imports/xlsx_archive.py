@@ -13,6 +13,7 @@ from zipfile import ZipFile
 
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH
+from shared.kernel.errors import Detail
 
 MAX_UNPACKED_BYTES: Final = 200 << 20
 MAX_COMPRESSION_RATIO: Final = 300
@@ -55,7 +56,9 @@ def check_limits(archive: ZipFile) -> None:
     """Refuse a workbook that is too large, in constant memory. Raises `UnreadableFile`."""
     parts = archive.infolist()
     if len(parts) > MAX_PARTS:
-        raise UnreadableFile(f"this workbook has more than {MAX_PARTS:,} parts")
+        raise UnreadableFile(
+            Detail("this workbook has more than %(limit)s parts", limit=f"{MAX_PARTS:,}")
+        )
     packed = sum(part.compress_size for part in parts)
     limit = min((20 << 20) + MAX_COMPRESSION_RATIO * packed, MAX_UNPACKED_BYTES)
     _check_size("this workbook", sum(part.file_size for part in parts), limit)
@@ -94,7 +97,13 @@ def read_cell_details(archive: ZipFile, sheet: str) -> CellDetails:
 
 def _check_size(label: str, size: int, limit: int) -> None:
     if size > limit:
-        raise UnreadableFile(f"{label} unfolds to more than {limit >> 20} MB: save the list as CSV")
+        raise UnreadableFile(
+            Detail(
+                "%(label)s unfolds to more than %(limit)s MB: save the list as CSV",
+                label=label,
+                limit=limit >> 20,
+            )
+        )
 
 
 def _check_elements(archive: ZipFile, path: str, limits: dict[bytes, tuple[int, str]]) -> None:
@@ -103,17 +112,27 @@ def _check_elements(archive: ZipFile, path: str, limits: dict[bytes, tuple[int, 
     opening, cells_in_row = b"", 0
     for chunk in _chunks(archive, path):
         if len(chunk) == _CHUNK_BYTES and b"<" not in chunk:
-            raise UnreadableFile(f"a cell has more than {MAX_CELL_LENGTH:,} characters")
+            raise UnreadableFile(
+                Detail("a cell has more than %(limit)s characters", limit=f"{MAX_CELL_LENGTH:,}")
+            )
         if not opening:  # some programs write every tag with a prefix, as in <x:row>
             opening = root[0] if (root := re.search(rb"<(?:\w+:)?(?=\w)", chunk)) else b"<"
         found = {tag: chunk.count(opening + tag) for tag in limits}
         cells_in_row = 0 if found.get(b"row") else cells_in_row + found.get(b"c", 0)
         if cells_in_row > _MAX_ROW_CELLS:
-            raise UnreadableFile(f"a row has more than {_MAX_ROW_CELLS:,} cells")
+            raise UnreadableFile(
+                Detail("a row has more than %(limit)s cells", limit=f"{_MAX_ROW_CELLS:,}")
+            )
         for tag, (limit, meaning) in limits.items():
             counts[tag] += found[tag]
             if counts[tag] > limit:
-                raise UnreadableFile(f"this workbook has more than {limit:,} {meaning}")
+                raise UnreadableFile(
+                    Detail(
+                        "this workbook has more than %(limit)s %(meaning)s",
+                        limit=f"{limit:,}",
+                        meaning=meaning,
+                    )
+                )
 
 
 def _chunks(archive: ZipFile, path: str) -> Iterator[bytes]:

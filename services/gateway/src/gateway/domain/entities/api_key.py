@@ -9,7 +9,7 @@ from uuid import UUID
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Right as Right
 from commerce_agent.domain.value_objects.role import Viewer
-from shared.kernel.errors import Forbidden, Invalid
+from shared.kernel.errors import Detail, Forbidden, Invalid
 from shared.kernel.ids import TenantId
 
 
@@ -147,7 +147,10 @@ class Caller:
         """
         if missing := sorted(scope for scope in scopes if not self.may(scope)):
             raise GrantExceedsCaller(
-                f"this would grant scopes that the caller lacks: {', '.join(missing)}",
+                Detail(
+                    "this would grant scopes that the caller lacks: %(names)s",
+                    names=", ".join(missing),
+                ),
                 scopes=missing,
             )
         if not _POWERFUL_SCOPES.isdisjoint(scopes):
@@ -177,7 +180,9 @@ def validate_scopes(wanted: Iterable[str], *, operator: bool) -> Collection[Scop
     try:
         scopes = sorted({Scope(name) for name in wanted})
     except ValueError as error:
-        raise UnknownScope(f"{error}; known are {', '.join(Scope)}") from error
+        raise UnknownScope(
+            Detail("%(cause)s; known are %(scopes)s", cause=error, scopes=", ".join(Scope))
+        ) from error
     if operator and scopes != [Scope.PLATFORM]:
         raise UnknownScope("an operator key must have only the scope platform")
     if not operator and (not scopes or Scope.PLATFORM in scopes):

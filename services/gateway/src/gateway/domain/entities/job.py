@@ -20,7 +20,7 @@ from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import validate_json_object
 from gateway.domain.value_objects.prompt import Prompt
 from shared.kernel.clock import utc_now
-from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate, json_value
 from shared.kernel.ids import TenantId
 
@@ -325,7 +325,10 @@ class Job(Aggregate):
 
     def _illegal_transition(self, target: JobStatus) -> IllegalJobTransition:
         return IllegalJobTransition(
-            f"a job cannot go from {self.status} to {target}", status=self.status
+            Detail(
+                "a job cannot go from %(status)s to %(target)s", status=self.status, target=target
+            ),
+            status=self.status,
         )
 
 

@@ -14,6 +14,7 @@ from commerce_agent.domain.value_objects.currency import minor_digits
 from gateway.interface.console.formatting import money
 from gateway.interface.i18n.errors import message_for_code
 from gateway.interface.i18n.translations import N_, _
+from shared.kernel.errors import Detail
 from shared.kernel.money import Money
 
 _FIELDS: Final = {
@@ -119,7 +120,9 @@ def field_name(field: str) -> str:
 
 
 def error_text(error: RowError | ImportFailure) -> str:
-    return message_for_code(error.code, error.detail)
+    return message_for_code(
+        error.code, Detail.restore(error.detail, error.message_id, error.values)
+    )
 
 
 def failure_text(kind: ListKind, failure: ImportFailure) -> str:

@@ -1,15 +1,14 @@
-"""Error messages in the reader's language, found by the error's code.
+"""Error messages in the reader's language, found by their message id.
 
-The catalogue has each error's general message under ``msgctxt "error <code>"``. More specific
-messages of that error may stand beside it, with ``{}`` for each value that varies.
+The catalogue has each error's general message under ``msgctxt "error <code>"``, where a stored
+error finds it too. The id of a `Detail` is an ordinary entry.
 """
 
-import re
+from collections.abc import Mapping
 from typing import Any, Final
 
-from commerce_agent.domain.value_objects.language import Language
-from gateway.interface.i18n.translations import N_, _, current_language, messages_in
-from shared.kernel.errors import DomainError
+from gateway.interface.i18n.translations import N_, _, messages_in
+from shared.kernel.errors import Detail, DomainError
 
 _FOR_STAFF: Final = {
     "scope_missing": N_("Your role does not allow this. Ask the shop's owner."),
@@ -43,19 +42,14 @@ def error_message(error: DomainError) -> str:
 
 
 def message_for_code(code: str, detail: str, *, general: str = "") -> str:
-    """Translate an error that is known by its code and English detail, such as a stored one."""
+    """Translate an error that is known by its code and detail, such as a stored one."""
     if code in _FOR_STAFF:
         return _(_FOR_STAFF[code])
-    if current_language.get() is Language.ENGLISH:
-        return _sentence(detail)
-    translations = messages_in(f"error {code}")
-    for source in sorted(translations, key=len, reverse=True):
-        pattern = re.escape(source).replace(r"\{\}", "(.*?)")
-        if match := re.fullmatch(pattern, detail[:1000], re.DOTALL):
-            return translations[source].format(*match.groups())
+    of_code = messages_in(f"error {code}")
+    if translated := _translate(detail, of_code):
+        return translated
     # the cause matters more than its language
-    general = general or next((each for each in translations if _is_general(each)), "")
-    summary = translations.get(general)
+    summary = of_code.get(general or next(iter(of_code), ""))
     return f"{summary} ({detail})" if summary else _sentence(detail)
 
 
@@ -69,8 +63,15 @@ def invalid_value_message(problem: dict[str, Any]) -> str:
     return _("This value is not valid.")
 
 
-def _is_general(source: str) -> bool:
-    return source[:1].isupper() and source.endswith(".") and "{}" not in source
+def _translate(text: str, of_code: Mapping[str, str]) -> str | None:
+    detail = text if isinstance(text, Detail) else Detail(text)
+    template = of_code.get(detail.message_id) or messages_in(None).get(detail.message_id)
+    if template is None or not detail.values:
+        return template
+    return template % {
+        name: (isinstance(value, Detail) and _translate(value, of_code)) or value
+        for name, value in detail.values.items()
+    }
 
 
 def _sentence(text: str) -> str:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from shared.kernel.errors import Invalid, TooMany
+from shared.kernel.errors import Detail, Invalid, TooMany
 
 _MAX_BIGINT = 2**63 - 1
 _MAX_CONCURRENCY = 10_000
@@ -62,4 +62,12 @@ class LLMUsage:
 
 def _check(field: str, value: int | None, minimum: int, maximum: int) -> None:
     if value is not None and not minimum <= value <= maximum:
-        raise InvalidLLMBudget(f"{field} must be between {minimum} and {maximum}", field=field)
+        raise InvalidLLMBudget(
+            Detail(
+                "%(field)s must be between %(minimum)s and %(maximum)s",
+                field=field,
+                minimum=minimum,
+                maximum=maximum,
+            ),
+            field=field,
+        )

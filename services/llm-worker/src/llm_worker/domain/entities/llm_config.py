@@ -17,7 +17,7 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
-from shared.kernel.errors import Forbidden, Invalid
+from shared.kernel.errors import Detail, Forbidden, Invalid
 from shared.kernel.ids import TenantId
 
 
@@ -123,7 +123,7 @@ class LLMConfig:
         """
         address = self.base_url or self.provider.own_base_url
         if address is None:
-            raise InvalidLLMConfig(f"{self.provider} needs a base_url")
+            raise InvalidLLMConfig(Detail("%(provider)s needs a base_url", provider=self.provider))
         return address.rstrip("/")
 
     @property
@@ -177,11 +177,13 @@ class LLMConfig:
         """
         name = self.api_key_env
         if name is not None and not any(fnmatchcase(name, pattern) for pattern in allow):
-            raise KeyNotAllowed(f"LLM_KEY_ENV_ALLOW does not list {name}")
+            raise KeyNotAllowed(Detail("LLM_KEY_ENV_ALLOW does not list %(name)s", name=name))
 
     def _check_fallbacks(self) -> None:
         if len(self.fallbacks) > _MAX_FALLBACKS:
-            raise InvalidLLMConfig(f"at most {_MAX_FALLBACKS} fallbacks are allowed")
+            raise InvalidLLMConfig(
+                Detail("at most %(limit)s fallbacks are allowed", limit=_MAX_FALLBACKS)
+            )
         if len({self.name, *self.fallbacks}) <= len(self.fallbacks):
             raise InvalidLLMConfig("fallbacks must be other models, without duplicates")
         try:
@@ -192,9 +194,15 @@ class LLMConfig:
 
     def _check_preset(self, preset: Preset) -> None:
         if self.provider is not preset.service.provider:
-            raise InvalidLLMConfig(f"the preset {preset} uses provider {preset.service.provider}")
+            raise InvalidLLMConfig(
+                Detail(
+                    "the preset %(preset)s uses provider %(provider)s",
+                    preset=preset,
+                    provider=preset.service.provider,
+                )
+            )
         if self.base_url is None:
-            raise InvalidLLMConfig(f"the preset {preset} needs a base_url")
+            raise InvalidLLMConfig(Detail("the preset %(preset)s needs a base_url", preset=preset))
 
     def _check_key_source(self) -> None:
         if self.tenant_id is not None and self.api_key is None and self.needs_key:
@@ -206,12 +214,16 @@ class LLMConfig:
         if self.api_key is not None:
             raise InvalidLLMConfig("give api_key or api_key_env, not both")
         if self.api_key_env in _RESERVED and self.api_key_env != self.provider.own_key_variable:
-            raise KeyNotAllowed(f"{self.api_key_env} belongs to another provider")
+            raise KeyNotAllowed(
+                Detail("%(name)s belongs to another provider", name=self.api_key_env)
+            )
         if self.preset is not None and self.api_key_env not in _RESERVED:
             return  # Azure: OpenAI's adapter with an address and a key of its own
         own = self.provider.own_base_url
         if own is not None and self.address != own:
-            raise KeyNotAllowed(f"{self.api_key_env} is sent to {own} only")
+            raise KeyNotAllowed(
+                Detail("%(name)s is sent to %(address)s only", name=self.api_key_env, address=own)
+            )
 
 
 _RESERVED = frozenset(
@@ -223,9 +235,11 @@ def _check_price(field: str, price: Decimal | None) -> None:
     if price is None:
         return
     if not price.is_finite() or not 0 <= price < _PRICE_LIMIT:
-        raise InvalidLLMConfig(f"{field} must be between 0 and 999999.999999 US dollars")
+        raise InvalidLLMConfig(
+            Detail("%(field)s must be between 0 and 999999.999999 US dollars", field=field)
+        )
     if price != price.quantize(_PRICE_STEP):
-        raise InvalidLLMConfig(f"{field} must have at most 6 decimals")
+        raise InvalidLLMConfig(Detail("%(field)s must have at most 6 decimals", field=field))
 
 
 def _check_address(address: str) -> None:

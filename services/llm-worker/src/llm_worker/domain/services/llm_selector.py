@@ -6,7 +6,7 @@ from typing import TypeAlias
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from llm_worker.domain.value_objects.prices import Prices, TokenUsage
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 PriceList: TypeAlias = Callable[[LLMConfig], Prices]
 
@@ -47,7 +47,7 @@ def select_models(
     """
     wanted = by_name.get(requested)
     if wanted is None:
-        raise LLMConfigNotFound(f"There is no model named {requested}")
+        raise LLMConfigNotFound(Detail("There is no model named %(name)s", name=requested))
     chain = [wanted, *(by_name[name] for name in wanted.fallbacks if name in by_name)]
     usable = [config for config in chain if _is_usable(config, prompt_tokens)]
     if usable:

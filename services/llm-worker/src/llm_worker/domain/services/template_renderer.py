@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 MAX_RENDERED_LENGTH = 200_000
 """Maximum length of a rendered template, in characters."""
@@ -97,8 +97,11 @@ def _parts(body: str) -> Iterator[str | Placeholder]:
         found = _PLACEHOLDER.match(body, opening)
         if found is None:
             raise InvalidTemplate(
-                f"invalid placeholder at character {opening + 1}: write {{{{ name }}}},"
-                " {{ name.key }} or {{ name? }}",
+                Detail(
+                    "invalid placeholder at character %(position)s: write {{ name }},"
+                    " {{ name.key }} or {{ name? }}",
+                    position=opening + 1,
+                ),
                 position=opening,
             )
         yield body[position:opening]

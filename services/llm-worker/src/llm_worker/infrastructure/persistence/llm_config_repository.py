@@ -31,7 +31,7 @@ from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.tables import llm_configs
-from shared.kernel.errors import DomainError
+from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.tables import tenants
 from shared.security.crypto import KeyRing, TenantCipher
@@ -218,7 +218,7 @@ def _cipher_from_row(row: Row[Any], tenant_id: TenantId, keys: KeyRing) -> Tenan
 
 
 def _not_found(name: str) -> LLMConfigNotFound:
-    return LLMConfigNotFound(f"There is no model named {name}")
+    return LLMConfigNotFound(Detail("There is no model named %(name)s", name=name))
 
 
 def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
@@ -265,7 +265,9 @@ def _parse_enum(kind: type[_Choice], name: str, noun: str) -> _Choice:
     try:
         return kind(name)
     except ValueError as error:
-        raise InvalidLLMConfig(f"{name} is not a known {noun}") from error
+        raise InvalidLLMConfig(
+            Detail("%(name)s is not a known %(noun)s", name=name, noun=noun)
+        ) from error
 
 
 def _columns(config: LLMConfig) -> dict[str, Any]:

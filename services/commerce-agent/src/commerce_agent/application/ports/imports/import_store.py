@@ -40,6 +40,9 @@ class ImportFailure:
     code: str
     detail: str
     data: dict[str, Any] = field(default_factory=dict)
+    message_id: str = field(default="", compare=False)
+    values: dict[str, str] = field(default_factory=dict, compare=False)
+    """With ``message_id``, the parts of the error's `Detail`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

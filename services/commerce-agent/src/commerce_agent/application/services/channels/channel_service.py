@@ -22,6 +22,7 @@ from commerce_agent.domain.entities.channel import (
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.clock import Clock
+from shared.kernel.errors import Detail
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security.crypto import KeyRing
 
@@ -201,6 +202,10 @@ def _encrypt(
         or not secret.isprintable()
     ):
         field = _FIELD_NAMES[column]
-        detail = f"{field} must be 1 to {MAX_SECRET_LENGTH} printable characters"
+        detail = Detail(
+            "%(field)s must be 1 to %(limit)s printable characters",
+            field=field,
+            limit=MAX_SECRET_LENGTH,
+        )
         raise BadText(detail, field=field)
     return cipher.seal(secret, column=column, channel_id=channel_id)

@@ -33,7 +33,7 @@ from commerce_agent.domain.services.imports.cells import (
 from commerce_agent.domain.services.imports.skus import make_sku
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.text import tidy_line
-from shared.kernel.errors import Conflict, DomainError
+from shared.kernel.errors import Conflict, Detail, DomainError
 from shared.kernel.ids import TenantId
 from shared.media.ownership import may_choose
 
@@ -119,7 +119,10 @@ class CatalogueWriter:
         first = self._first_row_by_sku.setdefault(values["sku"], number)
         if first != number:
             column = "name" if values[GENERATED_SKU] else "SKU"
-            raise RepeatedRow(f"this {column} already appears in row {first}", field=column.lower())
+            raise RepeatedRow(
+                Detail("this %(column)s already appears in row %(row)s", column=column, row=first),
+                field=column.lower(),
+            )
         product = index.by_sku.get(values["sku"])
         values = self._without_foreign_images(values, product, number)
         if product is None:
@@ -150,7 +153,8 @@ class CatalogueWriter:
     ) -> None:
         for needed in ("name", "price"):
             if needed not in values:
-                raise MissingCell(f"a new SKU needs a {needed}", field=needed)
+                detail = "a new SKU needs a name" if needed == "name" else "a new SKU needs a price"
+                raise MissingCell(detail, field=needed)
         candidate = self._validate(values)
         product = index.by_name.get(candidate.name)
         if product is None:
@@ -224,8 +228,12 @@ class _ProductIndex:
         owner = self.by_sku.get(sku)
         if owner and sku == make_sku(name, variant) != make_sku(owner.name, variant):
             raise GeneratedSkuTaken(
-                f"the SKU {sku}, made from this name, belongs to {owner.name!r}: "
-                "add a column of SKUs",
+                Detail(
+                    "the SKU %(sku)s, made from this name, belongs to %(name)s:"
+                    " add a column of SKUs",
+                    sku=sku,
+                    name=repr(owner.name),
+                ),
                 field="name",
             )
         return sku

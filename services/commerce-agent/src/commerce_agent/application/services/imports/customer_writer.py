@@ -20,7 +20,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_code, read_text
 from commerce_agent.domain.value_objects.phone import Phone, parse_phone
-from shared.kernel.errors import DomainError
+from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId
 
 COLUMNS: Final = Columns.of(CUSTOMERS, "phone", "name", "address", "language", "note", "opted_out")
@@ -63,7 +63,9 @@ class CustomerWriter:
         phone: Phone = values["phone"]
         first = self._first_row_by_phone.setdefault(phone, number)
         if first != number:
-            raise RepeatedRow(f"this number already appears in row {first}", field="phone")
+            raise RepeatedRow(
+                Detail("this number already appears in row %(row)s", row=first), field="phone"
+            )
         profile = {name: values[name] for name in _PROFILE_FIELDS if name in values}
         customer = await uow.customers.find_by_phone(phone)
         if customer is None:

@@ -11,7 +11,7 @@ from commerce_agent.domain.services.imports.cells import Cell, read_boolean, rea
 from commerce_agent.domain.services.imports.phones import is_mobile, read_phone, split_phones
 from commerce_agent.domain.value_objects.language import Language, UnknownLanguage
 from commerce_agent.domain.value_objects.phone import Phone
-from shared.kernel.errors import DomainError
+from shared.kernel.errors import Detail, DomainError
 
 _NAME_PARTS: Final = ("first_name", "middle_name", "last_name")
 _LANGUAGES: Final = {
@@ -74,5 +74,7 @@ def _language(cell: Cell) -> str:
     text = read_text(cell)
     word = re.split(r"[-_ ]", read_keyword(cell).removeprefix("bahasa "))[0]
     if word not in _LANGUAGES:
-        raise UnknownLanguage(f"{text[:40]!r} is neither Indonesian (id) nor English (en)")
+        raise UnknownLanguage(
+            Detail("%(text)s is neither Indonesian (id) nor English (en)", text=repr(text[:40]))
+        )
     return _LANGUAGES[word].value

@@ -9,7 +9,7 @@ from commerce_agent.application.services.imports.layouts import Layout, split_al
 from commerce_agent.application.services.imports.report import RowError
 from commerce_agent.application.services.imports.rows import MissingCell
 from commerce_agent.domain.services.imports.cells import Cell, read_text
-from shared.kernel.errors import DomainError
+from shared.kernel.errors import Detail, DomainError
 
 __all__ = ["Columns", "MissingCell", "MissingColumn", "Readers", "cell_text"]
 
@@ -41,7 +41,9 @@ class Columns:
         present = {self._field_by_alias.get(word) for word in found}
         for name in needed:
             if name not in present:
-                raise MissingColumn(f"the first row names no column {name!r}", column=name)
+                raise MissingColumn(
+                    Detail("the first row names no column %(name)s", name=repr(name)), column=name
+                )
 
     def read(self, row: SheetRow, readers: Readers) -> dict[str, Any] | list[RowError]:
         """Parse a row into values by field name, or return all of its errors."""

@@ -15,7 +15,7 @@ from commerce_agent.application.services.imports.options import (
 )
 from commerce_agent.application.services.imports.table import MAX_COLUMNS, Record, Table
 from commerce_agent.domain.value_objects.text import tidy_line
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 MAX_ROWS_ABOVE_HEADER: Final = 50
 _REQUIRED: Final = {
@@ -83,11 +83,22 @@ def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[s
     if len(sheets) > 1:
         listed += f" The sheets are {_quoted(sheets)}; a hidden one is read only if it is named."
     if unknown := _unmatched(header.columns, request):
-        return BadImportOption(f"the mapped column {unknown[0]!r} is not in the file. {listed}")
+        return BadImportOption(
+            Detail(
+                "the mapped column %(name)s is not in the file. %(listed)s",
+                name=repr(unknown[0]),
+                listed=listed,
+            )
+        )
     field, needed = _ADVICE[request.kind]
     return MissingColumn(
-        f"the file names no column {field!r}. {listed} {needed} Rename the columns, or map "
-        f"them as in 'HEADER={field}'.",
+        Detail(
+            "the file names no column '%(field)s'. %(listed)s %(needed)s Rename the columns, "
+            "or map them as in 'HEADER=%(field)s'.",
+            field=field,
+            listed=listed,
+            needed=needed,
+        ),
         column=field,
         found=found[:_MAX_NAMES_SHOWN],
         recognised={c.title: c.field for c in header.columns[:_MAX_NAMES_SHOWN] if c.field},
@@ -109,7 +120,13 @@ def _likelihood(header: Header) -> tuple[bool, int, int]:
 
 def _titles(record: Record) -> list[str]:
     if any(record.cells[MAX_COLUMNS:]):
-        raise UnreadableFile(f"row {record.number} has more than {MAX_COLUMNS:,} columns")
+        raise UnreadableFile(
+            Detail(
+                "row %(row)s has more than %(limit)s columns",
+                row=record.number,
+                limit=f"{MAX_COLUMNS:,}",
+            )
+        )
     return [tidy_line(str(cell or "")[:200]) for cell in record.cells[:MAX_COLUMNS]]
 
 

@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Final
 
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 IGNORE: Final = "ignore"
 """In a column mapping: do not read this column."""
@@ -51,9 +51,14 @@ def parse_mapping(pairs: Iterable[str]) -> dict[str, str]:
         header, _, name = (part.strip() for part in pair.rpartition("="))
         if not header or not name:
             raise BadImportOption(
-                f"write a column mapping as HEADER=FIELD, such as 'Harga Ecer=price', "
-                f"not {pair[:60]!r}"
+                Detail(
+                    "write a column mapping as HEADER=FIELD, such as 'Harga Ecer=price',"
+                    " not %(pair)s",
+                    pair=repr(pair[:60]),
+                )
             )
         if mapping.setdefault(header, name.lower()) != name.lower():
-            raise BadImportOption(f"the column {header[:60]!r} is mapped to two fields")
+            raise BadImportOption(
+                Detail("the column %(header)s is mapped to two fields", header=repr(header[:60]))
+            )
     return mapping

@@ -30,6 +30,8 @@ from commerce_agent.application.services.imports.report import (
 )
 from commerce_agent.application.services.imports.rows import Rows
 from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH, Table
+from commerce_agent.domain.value_objects.text import BadText
+from shared.kernel.errors import Detail
 
 
 def parse_tables(
@@ -88,11 +90,15 @@ def _check_mapping(request: ParseRequest) -> None:
     for field in mapped:
         if field not in fields:
             raise BadImportOption(
-                f"{field[:40]!r} is not a field. Write a column mapping as HEADER=FIELD, "
-                f"with one of: {', '.join(fields)}"
+                Detail(
+                    "%(field)s is not a field. Write a column mapping as HEADER=FIELD, with one of:"
+                    " %(fields)s",
+                    field=repr(field[:40]),
+                    fields=", ".join(fields),
+                )
             )
         if field != IGNORE and mapped.count(field) > 1:
-            raise BadImportOption(f"two columns are mapped to {field}")
+            raise BadImportOption(Detail("two columns are mapped to %(field)s", field=field))
 
 
 def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, Header]:
@@ -103,7 +109,13 @@ def _pick_table(tables: Sequence[Table], request: ParseRequest) -> tuple[Table, 
         candidates = [table for table in tables if (table.name or "").strip().casefold() == key]
         if not candidates:
             names = ", ".join(repr(table.name) for table in tables if table.name) or "none"
-            raise BadImportOption(f"the file has no sheet {wanted[:40]!r}; its sheets: {names}")
+            raise BadImportOption(
+                Detail(
+                    "the file has no sheet %(sheet)s; its sheets: %(names)s",
+                    sheet=repr(wanted[:40]),
+                    names=names,
+                )
+            )
     headers = []
     for table in candidates:
         if header := find_header(table, request):
@@ -120,9 +132,10 @@ def _bounded(row: SheetRow) -> SheetRow:
     """Keep huge texts away from the process that stores the rows."""
     for field, cell in row.cells.items():
         if isinstance(cell, str) and len(cell) > MAX_CELL_LENGTH:
-            detail = f"the text is longer than {MAX_CELL_LENGTH:,} characters"
-            fault = RowError(row=row.number, column=field, code="bad_text", detail=detail)
-            return SheetRow(row.number, {}, [fault])
+            detail = Detail(
+                "the text is longer than %(limit)s characters", limit=f"{MAX_CELL_LENGTH:,}"
+            )
+            return SheetRow(row.number, {}, [RowError.of(row.number, BadText(detail), field)])
     return row
 
 

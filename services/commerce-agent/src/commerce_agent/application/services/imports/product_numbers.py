@@ -21,6 +21,7 @@ from commerce_agent.domain.services.imports.number_format import (
 )
 from commerce_agent.domain.services.imports.weights import read_grams
 from commerce_agent.domain.services.text.money_format import in_major_units
+from shared.kernel.errors import Detail
 
 _SOLD_OUT: Final = frozenset({"habis", "kosong", "sold out", "out of stock", "out_of_stock"})
 _NO: Final = frozenset({"", "n", "no", "false", "0"})
@@ -96,8 +97,11 @@ class ProductNumbers:
         from_excel = self._has_tiny_prices and isinstance(cell, Decimal) and not is_own_format
         if (from_excel or self._has_fractions) and not self._given_sign:
             raise AmbiguousNumber(
-                f"the price is {price}, which may have been typed as {price}.000: write it out "
-                f"without separators, or set the number format if it really is Rp{price}"
+                Detail(
+                    "the price is %(price)s, which may have been typed as %(price)s.000: write it"
+                    " out without separators, or set the number format if it really is Rp%(price)s",
+                    price=price,
+                )
             )
         if self._has_tiny_prices or not self._has_large_prices:
             detail = "the price is below Rp1.000: check that no thousands are missing"

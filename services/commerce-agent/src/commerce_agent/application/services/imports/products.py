@@ -25,6 +25,7 @@ from commerce_agent.domain.services.imports.cells import (
 from commerce_agent.domain.services.imports.html_text import html_to_text
 from commerce_agent.domain.services.imports.skus import make_sku
 from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, tidy_line
+from shared.kernel.errors import Detail
 
 GENERATED_SKU: Final = "generated_sku"
 """A cell that is true in a row whose SKU was derived from its names."""
@@ -227,4 +228,8 @@ def _sku(cell: Cell) -> str:
 
 def _refuse_date(cell: Cell) -> None:
     if isinstance(cell, DateText):
-        raise BadCell(f"Excel has turned this into the date {cell}: format the column as text")
+        raise BadCell(
+            Detail(
+                "Excel has turned this into the date %(cell)s: format the column as text", cell=cell
+            )
+        )

@@ -18,11 +18,14 @@ class RowError:
     """Empty if the error concerns the whole row."""
     code: str
     detail: str
+    message_id: str = field(default="", compare=False)
+    values: dict[str, str] = field(default_factory=dict, compare=False)
+    """With ``message_id``, the parts of the error's `Detail`."""
 
     @classmethod
     def of(cls, row: int, error: DomainError, column: str = "") -> "RowError":
         named = column or str(error.data.get("field", ""))
-        return cls(row=row, column=named, code=error.code, detail=error.detail)
+        return cls(row=row, column=named, code=error.code, **error.detail.parts())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -18,7 +18,7 @@ from commerce_agent.application.services.imports.table import (
 )
 from commerce_agent.domain.services.imports.cells import BadCell, Cell, read_text
 from commerce_agent.domain.value_objects.text import tidy_line
-from shared.kernel.errors import DomainError, Invalid
+from shared.kernel.errors import Detail, DomainError, Invalid
 
 T = TypeVar("T")
 
@@ -31,6 +31,11 @@ _TOTAL: Final = re.compile(
 )
 _SPLIT_NUMBER: Final = re.compile(r"\D*\d{1,3},(\d{3})(?:\.\d+)?")
 _KEYS: Final = ("sku", "name", "handle", "phone", "first_name")
+
+
+class MalformedRow(Invalid):
+    code = "malformed_row"
+    message = "This row is malformed. Check its quotes and separators."
 
 
 class MissingCell(Invalid):
@@ -61,8 +66,9 @@ class Row:
         column, cell = self.cells[name][0]
         try:
             if isinstance(cell, FailedFormula):
-                result = f"says {cell}" if cell else "has no result: open and save the workbook"
-                raise BadCell(f"the formula in this cell {result}")
+                if cell:
+                    raise BadCell(Detail("the formula in this cell says %(text)s", text=cell))
+                raise BadCell("the formula in this cell has no result: open and save the workbook")
             return reader(cell)
         except DomainError as error:
             self.fail(error, column)
@@ -120,9 +126,7 @@ class Rows:
                 continue
             if problem := record.problem or self._misalignment(record, row):
                 row.cells = {k: v for k, v in row.cells.items() if k in _KEYS}
-                row.faults.append(
-                    RowError(row=row.number, column="", code="malformed_row", detail=problem)
-                )
+                row.fail(MalformedRow(problem))
             elif self._table.separator and len(record.cells) < self._read_width:
                 detail = "the row has fewer cells than the header: check that none is left out"
                 self._warnings.add("short_row", detail, row.number)
@@ -170,15 +174,24 @@ class Rows:
         separator, width = self._table.separator, len(self._header.columns)
         if not separator:
             return ""
-        advice = f"put quotes around values that contain {separator!r}"
+        advice = Detail("put quotes around values that contain %(mark)s", mark=repr(separator))
         if _has_content(record.cells[width:]):
-            return f"the row has {len(record.cells)} cells but the header has {width}: {advice}"
+            return Detail(
+                "the row has %(cells)s cells but the header has %(width)s: %(advice)s",
+                cells=len(record.cells),
+                width=width,
+                advice=advice,
+            )
         if separator == "," and "price" in row.cells:
             index = row.cells["price"][0][0].index
             joined = ",".join(str(cell) for cell in record.cells[index : index + 2])
             is_long = len(record.cells) > width or _has_content(record.cells[self._named_width :])
             if (match := _SPLIT_NUMBER.fullmatch(joined)) and (is_long or match[1][0] == "0"):
-                return f"the price {joined} is split over two cells: {advice}"
+                return Detail(
+                    "the price %(price)s is split over two cells: %(advice)s",
+                    price=joined,
+                    advice=advice,
+                )
         return ""
 
 

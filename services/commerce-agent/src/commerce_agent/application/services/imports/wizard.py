@@ -125,7 +125,7 @@ class ImportWizard:
             state = ImportState.PREVIEWED if is_preview else ImportState.DONE
             run = replace(run, state=state, report=work.result())
         except DomainError as error:
-            failure = ImportFailure(error.code, error.detail, dict(error.data))
+            failure = ImportFailure(error.code, data=dict(error.data), **error.detail.parts())
             run = replace(run, state=ImportState.FAILED, failure=failure)
         except Exception:  # nobody awaits this task; the run shows as interrupted
             log.exception("import_crashed", tenant=str(run.tenant_id))

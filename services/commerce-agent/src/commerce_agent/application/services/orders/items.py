@@ -17,6 +17,7 @@ from commerce_agent.domain.services.option_choice import (
 )
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import ChosenOption
+from shared.kernel.errors import Detail
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,7 +68,9 @@ async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[Price
         product = await uow.products.get(line.product_id)
         variant = product.variant(line.variant_id)
         if not (product.active and variant.active):
-            raise NotForSale(f"{line.name} is not on sale any more", sku=line.sku)
+            raise NotForSale(
+                Detail("%(name)s is not on sale any more", name=line.name), sku=line.sku
+            )
         prices[variant.id] = variant.price
         options[line.id] = _current_options(product, line) if order.is_open else line.options
     return order.reprice(prices, at=at, options=options)
@@ -77,7 +80,11 @@ def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, .
     try:
         return choose_options(product.option_groups, requests_for(line.options))
     except UnknownOption as error:
-        detail = f"an option of {line.name} is not on sale any more"
+        detail = Detail("an option of %(name)s is not on sale any more", name=line.name)
         raise NotForSale(detail, sku=line.sku, **error.data) from error
     except (OptionRequired, TooManyOptions) as error:
-        raise type(error)(f"{line.name}: {error.detail}", sku=line.sku, **error.data) from error
+        raise type(error)(
+            Detail("%(name)s: %(cause)s", name=line.name, cause=error.detail),
+            sku=line.sku,
+            **error.data,
+        ) from error

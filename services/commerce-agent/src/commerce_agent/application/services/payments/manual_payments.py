@@ -31,7 +31,7 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payment_method import ManualMethod
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from commerce_agent.domain.value_objects.text import line, optional_line
-from shared.kernel.errors import Conflict, Invalid
+from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.ids import TenantId
 from shared.kernel.money import CurrencyMismatch, Money
 
@@ -211,24 +211,35 @@ def _require_payable(order: Order) -> None:
         raise NothingToPay(status=order.status.value)
     if not order.status.can_transition_to(OrderStatus.PAID):
         raise NothingToPay(
-            f"This order is {order.status.value}, so it is not awaiting payment.",
+            Detail(
+                "This order is %(status)s, so it is not awaiting payment.",
+                status=order.status.value,
+            ),
             status=order.status.value,
         )
 
 
 def _validate_amount(order: Order, amount: Money, *, allow_overpayment: bool) -> None:
     if amount.currency != order.currency:
-        raise CurrencyMismatch(f"this order's currency is {order.currency}")
+        raise CurrencyMismatch(
+            Detail("this order's currency is %(currency)s", currency=order.currency)
+        )
     total = format_money(order.total, "en")
     if amount.amount < order.total.amount:
         raise AmountTooLow(
-            f"The order's total is {total}. Record the payment once all of it has arrived.",
+            Detail(
+                "The order's total is %(total)s. Record the payment once all of it has arrived.",
+                total=total,
+            ),
             total=order.total.amount,
         )
     if amount.amount > order.total.amount and not allow_overpayment:
         raise AmountTooHigh(
-            f"The order's total is {total}. Record that amount if you gave change, or set"
-            " allow_overpayment to book the rest as money to refund.",
+            Detail(
+                "The order's total is %(total)s. Record that amount if you gave change, or set"
+                " allow_overpayment to book the rest as money to refund.",
+                total=total,
+            ),
             total=order.total.amount,
         )
 

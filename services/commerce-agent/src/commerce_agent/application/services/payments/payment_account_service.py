@@ -22,6 +22,7 @@ from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.clock import Clock
+from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId, new_id
 from shared.security.crypto import KeyRing
 
@@ -228,8 +229,11 @@ def _default_of(accounts: Iterable[PaymentAccount]) -> PaymentAccount | None:
 
 def _expect_environment(provider: PaymentProvider, key: str, *, is_production: bool) -> None:
     if provider.moves_money(key) not in (None, is_production):
-        meant = "the test environment" if is_production else "real payments"
-        raise BadPaymentAccount(f"this key is for {meant}")
+        raise BadPaymentAccount(
+            "this key is for the test environment"
+            if is_production
+            else "this key is for real payments"
+        )
 
 
 def _encrypt(
@@ -238,5 +242,7 @@ def _encrypt(
     # The secret is sent in an HTTP header, so it must be printable ASCII.
     if not 1 <= len(secret) <= 500 or not secret.isascii() or not secret.isprintable():
         field = column.removesuffix("_ciphertext")
-        raise BadText(f"{field} must be 1 to 500 printable characters", field=field)
+        raise BadText(
+            Detail("%(field)s must be 1 to 500 printable characters", field=field), field=field
+        )
     return cipher.seal(secret, column=column, account_id=account_id)

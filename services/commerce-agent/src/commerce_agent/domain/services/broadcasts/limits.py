@@ -8,7 +8,7 @@ from typing import Final
 
 from commerce_agent.domain.entities.broadcast import BroadcastDraft, PauseReason
 from shared.channels.capabilities import Capabilities
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 FAILURE_SAMPLE: Final = 50
 """The failure rate is taken over this many of the latest recipients."""
@@ -46,7 +46,11 @@ class SendingLimits:
         ):
             value = getattr(draft, field)
             if value is not None and not 1 <= value <= maximum:
-                detail = f"{field} must be between 1 and {maximum} on this number"
+                detail = Detail(
+                    "%(field)s must be between 1 and %(limit)s on this number",
+                    field=field,
+                    limit=maximum,
+                )
                 raise BadBroadcastPace(detail, field=field, most=maximum)
         return Pace(
             per_minute=draft.per_minute or self.per_minute,

@@ -12,7 +12,7 @@ from typing import Any, Final
 import jsonschema_rs
 import orjson
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 MAX_SCHEMA_BYTES: Final = 4000
 MAX_ARGUMENT_BYTES: Final = 8000
@@ -52,12 +52,14 @@ def parse_schema(schema: Mapping[str, Any]) -> str:
     _check_subset(root, ("schema",), _ROOT_KEYWORDS, depth=1)
     text = _to_json(root, MAX_SCHEMA_BYTES)
     if text is None:
-        raise BadToolSchema(f"the schema must be JSON of at most {MAX_SCHEMA_BYTES} bytes")
+        raise BadToolSchema(
+            Detail("the schema must be JSON of at most %(limit)s bytes", limit=MAX_SCHEMA_BYTES)
+        )
     try:
         _validator(text)
     except jsonschema_rs.ValidationError as error:
         place = _path(("schema", *error.instance_path))
-        raise BadToolSchema(f"{place} is not valid JSON Schema") from error
+        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=place)) from error
     return text
 
 
@@ -87,25 +89,37 @@ def _check_subset(
 ) -> None:
     place = _path(path)
     if depth > _MAX_DEPTH:
-        raise BadToolSchema(f"{place} is nested too deeply")
+        raise BadToolSchema(Detail("%(place)s is nested too deeply", place=place))
     if not isinstance(node, dict):
-        raise BadToolSchema(f"{place} is not valid JSON Schema")
+        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=place))
     if unknown := sorted(node.keys() - keywords):
-        raise BadToolSchema(f"{place} uses {unknown[0][:40]}, which is not supported there")
+        raise BadToolSchema(
+            Detail(
+                "%(place)s uses %(name)s, which is not supported there",
+                place=place,
+                name=unknown[0][:40],
+            )
+        )
     if not node.keys() & {"type", "anyOf"}:
-        raise BadToolSchema(f'{place} needs "type"')
+        raise BadToolSchema(Detail('%(place)s needs "type"', place=place))
     kinds = node.get("type")
     if "array" in (kinds if isinstance(kinds, list) else [kinds]) and "items" not in node:
-        raise BadToolSchema(f'{place} needs "items"')
+        raise BadToolSchema(Detail('%(place)s needs "items"', place=place))
     properties, options = node.get("properties", {}), node.get("anyOf", [])
     required, others = node.get("required", []), node.get("additionalProperties", False)
     shapes = ((properties, dict), (options, list), (required, list), (others, bool))
     if not all(isinstance(value, shape) for value, shape in shapes):
-        raise BadToolSchema(f"{place} is not valid JSON Schema")
+        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=place))
     if not all(_PROPERTY_NAME.fullmatch(name) for name in properties):
-        raise BadToolSchema(f"{place} has a property name with other than letters, digits or _")
+        raise BadToolSchema(
+            Detail(
+                "%(place)s has a property name with other than letters, digits or _", place=place
+            )
+        )
     if not all(isinstance(name, str) and name in properties for name in required):
-        raise BadToolSchema(f"{place} requires a property that it does not define")
+        raise BadToolSchema(
+            Detail("%(place)s requires a property that it does not define", place=place)
+        )
     children = [
         *properties.items(),
         *(("anyOf", each) for each in options),

@@ -7,7 +7,7 @@ from typing import Final
 from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
 from commerce_agent.domain.value_objects.text import paragraph
 from llm_worker.domain.services.template_renderer import find_placeholders, render
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 
 class UnknownPlaceholder(Invalid):
@@ -150,7 +150,9 @@ def require_known_placeholders(text: str, known: Collection[str]) -> None:
     """Check a text's placeholders. Raises `InvalidTemplate`, `UnknownPlaceholder`."""
     if unknown := sorted({each.name for each in find_placeholders(text)} - set(known)):
         raise UnknownPlaceholder(
-            f"unknown placeholder: {', '.join(unknown)}", names=unknown, known=list(known)
+            Detail("unknown placeholder: %(names)s", names=", ".join(unknown)),
+            names=unknown,
+            known=list(known),
         )
 
 

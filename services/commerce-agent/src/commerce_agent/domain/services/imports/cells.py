@@ -6,7 +6,7 @@ from decimal import Context, Decimal
 from typing import Final, TypeAlias
 
 from commerce_agent.domain.value_objects.currency import minor_digits
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 
 Cell: TypeAlias = str | Decimal | bool
@@ -64,7 +64,7 @@ def read_text(cell: Cell) -> str:
         return f"{cell.normalize():f}"
     text = str(cell).strip()
     if text in _ERRORS:
-        raise BadCell(f"the formula in this cell returns {text}")
+        raise BadCell(Detail("the formula in this cell returns %(text)s", text=text))
     return text
 
 
@@ -76,7 +76,9 @@ def read_code(cell: Cell) -> str:
     """
     text = read_text(cell)
     if _SHORTENED.fullmatch(text):
-        raise BadCell(f"Excel has shortened this to {text}: format the column as text")
+        raise BadCell(
+            Detail("Excel has shortened this to %(text)s: format the column as text", text=text)
+        )
     return text
 
 
@@ -90,7 +92,13 @@ def read_money(cell: Cell, currency: str, decimal_sign: str = "") -> Money:
     """
     amount = _number(cell, currency, decimal_sign).scaleb(minor_digits(currency))
     if amount != amount.to_integral_value():
-        raise BadCell(f"{read_text(cell)[:40]!r} has a fraction that {currency} does not have")
+        raise BadCell(
+            Detail(
+                "%(text)s has a fraction that %(currency)s does not have",
+                text=repr(read_text(cell)[:40]),
+                currency=currency,
+            )
+        )
     return Money(int(amount), currency)
 
 
@@ -98,7 +106,7 @@ def read_count(cell: Cell, decimal_sign: str = "") -> int:
     """Read a whole number such as ``12``, ``12.0`` or ``1.000``. Raises `BadCell`."""
     number = _number(cell, "", decimal_sign)
     if number != number.to_integral_value():
-        raise BadCell(f"{read_text(cell)[:40]!r} is not a whole number")
+        raise BadCell(Detail("%(text)s is not a whole number", text=repr(read_text(cell)[:40])))
     return int(number)
 
 
@@ -113,7 +121,7 @@ def read_boolean(cell: Cell) -> bool:
         return cell
     word = read_keyword(cell)
     if word not in _YES | _NO:
-        raise BadCell(f"{word[:40]!r} is neither yes nor no")
+        raise BadCell(Detail("%(text)s is neither yes nor no", text=repr(word[:40])))
     return word in _YES
 
 
@@ -155,16 +163,31 @@ def _number(cell: Cell, currency: str, decimal_sign: str) -> Decimal:
     scaled = _SCALED.fullmatch(bare) if currency else None
     values = possible_values(scaled[1] if scaled else bare)
     if not values or len(text) > _MAX_NUMBER_LENGTH:
-        raise BadCell(f"{text[:40]!r} is not a number{_advice(bare, currency)}")
+        raise BadCell(
+            Detail(
+                "%(text)s is not a number%(advice)s",
+                text=repr(text[:40]),
+                advice=_advice(bare, currency),
+            )
+        )
     if decimal_sign and decimal_sign not in values:
         name = "point" if decimal_sign == "." else "comma"
-        raise BadCell(f"{text!r} is not written with a decimal {name}")
+        raise BadCell(
+            Detail("%(text)s is not written with a decimal %(name)s", text=repr(text), name=name)
+        )
     low, high = min(values.values()), max(values.values())
     if not scaled:
         return EXCEL_PRECISION.plus(values.get(decimal_sign, high))
     scale = _SCALES[scaled[2].lower()]
     if low != high and scale == 1000 and not decimal_sign:
-        raise BadCell(f"{text!r} can mean {low * scale:.0f} or {high * scale:.0f}: write it out")
+        raise BadCell(
+            Detail(
+                "%(text)s can mean %(low)s or %(high)s: write it out",
+                text=repr(text),
+                low=f"{low * scale:.0f}",
+                high=f"{high * scale:.0f}",
+            )
+        )
     return values.get(decimal_sign, low) * scale
 
 

@@ -7,6 +7,7 @@ from typing import Final
 
 from commerce_agent.domain.services.imports.cells import BadCell, Cell, bare_number, possible_values
 from commerce_agent.domain.value_objects.currency import minor_digits
+from shared.kernel.errors import Detail
 
 MIN_RUPIAH_PRICE: Final = 100
 """The smallest coin in use. A lower price has probably lost its thousands."""
@@ -102,8 +103,13 @@ class NumberColumn:
             return sign
         low, high = sorted(possible_values(number).values())
         raise AmbiguousNumber(
-            f"{cell!r} can mean {low.normalize():f} or {high}: write it without "
-            "separators, or set the number format to decimal_point or decimal_comma"
+            Detail(
+                "%(cell)s can mean %(low)s or %(high)s: write it without separators, or set the"
+                " number format to decimal_point or decimal_comma",
+                cell=repr(cell),
+                low=f"{low.normalize():f}",
+                high=high,
+            )
         )
 
     def _infer(self, sign: str, hint: str) -> str:

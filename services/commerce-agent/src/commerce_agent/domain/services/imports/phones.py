@@ -9,6 +9,7 @@ from phonenumbers import PhoneNumberType
 
 from commerce_agent.domain.services.imports.cells import Cell, read_code
 from commerce_agent.domain.value_objects.phone import BadPhone, Phone, parse_phone
+from shared.kernel.errors import Detail
 
 _PREFIX: Final = re.compile(r"^['’`=\" ]*(?:tel:|(?:https?://)?wa\.me/)?", re.IGNORECASE)
 _SUFFIX: Final = re.compile(r"(?:\"|@c\.us|@s\.whatsapp\.net|\s*\([a-z ]+\))$", re.IGNORECASE)
@@ -47,7 +48,7 @@ def read_phone(text: str) -> Phone:
             return parse_phone(digits)
         national = parse_phone(written) if len(digits) < 13 else parse_phone(f"+{written}")
     except BadPhone as error:
-        raise BadPhone(f"{text[:40]!r} is not a phone number") from error
+        raise BadPhone(Detail("%(text)s is not a phone number", text=repr(text[:40]))) from error
     # Excel drops the 0 of 0812…, and WhatsApp writes foreign numbers without their +
     candidates = [number for number in (national, f"+{digits}") if _is_valid(number)]
     if mobile := next(filter(is_mobile, candidates), None):
@@ -56,7 +57,12 @@ def read_phone(text: str) -> Phone:
         return parse_phone(candidates[0])
     if national.startswith("+628"):
         return national
-    raise BadPhone(f"the country of {text[:40]!r} is unclear: start it with + and the country code")
+    raise BadPhone(
+        Detail(
+            "the country of %(text)s is unclear: start it with + and the country code",
+            text=repr(text[:40]),
+        )
+    )
 
 
 def is_mobile(phone: str) -> bool:

@@ -10,7 +10,7 @@ from commerce_agent.domain.services.shipping.places import Place, find_places
 from commerce_agent.domain.services.shipping.regions import Level, Region
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.text import lines
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 MAX_ENTRIES: Final = 100
 _POSTAL_PATTERN: Final = re.compile(r"[1-9][0-9x]{4}")
@@ -80,16 +80,22 @@ class Area:
         for entry in (*self.cities, *self.districts):
             regions = _regions(entry)
             if not regions:
-                raise UnknownPlace(f"{entry} is not a known place", place=entry)
+                raise UnknownPlace(
+                    Detail("%(place)s is not a known place", place=entry), place=entry
+                )
             names = {each.ancestor(Level.CITY).bare_name for each in regions}
             if len(regions) > 1 and (regions[0].level > Level.CITY or len(names) > 1):
                 choices = [each.label for each in regions]
                 raise AmbiguousPlace(
-                    f"{entry} can be {'; '.join(choices)}", place=entry, choices=choices
+                    Detail("%(place)s can be %(choices)s", place=entry, choices="; ".join(choices)),
+                    place=entry,
+                    choices=choices,
                 )
         for entry in self.postal_codes:
             if not _POSTAL_PATTERN.fullmatch(entry):
-                raise UnknownPlace(f"{entry} is not a postal code", place=entry)
+                raise UnknownPlace(
+                    Detail("%(place)s is not a postal code", place=entry), place=entry
+                )
 
     def by_level(self) -> dict[Level, "Area"]:
         """Split the area by the size of its entries. A postal code counts as a village."""

@@ -7,7 +7,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Final
 
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 COURIERS: Final = {
     "jne": "JNE",
@@ -53,7 +53,9 @@ class CourierAccount:
         if not self.couriers:
             raise BadCourierAccount("choose at least one courier")
         if not COURIERS.keys() >= set(self.couriers):
-            raise BadCourierAccount(f"the couriers are {', '.join(COURIERS)}")
+            raise BadCourierAccount(
+                Detail("the couriers are %(couriers)s", couriers=", ".join(COURIERS))
+            )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,7 +13,7 @@ from commerce_agent.domain.services.shipping.couriers import CourierAccount
 from commerce_agent.domain.services.shipping.places import find_places
 from commerce_agent.domain.services.shipping.regions import Level
 from commerce_agent.domain.value_objects.text import line, optional_line
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 MAX_ZONES: Final = 50
 MAX_LEAD_TIME: Final = timedelta(days=14)
@@ -79,7 +79,7 @@ class DeliveryRules:
     def __post_init__(self) -> None:
         object.__setattr__(self, "home_city", optional_line(self.home_city, field="home_city"))
         if len(self.zones) > MAX_ZONES:
-            raise BadDeliveryRules(f"a shop has at most {MAX_ZONES} zones")
+            raise BadDeliveryRules(Detail("a shop has at most %(limit)s zones", limit=MAX_ZONES))
         if len({each.name.lower() for each in self.zones}) < len(self.zones):
             raise BadDeliveryRules("two zones have the same name")
         if not timedelta(0) <= self.lead_time <= MAX_LEAD_TIME:
@@ -108,7 +108,9 @@ class DeliveryRules:
         if self.home_city:
             Area(cities=(self.home_city,)).validate()
             if any(each.region.level > Level.CITY for each in find_places(self.home_city)):
-                raise UnknownPlace(f"{self.home_city} is not a city", place=self.home_city)
+                raise UnknownPlace(
+                    Detail("%(place)s is not a city", place=self.home_city), place=self.home_city
+                )
 
 
 def _validate_weight(grams: int) -> None:

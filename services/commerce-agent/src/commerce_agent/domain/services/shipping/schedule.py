@@ -6,7 +6,7 @@ from datetime import datetime, time, timedelta
 from typing import Final
 
 from commerce_agent.domain.value_objects.business_hours import BusinessHours, week_of
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 MAX_DAYS_AHEAD: Final = 90
 _GRACE: Final = timedelta(minutes=5)
@@ -39,17 +39,21 @@ def check_time(wanted: datetime, hours: BusinessHours, lead: timedelta, now: dat
     """Raise `TimeNotAvailable` unless the shop is open then, and has the lead time to prepare."""
     ready = now + lead
     if wanted < max(now, ready - _GRACE):
-        reason, problem, start = "too_soon", "this time is too soon", ready
+        reason, problem, start = "too_soon", Detail("this time is too soon"), ready
     elif wanted > now + timedelta(days=MAX_DAYS_AHEAD):
-        reason, problem, start = "too_far_ahead", "this time is too far ahead", ready
+        reason, problem, start = "too_far_ahead", Detail("this time is too far ahead"), ready
     elif not hours.is_open(wanted):
-        reason, problem, start = "closed", "the shop is closed then", wanted
+        reason, problem, start = "closed", Detail("the shop is closed then"), wanted
     else:
         return
     rounded = start + timedelta(seconds=-start.timestamp() % _STEP.total_seconds())
     earliest = hours.next_opening(rounded).astimezone(hours.zone).replace(microsecond=0)
     raise TimeNotAvailable(
-        f"{problem}; the next possible time is {earliest:%d/%m/%Y %H:%M}",
+        Detail(
+            "%(problem)s; the next possible time is %(earliest)s",
+            problem=problem,
+            earliest=f"{earliest:%d/%m/%Y %H:%M}",
+        ),
         reason=reason,
         earliest=earliest.isoformat(),
     )

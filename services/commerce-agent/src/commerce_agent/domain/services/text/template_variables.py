@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from llm_worker.domain.services.template_renderer import find_placeholders, render
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 
 KNOWN_VARIABLES: Final[Mapping[str, tuple[str, ...]]] = {
     "customer": ("name", "phone", "address"),
@@ -39,7 +39,8 @@ def validate_variables(text: str) -> str:
         group, _, name = placeholder.name.partition(".")
         if name not in KNOWN_VARIABLES.get(group, ()):
             raise UnknownVariable(
-                f"unknown variable {{{{{placeholder.name}}}}}", name=placeholder.name
+                Detail("unknown variable {{%(name)s}}", name=placeholder.name),
+                name=placeholder.name,
             )
     return text
 

@@ -16,6 +16,7 @@ from gateway.domain.entities.api_key import (
     validate_scopes,
 )
 from shared.kernel.clock import utc_now
+from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId, new_id
 from shared.security import api_keys
 
@@ -84,7 +85,9 @@ class ApiKeyService:
             expiries = {key.id: key.expires_at for key in await self.list(tenant_id)}
             limit = expiries.get(by.key_id)
             if limit and expires_at and expires_at > limit:
-                raise GrantExceedsCaller(f"the new key must expire by {limit.isoformat()}")
+                raise GrantExceedsCaller(
+                    Detail("the new key must expire by %(limit)s", limit=limit.isoformat())
+                )
             expires_at = expires_at or limit
         plaintext = await self.create(
             tenant_id, name, granted, expires_at=expires_at, created_by=by.key_id if by else None

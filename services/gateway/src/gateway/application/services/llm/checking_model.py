@@ -3,7 +3,7 @@
 from commerce_agent.application.services.tenants.tenant_service import TenantService
 from gateway.application.services.llm.configs import LLMConfigs
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Detail, Invalid
 from shared.kernel.ids import TenantId
 
 
@@ -24,7 +24,9 @@ async def choose_checking_model(
         try:
             config = await models.get(tenant_id, name)
         except LLMConfigNotFound as error:
-            raise BadCheckingModel(f"There is no active model named {name}.") from error
+            raise BadCheckingModel(
+                Detail("There is no active model named %(name)s.", name=name)
+            ) from error
         if not config.provider.is_remote:
             raise BadCheckingModel("The offline demo model cannot check replies.")
     await tenants.set_checking_model(tenant_id, name)

@@ -13,7 +13,7 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelState
 from commerce_agent.domain.value_objects.phone import parse_phone
 from gateway.application.public_urls import PublicAddresses
-from shared.kernel.errors import Conflict
+from shared.kernel.errors import Conflict, Detail
 from shared.kernel.ids import ChannelId, TenantId
 from shared.security.crypto import KeyRing
 from shared.waha.client import SessionState, WahaClient
@@ -168,10 +168,18 @@ class WhatsAppSessions:
                 if status == expected:
                     advice = "Check the input and try again, or POST …/restart and scan GET …/qr."
                     kind = WahaRefused if isinstance(error, WahaRefused) else WahaUnavailable
-                    raise kind(f"{error.detail}. {advice}", **error.data) from error
+                    raise kind(
+                        Detail("%(cause)s. %(advice)s", cause=error.detail, advice=advice),
+                        **error.data,
+                    ) from error
                 raise WahaRefused(
-                    f"This step needs the status {expected}, but the session is {status}."
-                    f" {next_step(status) or _ALREADY_LINKED}",
+                    Detail(
+                        "This step needs the status %(expected)s, but the session is %(status)s."
+                        " %(advice)s",
+                        expected=expected,
+                        status=status,
+                        advice=next_step(status) or _ALREADY_LINKED,
+                    ),
                     **error.data,
                     session_status=status,
                 ) from error

@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.adjustments import (
 from commerce_agent.domain.value_objects.ids import VoucherId
 from commerce_agent.domain.value_objects.percent import Percent
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from shared.kernel.errors import Detail
 from shared.kernel.money import CurrencyMismatch
 
 PercentOff = Annotated[
@@ -26,7 +27,7 @@ Reason = Annotated[str, Field(min_length=1, max_length=MAX_REASON)]
 def minor_units(money: MoneyAmount, currency: str) -> int:
     """Return an amount that must be in the shop's currency. Raises `CurrencyMismatch`."""
     if money.currency != currency:
-        raise CurrencyMismatch(f"this shop's currency is {currency}")
+        raise CurrencyMismatch(Detail("this shop's currency is %(currency)s", currency=currency))
     return money.amount
 
 
