@@ -7,7 +7,7 @@ from commerce_agent.domain.services.payment_rules import PaymentIssue
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.system_text import TEXTS, SystemText
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
-from gateway.interface.console.ticket_texts import ticket_description, ticket_subject
+from gateway.interface.formatting.tickets import ticket_description, ticket_subject
 from gateway.interface.i18n.translations import use_language
 from shared.kernel.ids import new_id
 from tests.unit.commerce_agent.domain.test_ticket import SLA

@@ -12,16 +12,16 @@ import uvicorn
 from fastapi import FastAPI
 from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 
-from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX
+from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX, WAHA_WEBHOOK_PREFIX
 from gateway.bootstrap import build
 from gateway.interface import error_pages, openapi
-from gateway.interface.console.access import SignedOut, redirect_to_login
 from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
 from gateway.interface.controllers.whatsapp_cloud.webhook import CloudWebhook
 from gateway.interface.fast_path.protocol import FastPathHttp
 from gateway.interface.fast_path.submit_job import JobFastPath
 from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
 from gateway.interface.http.compression import Compression
+from gateway.interface.http.console_session import SignedOut, redirect_to_login
 from gateway.interface.http.context import RequestContext
 from gateway.interface.http.limits import RequestLimits
 from gateway.interface.http.protocol import BoundedHttp, max_connections
@@ -76,7 +76,7 @@ def create_app(settings: PlatformSettings, container: Container | None = None) -
 
     api = create_api(lifespan)
     webhooks = {
-        webhook_controller.PREFIX: webhook,
+        WAHA_WEBHOOK_PREFIX: webhook,
         payment_webhook_controller.PREFIX: payment_webhook,
         CLOUD_WEBHOOK_PREFIX: CloudWebhook(),
     }

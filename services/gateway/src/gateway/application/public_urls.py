@@ -8,6 +8,7 @@ from gateway.application.ports.simulated_phone import SimulatedShop
 from shared.channels.capabilities import ChannelKind
 from shared.kernel.ids import ChannelId, TenantId
 
+WAHA_WEBHOOK_PREFIX = "/v1/crm/webhook/whatsapp/"
 CLOUD_WEBHOOK_PREFIX = "/v1/crm/webhook/whatsapp-cloud/"
 
 
@@ -21,7 +22,7 @@ class PublicAddresses:
         """Return the URL that a channel's provider posts its events to."""
         if kind == ChannelKind.WHATSAPP_CLOUD:
             return f"{self.base_url}{CLOUD_WEBHOOK_PREFIX}{tenant_id}/{channel_id}"
-        return f"{self.base_url}/v1/crm/webhook/whatsapp/{tenant_id}/{channel_id}"
+        return f"{self.base_url}{WAHA_WEBHOOK_PREFIX}{tenant_id}/{channel_id}"
 
     def payment_webhook(self, account: PaymentAccount) -> str:
         """Return the URL that the account's provider posts notifications to."""

@@ -11,10 +11,10 @@ from starlette.responses import HTMLResponse, Response
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
-from gateway.interface.console import report_formatting
-from gateway.interface.console.chat_formatting import CHAT_FILTERS
-from gateway.interface.console.formatting import FILTERS
-from gateway.interface.console.ticket_texts import ticket_description, ticket_subject
+from gateway.interface.formatting import reports
+from gateway.interface.formatting.chat import CHAT_FILTERS
+from gateway.interface.formatting.tickets import ticket_description, ticket_subject
+from gateway.interface.formatting.values import FILTERS
 from gateway.interface.i18n import translations
 from shared.kernel.ids import new_id
 
@@ -51,7 +51,7 @@ def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
 
 _templates.filters |= FILTERS | CHAT_FILTERS
 _templates.filters |= {"ticket_subject": ticket_subject, "ticket_description": ticket_description}
-_templates.filters |= report_formatting.FILTERS
+_templates.filters |= reports.FILTERS
 _templates.policies["ext.i18n.trimmed"] = True
 _templates.install_gettext_callables(  # type: ignore[attr-defined]
     translations.gettext, translations.ngettext, newstyle=True, pgettext=translations.pgettext

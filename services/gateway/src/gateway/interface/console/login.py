@@ -9,7 +9,8 @@ from gateway.application.services.auth.login import SignedIn
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
-from gateway.interface.console.access import (
+from gateway.interface.http.audit_actor import attribute_to_visitor
+from gateway.interface.http.console_session import (
     LOGIN,
     RETURN_COOKIE,
     CsrfCheckFailed,
@@ -21,7 +22,6 @@ from gateway.interface.console.access import (
     return_path,
     set_session_cookie,
 )
-from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.origin import origin_of
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message

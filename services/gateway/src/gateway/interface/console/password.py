@@ -5,15 +5,15 @@ from starlette.responses import RedirectResponse, Response
 
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.staff import BadPassword, WrongPassword
-from gateway.interface.console.access import (
+from gateway.interface.console.forms import FieldError, done, errors_on
+from gateway.interface.console.login import read_form
+from gateway.interface.console.routing import console_router
+from gateway.interface.http.console_session import (
     LOGIN,
     CurrentSession,
     client_address_of,
     delete_session_cookie,
 )
-from gateway.interface.console.forms import FieldError, done, errors_on
-from gateway.interface.console.login import read_form
-from gateway.interface.console.routing import console_router
 from gateway.interface.i18n.translations import _
 
 router = console_router("/console/password")

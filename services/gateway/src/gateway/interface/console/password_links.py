@@ -9,14 +9,14 @@ from gateway.crm.dependencies import get_container
 from gateway.domain.entities.password_link import LinkExpired
 from gateway.domain.entities.second_factor import CodeRequired
 from gateway.domain.entities.staff import BadPassword, NoShop, TooManyLogins, WrongLogin
-from gateway.interface.console.access import (
+from gateway.interface.console.login import HOME, check_origin, read_form
+from gateway.interface.http.audit_actor import attribute_to_visitor
+from gateway.interface.http.console_session import (
     LOGIN,
     client_address_of,
     may_sign_in,
     set_session_cookie,
 )
-from gateway.interface.console.login import HOME, check_origin, read_form
-from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _, current_language

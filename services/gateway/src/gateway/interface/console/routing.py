@@ -7,8 +7,8 @@ from fastapi import APIRouter, Depends, Request, Response
 from fastapi.routing import APIRoute
 
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import CurrentSession, require_console_session
 from gateway.interface.console.forms import FieldError
+from gateway.interface.http.console_session import CurrentSession, require_console_session
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.i18n.translations import _
 

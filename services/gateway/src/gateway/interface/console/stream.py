@@ -10,8 +10,8 @@ from gateway.application.ports.event_stream import StreamCursor
 from gateway.application.services.conversations.live_stream import LiveStream, TransientEvent
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import CurrentSession
 from gateway.interface.controllers.stream_controller import MAX_STREAM_DURATION, resume_cursor
+from gateway.interface.http.console_session import CurrentSession
 
 router = APIRouter(include_in_schema=False)
 

@@ -16,10 +16,10 @@ from gateway.application.services.auth.staff import StaffService
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import forms
-from gateway.interface.console.access import ConsoleSession, CurrentSession
 from gateway.interface.console.login import read_form
 from gateway.interface.console.ticketing.context import ticket_context
 from gateway.interface.console.view import View, get_view
+from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 
 router = APIRouter(include_in_schema=False)
 

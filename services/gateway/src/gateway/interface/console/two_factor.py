@@ -9,10 +9,10 @@ from pydantic import BaseModel, Field
 
 from gateway.domain.entities.second_factor import WrongCode
 from gateway.domain.entities.staff import WrongPassword
-from gateway.interface.console.access import TWO_FACTOR, client_address_of, cookie_name
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
+from gateway.interface.http.console_session import TWO_FACTOR, client_address_of, cookie_name
 from gateway.interface.i18n.translations import _
 
 router = console_router(TWO_FACTOR)

@@ -11,9 +11,9 @@ from starlette.responses import Response
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope
-from gateway.interface.console.access import ConsoleSession, CurrentSession
 from gateway.interface.console.navigation import SECTIONS, visible
 from gateway.interface.console.shop_status import load_status
+from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.pages import page, region_of
 from gateway.wiring.container import Container
 from shared.kernel.clock import utc_now

@@ -5,10 +5,10 @@ from fastapi import APIRouter, BackgroundTasks, Request, Response
 from gateway.application.ports.staff import Session
 from gateway.crm.dependencies import CurrentCaller, get_container
 from gateway.domain.entities.staff import MembersOnly, TlsRequired
-from gateway.interface.console.access import client_address_of, may_sign_in
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
 from gateway.interface.http.audit_actor import attribute_to_visitor
+from gateway.interface.http.console_session import client_address_of, may_sign_in
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.schemas.members import PasswordLinkRedemption, PasswordResetRequest
 from gateway.interface.schemas.sessions import (

@@ -10,10 +10,10 @@ from fastapi import APIRouter, Depends, Request
 from gateway.application.ports.staff import Session
 from gateway.crm.dependencies import CurrentCaller, get_container
 from gateway.domain.entities.staff import TlsRequired
-from gateway.interface.console.access import client_address_of, may_sign_in
 from gateway.interface.controllers.session_controller import get_session
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import bearer
+from gateway.interface.http.console_session import client_address_of, may_sign_in
 from gateway.interface.schemas.sessions import (
     EnrolmentResponse,
     PasswordAndCode,

@@ -4,10 +4,10 @@ from collections.abc import Reversible
 from functools import partial
 from time import perf_counter
 
+from gateway.application.public_urls import WAHA_WEBHOOK_PREFIX
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
 from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface.controllers.crm.webhook_controller import (
-    PREFIX,
     SIGNATURE_HEADER,
     WhatsAppWebhook,
     channel_of,
@@ -21,7 +21,7 @@ from shared.inbox import InboxEvent
 class WhatsAppFastPath:
     """A `FastPath` for events signed with a cached secret, within the concurrency limit."""
 
-    begins = f"POST {PREFIX}".encode()
+    begins = f"POST {WAHA_WEBHOOK_PREFIX}".encode()
 
     def __init__(self, door: WhatsAppWebhook, container: Container) -> None:
         self._endpoint = door

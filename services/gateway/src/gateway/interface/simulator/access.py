@@ -9,8 +9,8 @@ from gateway.application.ports.staff import Session
 from gateway.application.services.whatsapp.simulator import NoSimulator, SimulatorService
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope
-from gateway.interface.console.access import cookie_name, require_console_session
 from gateway.interface.http.api_route import authenticate
+from gateway.interface.http.console_session import cookie_name, require_console_session
 from gateway.interface.http.origin import host_of, is_local, is_loopback
 from gateway.interface.http.route_access import controls_access
 from shared.kernel.errors import NotFound

@@ -7,9 +7,9 @@ from fastapi import Depends, Request
 from starlette.types import ASGIApp, Message
 
 from gateway.application.ports.simulated_phone import SimulatedShop
+from gateway.application.public_urls import WAHA_WEBHOOK_PREFIX
 from gateway.application.services.whatsapp.simulator import Deliver
 from gateway.crm.dependencies import get_container
-from gateway.interface.controllers.crm.webhook_controller import PREFIX
 from shared.kernel.errors import Unavailable
 from shared.security.signatures import hmac_sha512
 
@@ -31,7 +31,7 @@ def webhook_delivery(request: Request) -> Deliver:
             "x-webhook-hmac-algorithm": "sha512",
             "x-webhook-hmac": hmac_sha512(endpoint.secrets[0], body),
         }
-        path = f"{PREFIX}{shop.tenant_id}/{shop.channel_id}"
+        path = f"{WAHA_WEBHOOK_PREFIX}{shop.tenant_id}/{shop.channel_id}"
         status = await post_in_process(
             request.state.webhook, path, headers, body, request.scope["state"]
         )

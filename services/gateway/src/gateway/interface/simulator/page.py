@@ -8,7 +8,7 @@ from starlette.responses import HTMLResponse
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import NoSimulator
 from gateway.crm.dependencies import get_container
-from gateway.interface.console.access import require_console_session
+from gateway.interface.http.console_session import require_console_session
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import Simulator, console_session, is_open

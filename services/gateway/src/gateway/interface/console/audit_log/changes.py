@@ -9,7 +9,7 @@ from babel.dates import get_day_names
 
 from gateway.domain.entities.audit_entry import AuditEntry
 from gateway.interface.console.audit_log.labels import FIELDS, VALUES
-from gateway.interface.console.formatting import money_in, number, words
+from gateway.interface.formatting.values import money_in, number, words
 from gateway.interface.i18n.translations import _, current_language
 
 _MONEY_FIELDS: Final = frozenset(

@@ -3,7 +3,7 @@
 from typing import Final
 
 from gateway.domain.entities.audit_entry import AuditCategory, AuditEntry
-from gateway.interface.console.formatting import money_in, words
+from gateway.interface.formatting.values import money_in, words
 from gateway.interface.i18n.translations import N_, _
 from shared.kernel.audit_actor import ActorKind, AuditActor, Via
 

@@ -16,11 +16,11 @@ from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.presence import Presence
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.login import read_form
 from gateway.interface.console.routing import console_router
+from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.i18n.translations import N_, _
 from shared.kernel.ids import ConversationId
 

@@ -22,10 +22,10 @@ from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpde
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from gateway.application.services.auth.staff import StaffService
 from gateway.crm.dependencies import Service
-from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.inbox.filters import PAGE_SIZE, CurrentFilter
 from gateway.interface.console.inbox.timeline import load_timeline
 from gateway.interface.console.view import View, get_view
+from gateway.interface.http.console_session import CurrentSession
 from shared.kernel.ids import ConversationId
 
 TemplateContext: TypeAlias = dict[str, Any]

@@ -8,10 +8,10 @@ from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.services.conversations.presence import Presence, PresenceActivity
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.forms import done
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
+from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.pages import page
 from shared.kernel.ids import ConversationId
 

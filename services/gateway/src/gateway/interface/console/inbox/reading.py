@@ -10,10 +10,10 @@ from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.access import CurrentSession
 from gateway.interface.console.inbox.filters import PAGE_SIZE, PageSize
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
+from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.http.files import file_response
 from gateway.interface.pages import page
 from shared.kernel.ids import ConversationId

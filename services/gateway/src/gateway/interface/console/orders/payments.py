@@ -14,10 +14,10 @@ from commerce_agent.domain.entities.payment import BadRefund, Payment
 from commerce_agent.domain.value_objects.ids import PaymentId, TicketId
 from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.formatting import money
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
+from gateway.interface.formatting.values import money
 from gateway.interface.i18n.translations import _
 from shared.kernel.money import Money
 

@@ -13,19 +13,19 @@ from gateway.application.services.setup.opening import NewShop, SetupLinkInvalid
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import BadPassword, TlsRequired, TooManyLogins
-from gateway.interface.console.access import (
-    LOGIN,
-    client_address_of,
-    may_sign_in,
-    require_console_session,
-    set_session_cookie,
-)
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.login import check_origin
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.view import CurrentView, get_view
 from gateway.interface.http.audit_actor import attribute_to_visitor
+from gateway.interface.http.console_session import (
+    LOGIN,
+    client_address_of,
+    may_sign_in,
+    require_console_session,
+    set_session_cookie,
+)
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.translations import _
 from gateway.interface.pages import page

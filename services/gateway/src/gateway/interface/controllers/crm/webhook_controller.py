@@ -7,6 +7,7 @@ import re
 from collections.abc import Awaitable, Mapping, Reversible
 from functools import lru_cache
 
+from gateway.application.public_urls import WAHA_WEBHOOK_PREFIX
 from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
 from gateway.interface.http.webhook_endpoint import (
     CONTENT_LENGTH,
@@ -19,9 +20,7 @@ from gateway.wiring.container import Container
 from shared.inbox import InboxEvent
 from shared.kernel.ids import ChannelId
 
-PREFIX = "/v1/crm/webhook/whatsapp/"
-
-_PATH = re.compile(rf"{PREFIX}({UUID_PATTERN})(?:/({UUID_PATTERN}))?\Z")
+_PATH = re.compile(rf"{WAHA_WEBHOOK_PREFIX}({UUID_PATTERN})(?:/({UUID_PATTERN}))?\Z")
 _STORED_HEADERS = ("user-agent", "x-request-id", "x-webhook-request-id", "x-webhook-timestamp")
 SIGNATURE_HEADER = "x-webhook-hmac"
 _USED_HEADERS = {
@@ -32,7 +31,7 @@ _USED_HEADERS = {
 class WhatsAppWebhook(WebhookEndpoint):
     """The ASGI endpoint for ``POST /v1/crm/webhook/whatsapp/{tenant_id}[/{channel_id}]``."""
 
-    route = PREFIX + "{tenant_id}"
+    route = WAHA_WEBHOOK_PREFIX + "{tenant_id}"
 
     def address(self, path: str) -> WebhookTarget:
         return _address(path)

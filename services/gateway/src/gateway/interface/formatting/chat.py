@@ -20,7 +20,7 @@ from commerce_agent.domain.entities.conversation import CUSTOMER
 from commerce_agent.domain.entities.ticket import PLATFORM
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.delivery import Location
-from gateway.interface.console.formatting import date_and_time, words
+from gateway.interface.formatting.values import date_and_time, words
 from gateway.interface.i18n.translations import N_, _
 
 _AI_GRACE_PERIOD: Final = timedelta(minutes=1)
