@@ -222,32 +222,22 @@ class LLMConfigResponse(ResponseBody):
 
     @classmethod
     def of(cls, config: LLMConfig) -> "LLMConfigResponse":
-        return cls(
-            name=config.name,
-            version=config.version,
-            platform=config.tenant_id is None,
-            provider=config.provider.value,
-            model=str(config.model),
-            base_url=config.base_url,
-            has_key=config.api_key is not None,
-            temperature=None if config.temperature is None else float(config.temperature),
-            reasoning_effort=config.reasoning_effort,
-            preset=config.preset,
-            max_tokens=config.max_tokens,
-            timeout_seconds=None if config.timeout is None else config.timeout.total_seconds(),
-            min_answer_length=config.min_answer_length,
-            price_in_per_million=_format_price(config.price_in_per_million),
-            price_out_per_million=_format_price(config.price_out_per_million),
-            price_cache_read_per_million=_format_price(config.price_cache_read_per_million),
-            price_cache_write_per_million=_format_price(config.price_cache_write_per_million),
-            effective_prices=EffectivePrices.of(prices_of(config)),
-            retires_on=retires_on(config),
-            fallbacks=list(config.fallbacks),
-            structured_output=config.structured_output,
-            context_tokens=config.context_tokens,
-            sees_images=config.sees_images,
-            active=config.active,
-        )
+        computed: dict[str, Any] = {
+            "platform": config.tenant_id is None,
+            "provider": config.provider.value,
+            "model": str(config.model),
+            "has_key": config.api_key is not None,
+            "temperature": None if config.temperature is None else float(config.temperature),
+            "timeout_seconds": None if config.timeout is None else config.timeout.total_seconds(),
+            "price_in_per_million": _format_price(config.price_in_per_million),
+            "price_out_per_million": _format_price(config.price_out_per_million),
+            "price_cache_read_per_million": _format_price(config.price_cache_read_per_million),
+            "price_cache_write_per_million": _format_price(config.price_cache_write_per_million),
+            "effective_prices": EffectivePrices.of(prices_of(config)),
+            "retires_on": retires_on(config),
+            "fallbacks": list(config.fallbacks),
+        }
+        return cls(**read_fields(config, cls, but=computed), **computed)
 
 
 class LLMConfigVersionResponse(LLMConfigResponse):
@@ -393,18 +383,12 @@ class AgentConfigResponse(ResponseBody):
 
     @classmethod
     def of(cls, agent: AgentConfig) -> "AgentConfigResponse":
-        return cls(
-            name=agent.name,
-            type=agent.type,
-            version=agent.version,
-            platform=agent.tenant_id is None,
-            template_name=agent.template_name,
-            llm_config_name=agent.llm_config_name,
-            temperature=None if agent.temperature is None else float(agent.temperature),
-            max_tokens=agent.max_tokens,
-            max_retries=agent.max_retries,
-            published=agent.active,
-        )
+        computed: dict[str, Any] = {
+            "platform": agent.tenant_id is None,
+            "temperature": None if agent.temperature is None else float(agent.temperature),
+            "published": agent.active,
+        }
+        return cls(**read_fields(agent, cls, but=computed), **computed)
 
 
 class CostLimit(RequestBody):

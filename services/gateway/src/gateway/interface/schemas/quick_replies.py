@@ -6,7 +6,7 @@ from pydantic import Field
 
 from commerce_agent.domain.entities.quick_reply import QuickReply, ReplyDraft
 from commerce_agent.domain.value_objects.ids import QuickReplyId
-from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
 from shared.kernel.ids import ConversationId
 
 Shortcut = Annotated[str, Field(min_length=1, max_length=33, examples=["/hello"])]
@@ -56,18 +56,8 @@ class QuickReplyResponse(ResponseBody):
 
     @classmethod
     def of(cls, reply: QuickReply) -> "QuickReplyResponse":
-        draft = reply.draft
-        return cls(
-            id=reply.id,
-            shortcut=draft.shortcut,
-            content=draft.content,
-            category=draft.category,
-            team=draft.team,
-            image=draft.image,
-            active=reply.active,
-            used=reply.used,
-            version=reply.version,
-        )
+        state = {name: getattr(reply, name) for name in ("id", "active", "used", "version")}
+        return cls(**read_fields(reply.draft, cls, but=state), **state)
 
 
 class ExpandBody(RequestBody):

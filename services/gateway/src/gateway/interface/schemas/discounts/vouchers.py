@@ -1,6 +1,6 @@
 """Request and response schemas for vouchers."""
 
-from dataclasses import replace
+from dataclasses import fields, replace
 from datetime import UTC, datetime
 from typing import Annotated, Any
 
@@ -23,6 +23,9 @@ def _in_utc(moment: datetime) -> datetime:
 
 Moment = Annotated[AwareDatetime, AfterValidator(_in_utc)]
 UseLimit = Annotated[int, Field(strict=True, ge=1, le=MAX_USES)]
+
+_PLAIN_TERMS = tuple(each.name for each in fields(VoucherTerms) if each.name != "discount")
+"""The terms that requests and responses have under the same name and type."""
 
 
 class VoucherUpdate(RequestBody):
@@ -66,8 +69,7 @@ class VoucherUpdate(RequestBody):
         }
 
     def _limit_fields(self) -> dict[str, Any]:
-        names = ("starts_at", "ends_at", "max_uses", "max_uses_per_customer", "active")
-        return {name: getattr(self, name) for name in names}
+        return {name: getattr(self, name) for name in _PLAIN_TERMS}
 
 
 class VoucherCreate(VoucherUpdate):
@@ -114,16 +116,12 @@ class VoucherResponse(ResponseBody):
             max_discount=money(discount.max_discount),
             min_spend=money(discount.min_spend),
             product_ids=sorted(discount.product_ids),
-            starts_at=terms.starts_at,
-            ends_at=terms.ends_at,
-            max_uses=terms.max_uses,
-            max_uses_per_customer=terms.max_uses_per_customer,
-            active=terms.active,
+            **{name: getattr(terms, name) for name in _PLAIN_TERMS},
             uses=overview.uses,
             status=overview.status,
             version=voucher.version,
         )
 
 
-def _only(fields: dict[str, Any], names: set[str]) -> dict[str, Any]:
-    return {name: value for name, value in fields.items() if name in names}
+def _only(values: dict[str, Any], names: set[str]) -> dict[str, Any]:
+    return {name: value for name, value in values.items() if name in names}
