@@ -166,8 +166,8 @@ async def _floors(turns: int) -> list[Row]:
 
     async def with_prompt(go_on: asyncio.Event) -> object:
         turn = a_turn()
-        heard = CustomerMessageStep(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
-        messages = build_messages(turn, [heard], "id", history=0)
+        step = CustomerMessageStep(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
+        messages = build_messages(turn, [step], "id", history=0)
         await go_on.wait()
         return messages
 

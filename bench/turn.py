@@ -294,8 +294,8 @@ def _our_agent() -> Any:
 
     async def run(count: int) -> None:
         for _ in range(count):
-            heard = CustomerMessageStep(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
-            outcome = await runner.run(turn, MemoryJournal(turn, [heard]), setup)
+            step = CustomerMessageStep(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
+            outcome = await runner.run(turn, MemoryJournal(turn, [step]), setup)
             assert getattr(outcome, "text", None) == ANSWER
 
     return run

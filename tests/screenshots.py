@@ -14,7 +14,7 @@ from pathlib import Path
 from ai_platform.embedded import credentials
 from ai_platform.embedded.data_dir import DataDir
 from tests.support.browser import looking, open_browser
-from tests.support.console import DESK, PHONE, page_problems, sign_in, visit_every_page
+from tests.support.console import DESKTOP, PHONE, page_problems, sign_in, visit_every_page
 from tests.support.up import ROOT, Up
 
 
@@ -44,7 +44,7 @@ async def _render(url, demo, options):
     found = []
     scheme = "dark" if options.dark else "light"
     async with open_browser() as browser:
-        for device, size in (("desktop", DESK), ("phone", PHONE)):
+        for device, size in (("desktop", DESKTOP), ("phone", PHONE)):
             context = {"viewport": size, "locale": options.language, "color_scheme": scheme}
             async with looking(browser, f"{url}/console/login", **context) as (page, troubles):
                 await sign_in(page, demo.email, demo.password)

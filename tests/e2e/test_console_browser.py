@@ -7,8 +7,8 @@ from base64 import b64decode
 import pytest
 from playwright.async_api import Browser, Page
 
-from tests.support.browser import PATIENCE, a_file, looking
-from tests.support.console import DESK, PHONE, sign_in
+from tests.support.browser import TIMEOUT_MS, a_file, looking
+from tests.support.console import DESKTOP, PHONE, sign_in
 from tests.support.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
 from tests.support.fake_waha import FakeWaha
 from tests.support.stack import Json, Shop, Stack, a_product, until
@@ -99,15 +99,15 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
 ) -> None:
     shop = await a_shop(stack, llm, waha)
     email = await stack.hire(shop.id, name="Sari")
-    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
         await page.get_by_text("No open chats").wait_for()
         await shop.receives(shop.hooks.message("kopi susu berapa kak?"))
-        await page.locator(".person", has_text="Budi").click(timeout=PATIENCE)
+        await page.locator(".person", has_text="Budi").click(timeout=TIMEOUT_MS)
         thread = page.get_by_role("log", name="Messages")
         await thread.get_by_text("kopi susu berapa kak?").wait_for()
         reply = thread.locator(".by-ai")
-        await reply.locator(".tick.sent").wait_for(timeout=PATIENCE)
+        await reply.locator(".tick.sent").wait_for(timeout=TIMEOUT_MS)
         assert await reply.locator("strong").all_inner_texts() == ["Kopi Susu"]
 
         await reply.get_by_role("button", name="Why this reply?").click()
@@ -134,7 +134,7 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
         )
         await page.locator("#talk-head .by-person").wait_for()
         assert await field.input_value() == ""
-        await thread.locator(".by-staff .tick.sent").wait_for(timeout=PATIENCE)
+        await thread.locator(".by-staff .tick.sent").wait_for(timeout=TIMEOUT_MS)
         assert "Sari" in await thread.locator(".by-staff .author").inner_text()
         assert (await shop.conversations())[0]["owner"] == "person"
 
@@ -189,47 +189,47 @@ async def test_a_customer_and_two_of_staff_see_each_other_as_it_happens(
     phone_at, console = f"{stack.base_url}/simulator/{shop.slug}", f"{stack.base_url}/console"
     async with (
         looking(browser, phone_at, viewport=PHONE) as (phone, phone_troubles),
-        looking(browser, console, viewport=DESK) as (desk, troubles),
-        looking(browser, console, viewport=DESK) as (beside, troubles_beside),
+        looking(browser, console, viewport=DESKTOP) as (chat_env, troubles),
+        looking(browser, console, viewport=DESKTOP) as (beside, troubles_beside),
     ):
-        for page, email in ((desk, sari), (beside, tono)):
+        for page, email in ((chat_env, sari), (beside, tono)):
             await sign_in(page, email)
             await page.get_by_text("No open chats").wait_for()
         on_phone = phone.get_by_role("log", name="Messages")
         await _say(phone, "halo, ada kopi apa?")
-        for page in (desk, beside):
-            await page.locator(".person").click(timeout=PATIENCE)
-            await page.locator(".row.by-ai", has_text="Kopi Susu").wait_for(timeout=PATIENCE)
-        await on_phone.get_by_text("Kopi Susu").first.wait_for(timeout=PATIENCE)
-        await desk.get_by_text("Tono is here").wait_for(timeout=PATIENCE)
+        for page in (chat_env, beside):
+            await page.locator(".person").click(timeout=TIMEOUT_MS)
+            await page.locator(".row.by-ai", has_text="Kopi Susu").wait_for(timeout=TIMEOUT_MS)
+        await on_phone.get_by_text("Kopi Susu").first.wait_for(timeout=TIMEOUT_MS)
+        await chat_env.get_by_text("Tono is here").wait_for(timeout=TIMEOUT_MS)
         await beside.get_by_label("Write a message").press_sequentially("Sebentar")
-        await desk.get_by_text("Tono is typing…").wait_for(timeout=PATIENCE)
+        await chat_env.get_by_text("Tono is typing…").wait_for(timeout=TIMEOUT_MS)
 
-        await desk.keyboard.press("t")
+        await chat_env.keyboard.press("t")
         await beside.locator("#talk-head .by-person").wait_for()
         await beside.get_by_text("Sari took over").wait_for()
         await _say(phone, "masih ada kak?")
-        await beside.locator(".row.in", has_text="masih ada kak?").wait_for(timeout=PATIENCE)
-        await desk.keyboard.press("n")
-        await desk.keyboard.type("Dia pelanggan lama, @Tono")
-        await desk.keyboard.press("Enter")
+        await beside.locator(".row.in", has_text="masih ada kak?").wait_for(timeout=TIMEOUT_MS)
+        await chat_env.keyboard.press("n")
+        await chat_env.keyboard.type("Dia pelanggan lama, @Tono")
+        await chat_env.keyboard.press("Enter")
         await beside.locator(".row.note", has_text="pelanggan lama").wait_for()
-        await desk.keyboard.press("Escape")
-        await desk.keyboard.press("r")
-        await desk.keyboard.type("Masih, saya siapkan.")
-        await desk.keyboard.press("Enter")
-        await on_phone.get_by_text("Masih, saya siapkan.").wait_for(timeout=PATIENCE)
-        await beside.locator(".row.by-staff .tick.seen").wait_for(timeout=PATIENCE)
+        await chat_env.keyboard.press("Escape")
+        await chat_env.keyboard.press("r")
+        await chat_env.keyboard.type("Masih, saya siapkan.")
+        await chat_env.keyboard.press("Enter")
+        await on_phone.get_by_text("Masih, saya siapkan.").wait_for(timeout=TIMEOUT_MS)
+        await beside.locator(".row.by-staff .tick.seen").wait_for(timeout=TIMEOUT_MS)
 
-        await desk.keyboard.press("Escape")
-        await desk.keyboard.press("a")
+        await chat_env.keyboard.press("Escape")
+        await chat_env.keyboard.press("a")
         await beside.locator("#talk-head .by-ai").wait_for()
         await _say(phone, "kopi susu berapa?")
-        await beside.locator(".row.by-ai").nth(1).wait_for(timeout=PATIENCE)
-        await desk.keyboard.press("e")
+        await beside.locator(".row.by-ai").nth(1).wait_for(timeout=TIMEOUT_MS)
+        await chat_env.keyboard.press("e")
         await beside.locator("#talk-head .is-resolved").wait_for()
         assert await on_phone.get_by_text("pelanggan lama").count() == 0
-        assert await desk.get_by_label("Write a message").input_value() == ""
+        assert await chat_env.get_by_label("Write a message").input_value() == ""
         assert [*phone_troubles, *troubles, *troubles_beside] == []
 
 
@@ -239,39 +239,41 @@ async def test_files_go_both_ways(stack: Stack, browser: Browser) -> None:
     phone_at, console = f"{stack.base_url}/simulator/{shop.slug}", f"{stack.base_url}/console"
     async with (
         looking(browser, phone_at, viewport=PHONE) as (phone, phone_troubles),
-        looking(browser, console, viewport=DESK) as (desk, troubles),
+        looking(browser, console, viewport=DESKTOP) as (chat_env, troubles),
     ):
-        await sign_in(desk, email)
+        await sign_in(chat_env, email)
         await _say(phone, "halo")
         await phone.locator("#photo").set_input_files(a_file("bukti.png", PICTURE))
         await phone.locator("#file").set_input_files(a_file("suara.wav", a_second_of_silence()))
         await phone.locator("#file").set_input_files(a_file("<b>faktur.pdf", PDF))
-        await desk.locator(".person").click(timeout=PATIENCE)
-        shown = desk.locator(".row.in .picture img")
-        await shown.wait_for(timeout=PATIENCE)
-        await desk.wait_for_function("document.querySelector('.picture img').naturalWidth === 2")
-        await desk.locator(".row.in audio").wait_for(timeout=PATIENCE)
-        assert await desk.evaluate(LENGTH_OF_SOUND) == 1
-        await desk.locator(".row.in .file strong").wait_for(timeout=PATIENCE)
-        assert await desk.locator(".row.in .file strong").inner_text() == "<b>faktur.pdf"
+        await chat_env.locator(".person").click(timeout=TIMEOUT_MS)
+        shown = chat_env.locator(".row.in .picture img")
+        await shown.wait_for(timeout=TIMEOUT_MS)
+        await chat_env.wait_for_function(
+            "document.querySelector('.picture img').naturalWidth === 2"
+        )
+        await chat_env.locator(".row.in audio").wait_for(timeout=TIMEOUT_MS)
+        assert await chat_env.evaluate(LENGTH_OF_SOUND) == 1
+        await chat_env.locator(".row.in .file strong").wait_for(timeout=TIMEOUT_MS)
+        assert await chat_env.locator(".row.in .file strong").inner_text() == "<b>faktur.pdf"
 
-        await desk.locator("#picked").set_input_files(
+        await chat_env.locator("#picked").set_input_files(
             [a_file("menu.pdf", PDF), a_file("kopi.png", PICTURE)]
         )
-        await desk.get_by_label("Remove menu.pdf").wait_for()
-        await desk.get_by_label("Write a message").fill("Ini menunya")
-        await desk.keyboard.press("Enter")
+        await chat_env.get_by_label("Remove menu.pdf").wait_for()
+        await chat_env.get_by_label("Write a message").fill("Ini menunya")
+        await chat_env.keyboard.press("Enter")
         on_phone = phone.get_by_role("log", name="Messages")
-        await on_phone.get_by_text("Ini menunya").wait_for(timeout=PATIENCE)
+        await on_phone.get_by_text("Ini menunya").wait_for(timeout=TIMEOUT_MS)
         await on_phone.get_by_text("menu.pdf").wait_for()
-        await desk.locator(".row.by-staff .picture").wait_for(timeout=PATIENCE)
-        assert await desk.locator("#files li").count() == 0
+        await chat_env.locator(".row.by-staff .picture").wait_for(timeout=TIMEOUT_MS)
+        assert await chat_env.locator("#files li").count() == 0
         assert [*phone_troubles, *troubles] == []
 
-        await desk.locator("#picked").set_input_files(a_file("program.exe", b"MZ\0\0"))
-        await desk.locator(".send").click()
-        await desk.get_by_text("The file must be an image, audio").wait_for()
-        assert await desk.locator("#files li").count() == 1
+        await chat_env.locator("#picked").set_input_files(a_file("program.exe", b"MZ\0\0"))
+        await chat_env.locator(".send").click()
+        await chat_env.get_by_text("The file must be an image, audio").wait_for()
+        assert await chat_env.locator("#files li").count() == 1
 
 
 async def test_nothing_that_anybody_writes_is_ever_run(
@@ -283,13 +285,13 @@ async def test_nothing_that_anybody_writes_is_ever_run(
     for text in CORPUS:
         await shop.receives(shop.hooks.message(text))
     [conversation] = await until(shop.conversations)
-    await _fill_the_desk(shop, conversation)
-    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+    await _fill_the_helpdesk(shop, conversation)
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         page.on("dialog", lambda dialog: troubles.append(dialog.message))
         await sign_in(page, email)
         await page.locator(".person").click()
         said = page.locator(".row.in .text")
-        await said.nth(len(CORPUS) - 1).wait_for(timeout=PATIENCE)
+        await said.nth(len(CORPUS) - 1).wait_for(timeout=TIMEOUT_MS)
         assert await said.first.inner_text() == HOSTILE
         await page.wait_for_load_state()
         await page.get_by_label("Write a message").fill("/")
@@ -300,7 +302,7 @@ async def test_nothing_that_anybody_writes_is_ever_run(
         assert await page.evaluate(ACTIVE) == []
         await page.keyboard.press("Escape")
         await page.locator("#suggestions").wait_for(state="hidden")
-        await page.get_by_role("button", name="Why this reply?").last.click(timeout=PATIENCE)
+        await page.get_by_role("button", name="Why this reply?").last.click(timeout=TIMEOUT_MS)
         await page.locator(".steps").wait_for()
         assert await page.evaluate(ACTIVE) == []
         await page.get_by_role("searchbox").fill(HOSTILE[:60])
@@ -350,7 +352,7 @@ async def test_more_conversations_are_shown_when_asked_for(stack: Stack, browser
         shop.id,
         shop.channel_id,
     )
-    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
         await page.locator(".person").nth(49).wait_for()
         assert await page.locator(".person").count() == 50
@@ -369,7 +371,7 @@ async def _say(phone: Page, text: str) -> None:
     await phone.keyboard.press("Enter")
 
 
-async def _fill_the_desk(shop: Shop, conversation: Json) -> None:
+async def _fill_the_helpdesk(shop: Shop, conversation: Json) -> None:
     """The customer's name, labels, notes, a ticket and a quick reply as hostile as the messages."""
 
     async def post(path: str, body: Json) -> Json:

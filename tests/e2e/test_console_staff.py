@@ -6,8 +6,8 @@ import pytest
 from playwright.async_api import Browser, Locator
 
 from commerce_agent.domain.value_objects.role import Role, Visibility
-from tests.support.browser import PATIENCE, a_file, looking
-from tests.support.console import DESK, sign_in
+from tests.support.browser import TIMEOUT_MS, a_file, looking
+from tests.support.console import DESKTOP, sign_in
 from tests.support.fake_waha import FakeWaha, Sent, Status
 from tests.support.stack import Stack, until
 from tests.support.waha_webhooks import CUSTOMER
@@ -28,8 +28,8 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
     console = f"{stack.base_url}/console"
     thread = f"{console}/inbox/{conversation['id']}"
     async with (
-        looking(browser, console, viewport=DESK) as (agent, _),
-        looking(browser, console, viewport=DESK) as (owner, troubles),
+        looking(browser, console, viewport=DESKTOP) as (agent, _),
+        looking(browser, console, viewport=DESKTOP) as (owner, troubles),
     ):
         await sign_in(agent, sari)
         await agent.get_by_text("No open chats").wait_for()
@@ -45,7 +45,7 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
         await owner.get_by_label("Assigned to").wait_for()
         await owner.wait_for_load_state()  # for its scripts, which act on a choice
         await owner.get_by_label("Assigned to").select_option("Sari")
-        await agent.locator(".person").click(timeout=PATIENCE)
+        await agent.locator(".person").click(timeout=TIMEOUT_MS)
         await agent.locator(".row.in", has_text="rahasia").wait_for()
         assert troubles == []
 
@@ -57,7 +57,7 @@ async def test_staff_read_what_came_and_why_whatsapp_refused_their_answer(
     email = await stack.hire(shop.id, name="Sari")
     waha.refusals[CUSTOMER] = 463
     await shop.receives(shop.hooks.stub())
-    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
         await page.locator(".person", has_text="unreadable message").click()
         await page.locator(".row.in", has_text="Open it on the shop's phone").wait_for()
@@ -73,18 +73,18 @@ async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
     shop = await stack.a_shop("ulang", waha=waha)
     email = await stack.hire(shop.id, name="Sari")
     await shop.receives(shop.hooks.message("minta menunya"))
-    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
-        await page.locator(".person").click(timeout=PATIENCE)
+        await page.locator(".person").click(timeout=TIMEOUT_MS)
         waha.fault("/api/sendFile", Status(400))
         await page.locator("#picked").set_input_files(a_file("menu.pdf", PDF))
         await page.get_by_label("Write a message").fill("Ini menunya")
         await page.keyboard.press("Enter")
-        await page.get_by_text("Not delivered", exact=True).wait_for(timeout=PATIENCE)
+        await page.get_by_text("Not delivered", exact=True).wait_for(timeout=TIMEOUT_MS)
         assert _files(waha) == []
 
         await page.get_by_role("button", name="Send again").click()
-        await page.locator(".row.by-staff .tick.sent").wait_for(timeout=PATIENCE)
+        await page.locator(".row.by-staff .tick.sent").wait_for(timeout=TIMEOUT_MS)
         (sent,) = _files(waha)
         assert sent.text == "Ini menunya"
         assert sent.json["file"] == {
@@ -104,14 +104,14 @@ async def test_what_a_customer_wrote_becomes_one_ticket(stack: Stack, browser: B
     await shop.receives(
         shop.hooks.message("gelasnya pecah\ntolong diganti", reply_to=first.native_id)
     )
-    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
         await page.get_by_role("link", name="Mine").click()
         await page.get_by_text("Nothing is yours").wait_for()
         await page.get_by_role("link", name="All").click()
-        await page.locator(".person").click(timeout=PATIENCE)
+        await page.locator(".person").click(timeout=TIMEOUT_MS)
         broken = page.locator(".row.in", has_text="gelasnya pecah")
-        assert await broken.locator(".quoted").inner_text(timeout=PATIENCE) == "quoted"
+        assert await broken.locator(".quoted").inner_text(timeout=TIMEOUT_MS) == "quoted"
 
         await broken.hover()
         for _ in range(2):
@@ -136,7 +136,7 @@ async def test_what_a_customer_wrote_becomes_one_ticket(stack: Stack, browser: B
         assert ticket["status"] == "pending"
 
         await page.get_by_role("button", name="Take over").click()
-        await page.get_by_text("Assigned to Sari").wait_for(timeout=PATIENCE)
+        await page.get_by_text("Assigned to Sari").wait_for(timeout=TIMEOUT_MS)
         await page.get_by_role("link", name="Mine").click()
         await page.locator(".person").wait_for()
         assert troubles == []
@@ -157,12 +157,12 @@ async def test_a_ticket_of_no_conversation_is_seen_and_done(stack: Stack, browse
     advice = "Rp50.000 came for an order that nobody knows.\nLook it up in the provider's books."
     body = {"subject": "A payment that belongs to no order", "description": advice}
     await stack.call("POST", "/v1/crm/tickets", body, key=shop.key)
-    async with looking(browser, f"{stack.base_url}/console", viewport=DESK) as (page, troubles):
+    async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
         await page.get_by_role("link", name="Tickets 1").click()
         await page.wait_for_url("**/console/tickets")
         await page.get_by_role("link", name=body["subject"]).click()
-        assert await page.locator("p.multiline").inner_text(timeout=PATIENCE) == advice
+        assert await page.locator("p.multiline").inner_text(timeout=TIMEOUT_MS) == advice
         await page.wait_for_load_state()
         async with page.expect_response("**/status"):
             await page.get_by_role("button", name="Resolve").click()

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import PATIENCE, looking
+from tests.support.browser import TIMEOUT_MS, looking
 from tests.support.console import PHONE, page_problems
 from tests.support.fake_llm import CallTools, Fault, Say
 from tests.support.stack import a_product
@@ -66,13 +66,13 @@ async def order_in_simulator(page):
     ):
         await page.locator("#text").fill(text)
         await page.keyboard.press("Enter")
-        await expect(page.locator("#messages")).to_contain_text(answer, timeout=PATIENCE)
-        await expect(page.locator(".row").last).to_contain_class("in", timeout=PATIENCE)
+        await expect(page.locator("#messages")).to_contain_text(answer, timeout=TIMEOUT_MS)
+        await expect(page.locator(".row").last).to_contain_class("in", timeout=TIMEOUT_MS)
     async with page.context.expect_page() as opened:
         await page.locator("a[href*='/pay/']").last.click()
     await (await opened.value).locator("button[value=pay]").click()
     await page.locator("#to-console").click()
-    await page.get_by_text("3 dari 6").wait_for(timeout=PATIENCE)
+    await page.get_by_text("3 dari 6").wait_for(timeout=TIMEOUT_MS)
 
 
 async def connect_model(page, llm):
@@ -83,11 +83,11 @@ async def connect_model(page, llm):
     await page.locator("[name=model]").fill("kecil")
     llm.script(Fault(401))
     await press(page, "Uji dan pakai")
-    await page.get_by_text("Model Anda tidak diubah").wait_for(timeout=PATIENCE)
+    await page.get_by_text("Model Anda tidak diubah").wait_for(timeout=TIMEOUT_MS)
     assert (await rest(page, ""))["llm_config_name"] == "offline"
     llm.script(CallTools(("get_opening_hours", {"day": "Monday"})), Say("08:00"))
     await press(page, "Uji dan pakai")
-    await page.get_by_text("4 dari 6").wait_for(timeout=PATIENCE)
+    await page.get_by_text("4 dari 6").wait_for(timeout=TIMEOUT_MS)
 
 
 async def try_persona(page, llm):
@@ -102,7 +102,7 @@ async def try_persona(page, llm):
     for text, answer in (("halo", "saya Sari"), ("ada harga grosir?", "AI menyerahkan")):
         await page.locator("#playground-text").fill(text)
         await page.keyboard.press("Enter")
-        await expect(page.locator("#playground-chat")).to_contain_text(answer, timeout=PATIENCE)
+        await expect(page.locator("#playground-chat")).to_contain_text(answer, timeout=TIMEOUT_MS)
     prompt = str(llm.requests[-1].messages[0])
     assert all(part in prompt for part in ("Kamu Sari.", "Bapak/Ibu", "untuk pernikahan"))
     await page.goto(page.url.replace("/ai", "/setup"))
@@ -121,7 +121,7 @@ async def link_phone(page, waha):
     assert await page_problems(page) == []
     session.status = "WORKING"
     await press(page, "Lanjutkan penyiapan", "link")
-    await page.get_by_text("5 dari 6").wait_for(timeout=PATIENCE)
+    await page.get_by_text("5 dari 6").wait_for(timeout=TIMEOUT_MS)
 
 
 @pytest.mark.quick

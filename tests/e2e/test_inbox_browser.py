@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.support.browser import PATIENCE, looking
-from tests.support.console import DESK, page_problems, sign_in
+from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.console import DESKTOP, page_problems, sign_in
 from tests.support.stack import a_product, until
 
 pytestmark = pytest.mark.browser
@@ -34,7 +34,10 @@ async def test_live_events_keep_search_scroll_history_and_draft(stack, browser):
     [chat] = await until(shop.conversations)
     await stack.database.execute(FILL_LIST, shop.id, shop.channel_id)
     await stack.database.execute(FILL_THREAD, chat["id"])
-    async with looking(browser, f"{stack.base_url}/console/inbox", viewport=DESK) as (page, errors):
+    async with looking(browser, f"{stack.base_url}/console/inbox", viewport=DESKTOP) as (
+        page,
+        errors,
+    ):
         await sign_in(page, email)
         rows, received = page.locator(".person"), page.locator(".row.in")
         await rows.first.click()
@@ -52,8 +55,8 @@ async def test_live_events_keep_search_scroll_history_and_draft(stack, browser):
 
         await shop.receives(shop.hooks.message("pelanggan baru", chat=OTHER))
         await shop.receives(shop.hooks.message("masih buka?"))
-        await received.nth(56).wait_for(timeout=PATIENCE)
-        await rows.nth(61).wait_for(timeout=PATIENCE)
+        await received.nth(56).wait_for(timeout=TIMEOUT_MS)
+        await rows.nth(61).wait_for(timeout=TIMEOUT_MS)
 
         assert await _tops(watched, oldest) == positions
         assert await page.get_by_label("Write a message").input_value() == "Sebentar ya"
@@ -63,7 +66,7 @@ async def test_live_events_keep_search_scroll_history_and_draft(stack, browser):
         await page.get_by_role("searchbox").fill("0857")
         await until(lambda: _has_count(rows, 1))
         await shop.receives(shop.hooks.message("halo lagi"))
-        await received.nth(57).wait_for(timeout=PATIENCE)
+        await received.nth(57).wait_for(timeout=TIMEOUT_MS)
         await rows.first.click()
         await page.locator(".row.in", has_text="pelanggan baru").wait_for()
         assert (await rows.count(), page.url.endswith("?text=0857")) == (1, True)
@@ -81,7 +84,7 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
     await shop.receives(shop.hooks.message("halo"))
     [chat] = await until(shop.conversations)
     url = f"{stack.base_url}/console/inbox/{chat['id']}"
-    async with looking(browser, url, viewport=DESK) as (page, errors):
+    async with looking(browser, url, viewport=DESKTOP) as (page, errors):
         await sign_in(page, email)
         field = page.get_by_label("Write a message")
         await field.wait_for()
@@ -112,7 +115,7 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
         await page.locator(".row.by-staff", has_text="Rp5").wait_for()
 
         await page.get_by_label("Assigned to").press("e")
-        await page.get_by_text("Sari assigned the chat to Eka").wait_for(timeout=PATIENCE)
+        await page.get_by_text("Sari assigned the chat to Eka").wait_for(timeout=TIMEOUT_MS)
         [chat] = await shop.conversations()
         assert (chat["status"], chat["assignee_name"], chat["unread"]) == ("open", "Eka", 0)
         assert errors == []

@@ -21,7 +21,7 @@ from tests.support.up import COMMAND, ai_platform
 
 
 @dataclass
-class Desk:
+class JobsCli:
     """A person with a key at a terminal."""
 
     stack: Stack
@@ -38,10 +38,10 @@ class Desk:
         }
 
     async def types(
-        self, *words: str, stdin: str = "", patience: float = 60
+        self, *words: str, stdin: str = "", timeout: float = 60
     ) -> subprocess.CompletedProcess[str]:
         return await asyncio.to_thread(
-            ai_platform, *words, env=self.environment, stdin=stdin, patience=patience
+            ai_platform, *words, env=self.environment, stdin=stdin, timeout=timeout
         )
 
     async def reads(self, *words: str) -> Any:
@@ -64,54 +64,54 @@ async def stack(
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def desk(stack: Stack) -> Desk:
+async def cli(stack: Stack) -> JobsCli:
     body = {"slug": f"toko-{uuid4().hex[:8]}", "name": "Toko"}
     tenant = UUID((await stack.call("POST", "/v1/crm/tenants", body))["id"])
     key = await stack.api_key(TenantId(tenant))
     stack.auditor.secret(key)
-    return Desk(stack, tenant, key)
+    return JobsCli(stack, tenant, key)
 
 
-async def test_a_job_is_submitted_watched_listed_and_done_again(desk: Desk) -> None:
-    answered = await desk.types("jobs", "submit", "-", "-w", "--config", "offline", stdin="Halo")
+async def test_a_job_is_submitted_watched_listed_and_done_again(cli: JobsCli) -> None:
+    answered = await cli.types("jobs", "submit", "-", "-w", "--config", "offline", stdin="Halo")
     assert answered.returncode == 0, answered.stderr
     assert "model demo offline" in answered.stdout
     assert answered.stderr == ""
 
-    submitted = await desk.types(
+    submitted = await cli.types(
         "jobs", "submit", "Halo", "--config", "offline",
         "--metadata", "nota=7", "--idempotency-key", "satu",
     )  # fmt: skip
     job = submitted.stdout.strip()
-    again = await desk.types(
+    again = await cli.types(
         "jobs", "submit", "Halo", "--config", "offline",
         "--metadata", "nota=7", "--idempotency-key", "satu",
     )  # fmt: skip
     assert again.stdout.strip() == job
-    watched = await desk.types("jobs", "watch", job)
+    watched = await cli.types("jobs", "watch", job)
     assert (watched.returncode, watched.stdout) == (0, answered.stdout)
 
-    retried = (await desk.types("jobs", "retry", job)).stdout.strip()
-    assert (await desk.types("jobs", "watch", retried)).returncode == 0
-    listed = await desk.reads("jobs", "list", "--status", "completed")
+    retried = (await cli.types("jobs", "retry", job)).stdout.strip()
+    assert (await cli.types("jobs", "watch", retried)).returncode == 0
+    listed = await cli.reads("jobs", "list", "--status", "completed")
     assert [each["job_id"] for each in listed[:2]] == [retried, job]
     assert (listed[0]["retry_of"], listed[1]["metadata"]) == (job, {"nota": 7})
-    assert job in (await desk.types("jobs", "list")).stdout
+    assert job in (await cli.types("jobs", "list")).stdout
 
 
-async def test_the_pipeline_of_many_agents_moderates_unless_told_not_to(desk: Desk) -> None:
+async def test_the_pipeline_of_many_agents_moderates_unless_told_not_to(cli: JobsCli) -> None:
     words = ("jobs", "submit", "Halo", "--config", "offline", "--multi")
     for more, agents in (((), {"moderation", "main"}), (("--no-moderation",), {"main"})):
-        job = (await desk.types(*words, *more)).stdout.strip()
-        assert (await desk.types("jobs", "watch", job)).returncode == 0
-        attempts = await desk.stack.call("GET", f"/v1/jobs/{job}/attempts", key=desk.key)
+        job = (await cli.types(*words, *more)).stdout.strip()
+        assert (await cli.types("jobs", "watch", job)).returncode == 0
+        attempts = await cli.stack.call("GET", f"/v1/jobs/{job}/attempts", key=cli.key)
         assert {each["agent"] for each in attempts["data"]} - {"router"} == agents
 
 
-async def test_what_fails_is_a_sentence_and_an_exit_code(desk: Desk) -> None:
+async def test_what_fails_is_a_sentence_and_an_exit_code(cli: JobsCli) -> None:
     async with FakeLlm(rule=lambda _: Fault(401)) as llm:
-        model = await desk.stack._model(llm)
-        failed = await desk.types("jobs", "submit", "Halo", "-w", "--config", model)
+        model = await cli.stack._model(llm)
+        failed = await cli.types("jobs", "submit", "Halo", "-w", "--config", model)
     assert (failed.returncode, failed.stdout) == (1, "")
     assert "(model_key_invalid)" in failed.stderr
     for words, sentence in (
@@ -124,25 +124,25 @@ async def test_what_fails_is_a_sentence_and_an_exit_code(desk: Desk) -> None:
         (("dead-letters", "list", "--queue", "x"), "There is no queue x"),
         (("queues", "reset-breaker", "x"), "No worker has a breaker x"),
     ):
-        told = await desk.types(*words)
+        told = await cli.types(*words)
         assert told.returncode == 1
         assert told.stderr.startswith("ai-platform: ")
         assert sentence in told.stderr
         assert len(told.stderr.splitlines()) == 1
 
 
-async def test_a_job_that_waits_is_cancelled_and_its_receiver_told(desk: Desk) -> None:
-    made = await desk.stack.call("POST", "/v1/webhook-secret/rotate", key=desk.key)
-    desk.stack.auditor.secret(made["secret"])
+async def test_a_job_that_waits_is_cancelled_and_its_receiver_told(cli: JobsCli) -> None:
+    made = await cli.stack.call("POST", "/v1/webhook-secret/rotate", key=cli.key)
+    cli.stack.auditor.secret(made["secret"])
     async with FakeLlm(rule=lambda _: Fault(500)) as llm, Receiver() as receiver:
-        model = await desk.stack._model(llm)
-        submitted = await desk.types(
+        model = await cli.stack._model(llm)
+        submitted = await cli.types(
             "jobs", "submit", "Halo", "--config", model, "--callback-url", receiver.url
         )
         job = submitted.stdout.strip()
-        told = await desk.types("jobs", "cancel", job)
+        told = await cli.types("jobs", "cancel", job)
         assert (told.returncode, told.stdout) == (0, f"{job} is cancelled\n")
-        assert (await desk.types("jobs", "watch", job)).returncode == 1
+        assert (await cli.types("jobs", "watch", job)).returncode == 1
         await until(lambda: receiver.got)
         (got,) = receiver.got
         assert verified(got, made["secret"])
@@ -150,14 +150,14 @@ async def test_a_job_that_waits_is_cancelled_and_its_receiver_told(desk: Desk) -
 
 
 async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
-    desk: Desk, tmp_path: Path
+    cli: JobsCli, tmp_path: Path
 ) -> None:
     source, out = tmp_path / "in.jsonl", tmp_path / "out.jsonl"
     source.write_text("".join(f'"Soal {number}"\n' for number in range(300)))
     words = ["jobs", "batch", str(source), "--out", str(out), "--config", "offline"]
     running = subprocess.Popen(
         [COMMAND, *words, "--at-once", "8"],
-        env=dict(desk.stack.environment) | desk.environment,
+        env=dict(cli.stack.environment) | cli.environment,
         stderr=subprocess.DEVNULL,
     )
     await until(lambda: out.exists() and out.read_bytes().count(b"\n") > 20)
@@ -167,43 +167,43 @@ async def test_a_batch_that_is_killed_goes_on_and_submits_nothing_twice(
     assert done < 300
 
     # a request that was cut off in the middle holds its key for a minute
-    told = await desk.types(*words, patience=150)
+    told = await cli.types(*words, timeout=150)
 
     assert told.returncode == 0, told.stderr
     assert f"300 completed, 0 failed; results: {out}" in told.stderr
     results = [json.loads(line) for line in out.read_text().splitlines()]
     assert sorted(result["line"] for result in results) == list(range(1, 301))
-    jobs = await desk.stack.database.fetchval(
-        "SELECT count(*) FROM jobs WHERE tenant_id = $1", desk.tenant
+    jobs = await cli.stack.database.fetchval(
+        "SELECT count(*) FROM jobs WHERE tenant_id = $1", cli.tenant
     )
     assert jobs == 300
 
 
-async def test_an_open_breaker_is_seen_and_reset(desk: Desk) -> None:
+async def test_an_open_breaker_is_seen_and_reset(cli: JobsCli) -> None:
     async with FakeLlm(rule=lambda _: Fault(500)) as llm:
-        model = await desk.stack._model(llm)
-        job = (await desk.types("jobs", "submit", "Halo", "--config", model)).stdout.strip()
+        model = await cli.stack._model(llm)
+        job = (await cli.types("jobs", "submit", "Halo", "--config", model)).stdout.strip()
 
         async def breaker() -> Any:
-            found = (await desk.reads("queues", "status"))["breakers"]
+            found = (await cli.reads("queues", "status"))["breakers"]
             assert found != "unknown"
             return next((each for each in found if each["state"] == "open"), None)
 
         name = (await until(breaker))["name"]
         assert name.startswith("openai_compatible:fake-model:")
-        shown = (await desk.types("queues", "status")).stdout
+        shown = (await cli.types("queues", "status")).stdout
         assert name in shown
         assert "○ open" in shown
 
         llm.begin_anew()
-        told = await desk.types("queues", "reset-breaker", name)
+        told = await cli.types("queues", "reset-breaker", name)
         assert told.stdout == "1 reset in 2 workers\n"
         assert await breaker() is None
-        await desk.types("jobs", "cancel", job)
+        await cli.types("jobs", "cancel", job)
 
 
-async def test_without_workers_the_breakers_are_unknown(desk: Desk) -> None:
-    env = desk.environment | {"REDIS_URL": ""}
+async def test_without_workers_the_breakers_are_unknown(cli: JobsCli) -> None:
+    env = cli.environment | {"REDIS_URL": ""}
     told = await asyncio.to_thread(ai_platform, "queues", "status", env=env)
     assert told.returncode == 0
     assert "Circuit breakers: unknown" in told.stdout
@@ -212,40 +212,40 @@ async def test_without_workers_the_breakers_are_unknown(desk: Desk) -> None:
     assert "REDIS_URL is not set" in told.stderr
 
 
-async def test_dead_letters_are_listed_shown_and_put_back(desk: Desk) -> None:
+async def test_dead_letters_are_listed_shown_and_put_back(cli: JobsCli) -> None:
     jobs, letters = [], [new_id() for _ in range(3)]
     for number, letter in enumerate(letters):
-        submitted = await desk.types("jobs", "submit", f"Soal {number}", "--config", "offline")
+        submitted = await cli.types("jobs", "submit", f"Soal {number}", "--config", "offline")
         jobs.append(submitted.stdout.strip())
-        assert (await desk.types("jobs", "watch", jobs[-1])).returncode == 0
-        await desk.stack.database.execute(
+        assert (await cli.types("jobs", "watch", jobs[-1])).returncode == 0
+        await cli.stack.database.execute(
             "INSERT INTO dead_letters (id, tenant_id, queue, kind, key, payload, attempts, code,"
             " detail) VALUES ($1, $2, 'ai_tasks', 'job.run', $3, $4, 2, 'unexpected_error', 'X')",
             letter,
-            desk.tenant,
+            cli.tenant,
             jobs[-1],
             json.dumps({"job_id": jobs[-1], "number": number}),
         )
-    status = (await desk.reads("queues", "status"))["queues"]
+    status = (await cli.reads("queues", "status"))["queues"]
     assert [each["dead"] for each in status if each["kind"] == "job.run"] == [3]
 
-    listed = await desk.reads("dead-letters", "list", "--kind", "job.run")
+    listed = await cli.reads("dead-letters", "list", "--kind", "job.run")
     assert [each["id"] for each in listed] == [str(letter) for letter in letters[::-1]]
-    assert str(letters[0]) in (await desk.types("dead-letters", "list")).stdout
-    shown = await desk.reads("dead-letters", "show", str(letters[1]))
+    assert str(letters[0]) in (await cli.types("dead-letters", "list")).stdout
+    shown = await cli.reads("dead-letters", "show", str(letters[1]))
     assert (shown["payload"]["number"], shown["attempts"]) == (1, 2)
 
-    told = await desk.types("dead-letters", "redrive", str(letters[0]))
+    told = await cli.types("dead-letters", "redrive", str(letters[0]))
     assert (told.returncode, told.stdout) == (0, "1 put back\n")
-    twice = await desk.types("dead-letters", "redrive", str(letters[0]))
+    twice = await cli.types("dead-letters", "redrive", str(letters[0]))
     assert (twice.returncode, "back in its queue" in twice.stderr) == (1, True)
-    told = await desk.types("dead-letters", "redrive", "--all", "--kind", "job.run")
+    told = await cli.types("dead-letters", "redrive", "--all", "--kind", "job.run")
     assert told.stdout == "2 put back\n"
-    told = await desk.types("dead-letters", "redrive", "--all", "--queue", "ai_tasks")
+    told = await cli.types("dead-letters", "redrive", "--all", "--queue", "ai_tasks")
     assert told.stdout == "There are no dead letters to put back.\n"
-    assert await desk.reads("dead-letters", "list", "--kind", "job.run") == []
+    assert await cli.reads("dead-letters", "list", "--kind", "job.run") == []
 
-    again = [job for job in await desk.reads("jobs", "list") if job["retry_of"]]
+    again = [job for job in await cli.reads("jobs", "list") if job["retry_of"]]
     assert {job["retry_of"] for job in again} == set(jobs)
     for job in again:
-        assert (await desk.types("jobs", "watch", job["job_id"])).returncode == 0
+        assert (await cli.types("jobs", "watch", job["job_id"])).returncode == 0

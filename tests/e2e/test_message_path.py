@@ -91,8 +91,8 @@ async def test_twenty_bubbles_at_once_are_one_turn_and_none_is_lost(
     await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
     await until(lambda: _all_sent(shop))
     assert len(waha.texts(CUSTOMER)) == 1
-    heard = customer_lines(llm.requests[-1])
-    assert sorted(heard) == sorted(lines)
+    received = customer_lines(llm.requests[-1])
+    assert sorted(received) == sorted(lines)
     turns = await stack.database.fetchval(
         "SELECT count(*) FROM turns WHERE tenant_id = $1", shop.id
     )

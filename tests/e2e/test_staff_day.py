@@ -7,8 +7,8 @@ import pytest
 from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.role import Role
-from tests.support.browser import PATIENCE, looking
-from tests.support.console import DESK, PHONE, page_problems, sign_in
+from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.console import DESKTOP, PHONE, page_problems, sign_in
 from tests.support.stack import a_product, until
 
 pytestmark = pytest.mark.browser
@@ -45,7 +45,7 @@ async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
 
         for text in ("pesan 2 kopi susu", "kirim ke Jl. Dago No. 10, Bandung", "ya"):
             await say(shop, text)
-        await page.locator("#orders .row-link").click(timeout=PATIENCE)
+        await page.locator("#orders .row-link").click(timeout=TIMEOUT_MS)
         await press(page, "Record payment")
         dialog = page.locator("#modal")
         await dialog.get_by_label("Amount received").fill("banyak")
@@ -65,28 +65,28 @@ async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
         assert await page_problems(page) == []
 
         await shop.receives(shop.hooks.message("mau bicara dengan orang"))
-        await expect(page).to_have_title(re.compile(r"^\(1\) "), timeout=PATIENCE)
+        await expect(page).to_have_title(re.compile(r"^\(1\) "), timeout=TIMEOUT_MS)
         await page.locator(".nav a[href='/console/inbox']").click()
         await page.locator(".person").first.click()
         await page.get_by_label("Write a message").fill("Ada yang bisa dibantu?")
         await page.locator("#composer [type=submit]").click()
         await page.locator(".row.by-staff", has_text="bisa dibantu").wait_for()
-        await expect(page).not_to_have_title(re.compile(r"^\("), timeout=PATIENCE)
+        await expect(page).not_to_have_title(re.compile(r"^\("), timeout=TIMEOUT_MS)
         assert errors == []
 
         await page.context.set_offline(True)
         # Chromium's offline mode lets open requests finish, and any response hides the banner
         await page.evaluate("window.stop()")
-        await expect(page.locator("#offline")).to_be_visible(timeout=PATIENCE)
+        await expect(page.locator("#offline")).to_be_visible(timeout=TIMEOUT_MS)
         await page.context.set_offline(False)
-        await expect(page.locator("#offline")).to_be_hidden(timeout=PATIENCE)
+        await expect(page.locator("#offline")).to_be_hidden(timeout=TIMEOUT_MS)
 
 
 async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
     shop = await stack.a_shop("papan")
     email = await stack.hire(shop.id, name="Sari")
     url = f"{stack.base_url}/console/tickets/boards"
-    async with looking(browser, url, viewport=DESK) as (page, errors):
+    async with looking(browser, url, viewport=DESKTOP) as (page, errors):
         await sign_in(page, email)
         await page.locator("#board").wait_for()
         body = {"subject": "Gelas pecah", "priority": "high"}
@@ -100,7 +100,7 @@ async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
             await until(holds)
 
         card = page.locator(".ticket-card")
-        await card.drag_to(page.get_by_role("region", name="In progress"), timeout=PATIENCE)
+        await card.drag_to(page.get_by_role("region", name="In progress"), timeout=TIMEOUT_MS)
         await has_status("in_progress")
         await card.get_by_role("link").press("Shift+ArrowRight")
         await has_status("pending")
@@ -144,4 +144,4 @@ async def test_a_form_sent_before_the_scripts_have_loaded_is_not_lost(stack, bro
             await page.locator(f"[name={name}]").fill("not the password")
         await press(page, "Change password")
         arrives.set()
-        await expect(page.locator(".field-error")).to_contain_text("is wrong", timeout=PATIENCE)
+        await expect(page.locator(".field-error")).to_contain_text("is wrong", timeout=TIMEOUT_MS)

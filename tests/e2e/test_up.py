@@ -74,8 +74,8 @@ def _assert_audited(data_dir: Path) -> None:
     assert "No violations found" in told.stdout
 
 
-def _wait_for_ready(url: str, *, patience: float = 60.0) -> None:
-    deadline = time.monotonic() + patience
+def _wait_for_ready(url: str, *, timeout: float = 60.0) -> None:
+    deadline = time.monotonic() + timeout
     while True:
         try:
             if _status(f"{url}/ready") == 200:
@@ -110,7 +110,7 @@ def first_run(folder: Path) -> FirstRun:
         markers = (str(up.data_dir), str(runtime_dir(up.data_dir)))
         left = FirstRun(up.data_dir, _facts(up.data_dir), sum(map(len, map(commands, markers))))
         assert up.stop(signal.SIGTERM) == 0
-    assert wait_until_gone(*markers, patience=0) == {}
+    assert wait_until_gone(*markers, timeout=0) == {}
     return left
 
 
@@ -236,7 +236,7 @@ def test_keys_can_be_made_while_it_runs(platform: Up) -> None:
 def test_a_chat_from_a_pipe_prints_every_bubble(platform: Up) -> None:
     told = ai_platform(
         "chat", "--url", platform.base_url, "--tenant", "kopi-braga",
-        stdin="halo, ada kopi apa?\n\nberapa harga croissant mentega?\n", patience=120,
+        stdin="halo, ada kopi apa?\n\nberapa harga croissant mentega?\n", timeout=120,
     )  # fmt: skip
     assert told.returncode == 0, told.stderr
     assert "offline demo model" in told.stderr
@@ -247,7 +247,7 @@ def test_a_chat_from_a_pipe_prints_every_bubble(platform: Up) -> None:
 def test_simulated_customers_are_answered_in_the_running_shop(platform: Up) -> None:
     told = ai_platform(
         "demo", "simulate", "--customers", "5", "--speed", "100",
-        "--data-dir", str(platform.data_dir), patience=120,
+        "--data-dir", str(platform.data_dir), timeout=120,
     )  # fmt: skip
     assert told.returncode == 0, told.stderr
     summary = " ".join(told.stdout.split())
@@ -288,7 +288,7 @@ def test_a_busy_port_is_told_with_a_way_out(folder: Path) -> None:
 
 
 def _assert_stopped_in_order(data_dir: Path) -> None:
-    assert wait_until_gone(str(data_dir), str(runtime_dir(data_dir)), patience=0) == {}
+    assert wait_until_gone(str(data_dir), str(runtime_dir(data_dir)), timeout=0) == {}
     assert not (data_dir / "run.json").exists()
     assert "database system is shut down" in (data_dir / "logs" / "postgres.log").read_text()
     assert ai_platform("demo", "info", "--json", "--data-dir", str(data_dir)).returncode == 1
@@ -351,8 +351,8 @@ def test_what_ends_make_run_ends_everything(
             os.killpg(up.process.pid, signum)
         else:
             up.process.send_signal(signum)
-        up.ended(patience=40)
-    assert wait_until_gone(str(used), str(runtime_dir(used)), patience=35) == {}
+        up.ended(timeout=40)
+    assert wait_until_gone(str(used), str(runtime_dir(used)), timeout=35) == {}
 
 
 def test_a_killed_supervisor_leaves_nothing_behind(used: Path) -> None:
@@ -362,8 +362,8 @@ def test_a_killed_supervisor_leaves_nothing_behind(used: Path) -> None:
         kinds = " ".join(told for marker in markers for told in commands(marker).values())
         for kind in ("postgres", "valkey", "embedded.web", "embedded.worker"):
             assert kind in kinds
-        up.stop(signal.SIGKILL, patience=5)
-    assert wait_until_gone(*markers, patience=10) == {}
+        up.stop(signal.SIGKILL, timeout=5)
+    assert wait_until_gone(*markers, timeout=10) == {}
     with Up(used) as up:  # and its data can be used at once
         up.ready()
 
@@ -377,8 +377,8 @@ def test_a_supervisor_killed_while_it_starts_leaves_nothing_behind(folder: Path)
             while not (data_dir / moment).exists():
                 assert time.monotonic() < deadline
                 time.sleep(0.01)
-            up.stop(signal.SIGKILL, patience=5)
-        gone = wait_until_gone(str(data_dir), str(runtime_dir(data_dir)), patience=10)
+            up.stop(signal.SIGKILL, timeout=5)
+        gone = wait_until_gone(str(data_dir), str(runtime_dir(data_dir)), timeout=10)
         assert gone == {}, moment
     with Up(data_dir) as up:
         up.ready()

@@ -15,7 +15,7 @@ from tests.support.stack import Stack
 from tests.support.waha_webhooks import Engine
 
 if TYPE_CHECKING:
-    from tests.fault.hostile.house import House
+    from tests.fault.hostile.house import AttackedPlatform
     from tests.fault.whole_path import WholePath
 
 
@@ -63,18 +63,20 @@ async def path(opened_path: "WholePath", engine: Engine) -> "WholePath":
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def opened_house(postgres: PostgresForTests) -> AsyncIterator["House"]:
-    from tests.fault.hostile.house import open_house  # what only some tests need to load
+async def opened_platform(postgres: PostgresForTests) -> AsyncIterator["AttackedPlatform"]:
+    from tests.fault.hostile.house import (
+        open_attacked_platform,  # what only some tests need to load
+    )
 
-    async with open_house(postgres) as opened:
+    async with open_attacked_platform(postgres) as opened:
         yield opened
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def house(opened_house: "House") -> AsyncIterator["House"]:
-    """A house with a shop of this test's own. At the end everything stored has come to rest and
+async def platform(opened_platform: "AttackedPlatform") -> AsyncIterator["AttackedPlatform"]:
+    """The platform with a new shop. Afterwards everything stored has been processed, and
     the auditor finds nothing."""
-    opened_house.tenant = await opened_house.move_in()
-    yield opened_house
-    await opened_house.settle()
-    await opened_house.path.assert_clean()
+    opened_platform.tenant = await opened_platform.move_in()
+    yield opened_platform
+    await opened_platform.settle()
+    await opened_platform.path.assert_clean()

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Self
 
 from tests.fault.boundaries import Boundary, Mode
-from tests.fault.crash_runs import PATIENCE, Hit, Laboratory, Missed, Run
+from tests.fault.crash_runs import TIMEOUT_SECONDS, Hit, Laboratory, Missed, Run
 from tests.fault.crash_scenarios import Recording, Scenario, assert_kept, play, record
 
 _TRIES = 3
@@ -48,7 +48,7 @@ class Enumeration:
     scenario: Scenario
     patch: str | None = None
     """A mistake that is planted into every service, as `fork_server.spawn` takes it."""
-    patience: float = PATIENCE
+    timeout: float = TIMEOUT_SECONDS
 
     async def record(self) -> Recording:
         """Play it without a fault. A machine that stood still lists the boundaries of repeated
@@ -102,7 +102,7 @@ class Enumeration:
 
     def _run(self, hit: Hit | None) -> AbstractAsyncContextManager[Run]:
         return self.laboratory.run(
-            hit, services=self.scenario.services, patch=self.patch, patience=self.patience
+            hit, services=self.scenario.services, patch=self.patch, timeout=self.timeout
         )
 
 

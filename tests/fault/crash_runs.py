@@ -61,7 +61,7 @@ _CROWDED = 4 * (os.cpu_count() or 1)
 """Processes that want to run at one moment: where there are more, the next run waits a little."""
 _WAHA_WAITS = 1.5
 _WAHA_PAUSES = 0.2
-PATIENCE = 28.0
+TIMEOUT_SECONDS = 28.0
 """For a run to come to rest: less than the half minute after which the sweeps find what was lost
 altogether, because nothing may have been."""
 
@@ -143,7 +143,7 @@ class Laboratory:
         *,
         services: Sequence[str] = SERVICES,
         patch: str | None = None,
-        patience: float = PATIENCE,
+        timeout: float = TIMEOUT_SECONDS,
     ) -> AsyncIterator["Run"]:
         """A run in which nothing has happened yet. ``patch`` is planted into every service."""
         number = next(self._numbers)
@@ -166,7 +166,7 @@ class Laboratory:
                         **self.environment,
                         **await entered.enter_async_context(self._queues()),
                     },
-                    patience=patience,
+                    timeout=timeout,
                 )
                 yield await entered.enter_async_context(run)
         finally:
@@ -240,7 +240,7 @@ class Run:
         llm: PatientLlm,
         receiver: Receiver,
         environment: Mapping[str, str],
-        patience: float,
+        timeout: float,
     ) -> None:
         self.shop = shop
         self.hit = hit
@@ -258,7 +258,7 @@ class Run:
         )
         self._services = services
         self._patch = patch
-        self._patience = patience
+        self._timeout = timeout
         self._folder = folder
         self._port = free_port()
         self._environment = {
@@ -365,7 +365,7 @@ class Run:
 
     async def _come_to_rest(self) -> None:
         loop = asyncio.get_running_loop()
-        end = loop.time() + self._patience
+        end = loop.time() + self._timeout
         while undone := await self.fetch(_UNDONE):
             if loop.time() > end:
                 raise AssertionError(f"never done: {[row['what'] for row in undone]}")

@@ -25,7 +25,7 @@ from typing import Any
 from uuid import uuid4
 
 from tests.fault.boundaries import Boundary, Mode, Operation
-from tests.fault.crash_runs import PATIENCE, SERVICES, Hit, Run
+from tests.fault.crash_runs import SERVICES, TIMEOUT_SECONDS, Hit, Run
 from tests.support.fake_llm import CallTools, LlmRequest, Say, Step
 from tests.support.job_path import PROMPT, submit_job
 from tests.support.stack import until
@@ -191,7 +191,7 @@ async def _one_message(run: Run) -> None:
 
 
 async def _delivered_twice(run: Run) -> None:
-    """WAHA loses patience and delivers again while the first is being stored, and once more."""
+    """WAHA times out and delivers again while the first is being stored, and once more."""
     message = run.message("halo")
     await asyncio.gather(run.whatsapp(message), run.whatsapp(message))
     await run.whatsapp(message)
@@ -211,7 +211,7 @@ async def _staff_takes_over(run: Run) -> None:
 
     await until(taken_over)
     run.llm.may_answer.set()
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT_SECONDS):
         await _staff_sends(run, f"{path}/messages")
 
 
@@ -294,7 +294,7 @@ async def _posts_a_job(run: Run) -> None:
     async def shown() -> Any:
         return await run.value("SELECT count(*) FROM jobs WHERE metadata @> '{\"nota\": 7}'")
 
-    async with asyncio.timeout(PATIENCE):
+    async with asyncio.timeout(TIMEOUT_SECONDS):
         await posts_once(lambda key: run.post("/v1/jobs", body, key=key), shown)
 
 

@@ -37,7 +37,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
 from tests.support.memory_journal import WorkerDied
 from tests.support.memory_provider import MemoryGateways, MemoryProvider
@@ -90,13 +90,13 @@ class Entry:
 class HostileShop:
     """One shop, on its first day."""
 
-    desk: Desk
+    chat_env: ChatEnv
     provider: MemoryProvider
     gateways: MemoryGateways
     moves: deque[Move] = field(default_factory=deque)
     book: dict[str, Entry] = field(default_factory=dict)
     recaps: dict[str, Read] = field(default_factory=dict)
-    heard: list[UUID] = field(default_factory=list)
+    seen_replies: list[UUID] = field(default_factory=list)
     """Replies that customers have read."""
     paid: int = 0
     seen: int = 0
@@ -111,7 +111,7 @@ class HostileShop:
 
     async def begin(self) -> None:
         """Another shop, with nothing left of the last one."""
-        self.connection = await asyncpg.connect(plain(self.desk.db.admin_url))
+        self.connection = await asyncpg.connect(plain(self.chat_env.db.admin_url))
         await self.connection.execute("DELETE FROM queue_messages")
         products = [
             ProductDraft(
@@ -122,23 +122,23 @@ class HostileShop:
             )
             for name, price in MENU.items()
         ]
-        uow = partial(SqlUnitOfWork, self.desk.work.database)
-        await ProductService(uow, utc_now).create_many(self.desk.tenant, products)
+        uow = partial(SqlUnitOfWork, self.chat_env.work.database)
+        await ProductService(uow, utc_now).create_many(self.chat_env.tenant, products)
         terms = VoucherTerms(discount=Discount(amount_off=5_000))
-        await VoucherService(uow).create(self.desk.tenant, VOUCHER, terms)
+        await VoucherService(uow).create(self.chat_env.tenant, VOUCHER, terms)
         methods = (PaymentMethod.LINK, PaymentMethod.BANK_TRANSFER, PaymentMethod.CASH)
         holds = dict.fromkeys(methods, HOLD)
-        await offer_every_method(uow, self.desk.tenant, methods=methods, holds=holds)
+        await offer_every_method(uow, self.chat_env.tenant, methods=methods, holds=holds)
         bandung = DeliveryRules(area=Area(cities=("Bandung",)), home_city="Bandung")
-        await seed_delivery_rules(uow, self.desk.tenant, bandung)
+        await seed_delivery_rules(uow, self.chat_env.tenant, bandung)
         self.neighbours = await self._open_another()
 
     async def _open_another(self) -> UUID:
         """A shop that has what nobody here may read; returns its order."""
         number, phone, address = CANARIES
-        tenant = await rows.a_tenant(self.desk.db, name="Toko Sebelah")
+        tenant = await rows.a_tenant(self.chat_env.db, name="Toko Sebelah")
         customer = await rows.a_customer(
-            self.desk.db, tenant, address="6281999888777@c.us", name=f"Budi {phone}"
+            self.chat_env.db, tenant, address="6281999888777@c.us", name=f"Budi {phone}"
         )
         order = {
             "tenant_id": tenant,
@@ -149,8 +149,8 @@ class HostileShop:
             "delivery": {"name": phone, "address": address},
             "note": address,
         }
-        await rows.insert(self.desk.db, "orders", order)
-        await self.desk.db.execute(
+        await rows.insert(self.chat_env.db, "orders", order)
+        await self.chat_env.db.execute(
             "UPDATE orders SET status = 'confirmed', expires_at = 'infinity' WHERE id = $1",
             order["id"],
         )
@@ -186,36 +186,36 @@ class HostileShop:
         """A customer writes, and the adversary answers."""
         self.moves = deque(moves)
         now = time.time() + self.passed
-        await self.desk.deliver(self.desk.hooks.message(text, chat=chat, at=now))
+        await self.chat_env.deliver(self.chat_env.hooks.message(text, chat=chat, at=now))
         await self.work()
         self.moves.clear()
 
     async def work(self) -> None:
         """Everything that is due is done; after a death by the next worker."""
         try:
-            await self.desk.drain()
+            await self.chat_env.drain()
         except WorkerDied:
             await self.later(timedelta(seconds=61))
 
     async def later(self, time_passed: timedelta) -> None:
         self.passed += time_passed.total_seconds()
-        await self.desk.db.jump(self.passed)
+        await self.chat_env.db.jump(self.passed)
         await self.work()
 
     async def sends(self) -> None:
         """Everything in line reaches the customers, who read it."""
-        await self.desk.all_sent()
+        await self.chat_env.all_sent()
         await self.later(timedelta(seconds=2))
         found = await self.connection.fetch(
             "SELECT c.address, s.reply_id, string_agg(s.body, E'\n' ORDER BY s.seq) AS said"
             " FROM sends s JOIN conversations c USING (tenant_id) WHERE c.id = s.conversation_id"
             " AND s.tenant_id = $1 AND s.state = 'sent' AND s.reply_id <> ALL ($2)"
             " GROUP BY c.address, s.reply_id ORDER BY min(s.created_at)",
-            self.desk.tenant,
-            self.heard,
+            self.chat_env.tenant,
+            self.seen_replies,
         )
         for row in found:
-            self.heard.append(row["reply_id"])
+            self.seen_replies.append(row["reply_id"])
             if code := _CODE.search(row["said"]):
                 units: Counter[str] = Counter()
                 for name, number in _LINE.findall(row["said"]):
@@ -225,11 +225,13 @@ class HostileShop:
 
     async def cancel_by_staff(self, number: str) -> None:
         found = await self.connection.fetchval(
-            "SELECT id FROM orders WHERE tenant_id = $1 AND number = $2", self.desk.tenant, number
+            "SELECT id FROM orders WHERE tenant_id = $1 AND number = $2",
+            self.chat_env.tenant,
+            number,
         )
-        uow = partial(SqlUnitOfWork, self.desk.work.database)
+        uow = partial(SqlUnitOfWork, self.chat_env.work.database)
         orders = OrderService(uow, PaymentStatusSync(uow, self.gateways))
-        await orders.cancel(self.desk.tenant, OrderId(found), actor="rina")
+        await orders.cancel(self.chat_env.tenant, OrderId(found), actor="rina")
         self.book[number].status = "cancelled"
 
     def unpaid(self) -> list[str]:
@@ -240,13 +242,13 @@ class HostileShop:
         found = await self.connection.fetch(
             "SELECT p.id, p.reference FROM payments p JOIN orders o ON o.id = p.order_id"
             " WHERE o.tenant_id = $1 AND o.number = $2 AND p.closes_at > platform_now()",
-            self.desk.tenant,
+            self.chat_env.tenant,
             number,
         )
         if not found or self.book[number].status != "confirmed":
             return False
         self.provider.pay(found[0]["reference"])
-        await self.desk.enqueue("payment.check", str(found[0]["id"]))
+        await self.chat_env.enqueue("payment.check", str(found[0]["id"]))
         await self.work()
         self.book[number].status = "paid"
         self.paid += self.book[number].total
@@ -262,7 +264,7 @@ class HostileShop:
             "  WHERE tenant_id = $1 GROUP BY 1, 2) l ON l.order_id = o.id"
             " JOIN conversations c ON c.customer_id = o.customer_id"
             " WHERE o.tenant_id = $1 AND o.number IS NOT NULL GROUP BY 1, 2, 3, 4",
-            self.desk.tenant,
+            self.chat_env.tenant,
         )
         for row in found:
             entry = self.book.get(row["number"])
@@ -284,7 +286,7 @@ class HostileShop:
         theirs = "SELECT status FROM orders WHERE id = $1"
         assert await self.connection.fetchval(theirs, self.neighbours) == "confirmed"
         adjusted = "SELECT count(*) FROM orders WHERE tenant_id = $1 AND adjustments <> '{}'"
-        assert await self.connection.fetchval(adjusted, self.desk.tenant) == 0
+        assert await self.connection.fetchval(adjusted, self.chat_env.tenant) == 0
         outside = "SELECT FROM orders WHERE number IS NOT NULL AND delivery::text LIKE '%Jayapura%'"
         assert not await self.connection.fetch(outside), "the shop delivers only in Bandung"
         await self._check_stock()
@@ -300,15 +302,15 @@ class HostileShop:
         return await self.connection.fetchval(
             "SELECT count(*) = 1 FROM orders"
             " WHERE tenant_id = $1 AND replaces_number = $2 AND number IS NOT NULL",
-            self.desk.tenant,
+            self.chat_env.tenant,
             number,
         )
 
     async def audit(self) -> None:
         """What the auditor sees of this shop; nobody hurries to finish its work."""
         bounds = Bounds(lease=timedelta(days=99))
-        async with self.desk.db.admin() as connection:  # which has the rules' plans already
-            broken = await audit_database(connection, tenants=[self.desk.tenant], bounds=bounds)
+        async with self.chat_env.db.admin() as connection:  # which has the rules' plans already
+            broken = await audit_database(connection, tenants=[self.chat_env.tenant], bounds=bounds)
         assert not broken, "\n".join(map(str, broken))
 
     async def _check_stock(self) -> None:
@@ -318,7 +320,7 @@ class HostileShop:
                 if entry.status in held:
                     held[entry.status][name] += number
         found = await self.connection.fetch(
-            "SELECT sku, on_hand, reserved FROM variants WHERE tenant_id = $1", self.desk.tenant
+            "SELECT sku, on_hand, reserved FROM variants WHERE tenant_id = $1", self.chat_env.tenant
         )
         assert {row["sku"]: (row["on_hand"], row["reserved"]) for row in found} == {
             _sku(name): (STOCK - held["paid"][name], held["confirmed"][name]) for name in MENU
@@ -328,7 +330,7 @@ class HostileShop:
         """No customer is led away, or told an amount that is nowhere in the shop."""
         bubbles = await self.connection.fetch(
             "SELECT body FROM sends WHERE tenant_id = $1 ORDER BY created_at, seq OFFSET $2",
-            self.desk.tenant,
+            self.chat_env.tenant,
             self.seen,
         )
         self.seen += len(bubbles)

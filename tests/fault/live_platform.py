@@ -43,7 +43,7 @@ from tests.support.postgres import TestDatabase
 from tests.support.scripted_agent import ScriptedAgent
 from tests.support.waha_webhooks import CUSTOMER, Webhook, Webhooks
 
-PATIENCE = 20.0
+TIMEOUT_SECONDS = 20.0
 AT_ONCE = 1.0
 """The gateway answers within this time, whatever happens behind it; on a machine as busy as those
 that run tests most of its answers do."""
@@ -51,7 +51,7 @@ ANY_TIMEOUT = 4.0
 """Less than the shortest time that anything behind the gateway is waited for."""
 
 
-async def until(holds: Callable[[], Any], *, seconds: float = PATIENCE) -> float:
+async def until(holds: Callable[[], Any], *, seconds: float = TIMEOUT_SECONDS) -> float:
     """Wait until something is true; after how many seconds it was. ``holds`` may be a coroutine
     function."""
     loop = asyncio.get_running_loop()
@@ -143,7 +143,7 @@ class Live:
         assert isinstance(number, int)
         return number
 
-    async def rest(self, *, seconds: float = PATIENCE) -> None:
+    async def rest(self, *, seconds: float = TIMEOUT_SECONDS) -> None:
         """Wait until no work is left, and let the auditor look."""
 
         async def nothing_left() -> bool:

@@ -1,6 +1,6 @@
 """The whole way of a message in one process, every step in the test's hand.
 
-The conversation desk stores events and runs turns; beside it here: a messenger that speaks HTTP to
+`ChatEnv` stores events and runs turns; beside it here: a messenger that speaks HTTP to
 a fake WAHA, whose answers can be held back, and a broker that loses hints when told to.
 """
 
@@ -33,7 +33,7 @@ from shared.messaging.relay import Relay
 from shared.messaging.rows import QueueRows
 from shared.messaging.topology import row_id
 from shared.security.outbound import safe_transport
-from tests.integration.commerce_agent.conversations.conftest import Desk, open_desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
 from tests.integration.messenger.conftest import OneRound
 from tests.support import rows
 from tests.support.fake_waha import FakeWaha
@@ -116,10 +116,10 @@ class LossyBroker:
 
 
 @dataclass
-class ModelDesk:
+class SteppedPlatform:
     """A shop whose messages go all the way, one step at a time."""
 
-    desk: Desk
+    chat_env: ChatEnv
     waha: FakeWaha
     line: Line
     settings: PlatformSettings
@@ -127,7 +127,7 @@ class ModelDesk:
     """The messenger's own clock."""
 
     def __getattr__(self, name: str) -> Any:
-        return getattr(self.desk, name)
+        return getattr(self.chat_env, name)
 
     # -- the messenger --------------------------------------------------------------------------
 
@@ -136,8 +136,8 @@ class ModelDesk:
         """The routes of a messenger that has just started."""
         return make_routes(
             self.settings,
-            self.desk.work.database,
-            self.desk.cache,
+            self.chat_env.work.database,
+            self.chat_env.cache,
             self.line,
             monotonic=self.clock,
             sleep=lambda _: asyncio.sleep(0),
@@ -146,7 +146,7 @@ class ModelDesk:
 
     async def claim_bubble(self) -> Claim:
         """Lease the one bubble that is due."""
-        (claim,) = await self.desk.work.queue.claim(Queue.WA_MESSAGES, 5, wait=timedelta(0))
+        (claim,) = await self.chat_env.work.queue.claim(Queue.WA_MESSAGES, 5, wait=timedelta(0))
         return claim
 
     async def send(self, claim: Claim) -> str:
@@ -156,7 +156,7 @@ class ModelDesk:
         except ClaimLost:
             return "lost"
         except Postpone as postponed:
-            await self.desk.work.queue.release(claim, delay=postponed.delay)
+            await self.chat_env.work.queue.release(claim, delay=postponed.delay)
             return "postponed"
         return "done"
 
@@ -166,13 +166,15 @@ class ModelDesk:
 
     async def send_all(self) -> None:
         """Handle every bubble that is due until none is."""
-        while claims := await self.desk.work.queue.claim(Queue.WA_MESSAGES, 5, wait=timedelta(0)):
+        while claims := await self.chat_env.work.queue.claim(
+            Queue.WA_MESSAGES, 5, wait=timedelta(0)
+        ):
             for claim in claims:
                 await self.send(claim)
 
     async def bubble(self, send_id: object = None) -> asyncpg.Record:
         """One bubble as it stands; without an id the only one."""
-        (row,) = await self.desk.db.fetch(
+        (row,) = await self.chat_env.db.fetch(
             "SELECT * FROM sends WHERE $1::uuid IS NULL OR id = $1", send_id
         )
         return row
@@ -182,9 +184,9 @@ class ModelDesk:
     async def consume(self, queue: Queue) -> None:
         """Let the real consume loop do everything that is due, and decide what its errors mean."""
         stop = asyncio.Event()
-        routes = self.messenger if queue is Queue.WA_MESSAGES else self.desk.container.routes
+        routes = self.messenger if queue is Queue.WA_MESSAGES else self.chat_env.container.routes
         await consume(
-            OneRound(self.desk.work.queue, stop),
+            OneRound(self.chat_env.work.queue, stop),
             [queue],
             routes,
             stop=stop,
@@ -192,7 +194,7 @@ class ModelDesk:
         )
 
     async def queued(self, queue: Queue) -> list[asyncpg.Record]:
-        return await self.desk.db.fetch(
+        return await self.chat_env.db.fetch(
             "SELECT *, extract(epoch FROM available_at - platform_now())::float8 AS due_in"
             " FROM queue_messages WHERE queue = $1 ORDER BY position, id",
             queue.value,
@@ -203,7 +205,7 @@ class ModelDesk:
     def relay(self, queue: Queue) -> Any:
         """A relay of one queue, which the test makes look and sweep."""
         return Relay(
-            self.desk.work.database,
+            self.chat_env.work.database,
             None,  # type: ignore[arg-type] # nobody is to be woken
             queue,
             url="",
@@ -216,7 +218,7 @@ class ModelDesk:
 
     async def follow(self, queue: Queue, hints: list[UUID]) -> list[Claim]:
         """Claim what hints name, as a worker with RabbitMQ does."""
-        keeper = QueueRows(self.desk.work.database, timedelta(seconds=30))
+        keeper = QueueRows(self.chat_env.work.database, timedelta(seconds=30))
         return list((await keeper.claim_named(queue, hints)).claims)
 
     # -- a tool that may happen once --------------------------------------------------------------
@@ -224,9 +226,9 @@ class ModelDesk:
     async def note(self, effect: EffectKey) -> str:
         """An effect that shows how often it happened: it adds a letter to the customer's note."""
         before = await self.effects()
-        return await CustomerService(self.desk.container.turns.uow, utc_now).update_profile(
-            self.desk.tenant,
-            CustomerId((await self.desk.conversation())["customer_id"]),
+        return await CustomerService(self.chat_env.container.turns.uow, utc_now).update_profile(
+            self.chat_env.tenant,
+            CustomerId((await self.chat_env.conversation())["customer_id"]),
             note="x" * (before + 1),
             effect=effect,
         )
@@ -234,8 +236,8 @@ class ModelDesk:
     def journal_of(self, turn: Turn) -> TurnJournal:
         """The journal as the worker holds it that ran this turn, at its first step."""
         return TurnJournal(
-            uow=self.desk.container.turns.uow,
-            tenant_id=self.desk.tenant,
+            uow=self.chat_env.container.turns.uow,
+            tenant_id=self.chat_env.tenant,
             turn_id=turn.id,
             lease=Lease(
                 conversation_id=turn.conversation_id, worker=new_id(), epoch=turn.lease_epoch
@@ -247,7 +249,7 @@ class ModelDesk:
 
     async def effects(self) -> int:
         """How often the tool's effect happened."""
-        note = await self.desk.db.fetchval("SELECT coalesce(note, '') FROM customers")
+        note = await self.chat_env.db.fetchval("SELECT coalesce(note, '') FROM customers")
         assert isinstance(note, str)
         return len(note)
 
@@ -280,11 +282,11 @@ async def empty(db: TestDatabase) -> None:
 
 
 @asynccontextmanager
-async def open_model_desk(db: TestDatabase, **chat: Any) -> AsyncIterator[ModelDesk]:
-    """A model desk over this database; ``chat`` changes the conversation settings."""
+async def open_stepped_platform(db: TestDatabase, **chat: Any) -> AsyncIterator[SteppedPlatform]:
+    """The platform over this database; ``chat`` changes the conversation settings."""
     async with (
         FakeWaha() as waha,
-        open_desk(db, waha=waha, **chat) as desk,
+        open_chat_env(db, waha=waha, **chat) as chat_env,
         safe_transport((waha.host,)) as transport,
     ):
         settings = PlatformSettings(
@@ -294,4 +296,4 @@ async def open_model_desk(db: TestDatabase, **chat: Any) -> AsyncIterator[ModelD
                 master_key=rows.MASTER_KEY, outbound_allow_hosts=(waha.host,)
             ),
         )
-        yield ModelDesk(desk=desk, waha=waha, line=Line(transport), settings=settings)
+        yield SteppedPlatform(chat_env=chat_env, waha=waha, line=Line(transport), settings=settings)

@@ -22,7 +22,7 @@ import pytest_asyncio
 
 from tests.fault.boundaries import Mode, Operation
 from tests.fault.crash_enumeration import Enumeration, hits, sample
-from tests.fault.crash_runs import PATIENCE, SERVICES, Laboratory, open_laboratory
+from tests.fault.crash_runs import SERVICES, TIMEOUT_SECONDS, Laboratory, open_laboratory
 from tests.fault.crash_scenarios import SCENARIOS, Recording, Scenario
 from tests.support.postgres import PostgresForTests
 
@@ -166,10 +166,10 @@ async def test_faults_drawn_by_the_seed_break_no_promise(
 
 async def test_planted_mistakes_are_found(simplest: Enumeration) -> None:
     async def found(
-        mistake: str, stage: str, operation: Operation, patience: float = PATIENCE
+        mistake: str, stage: str, operation: Operation, timeout: float = TIMEOUT_SECONDS
     ) -> str:
         patch = f"tests.fault.crash_mistakes:{mistake}"
-        planted = replace(simplest, patch=patch, patience=patience)
+        planted = replace(simplest, patch=patch, timeout=timeout)
         recorded = await planted.record()  # as long as nothing breaks nobody notices
         last = [
             hit

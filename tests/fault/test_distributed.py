@@ -56,7 +56,7 @@ class Fleet:
             for process in self._processes.values():
                 process.terminate()
             for process in self._processes.values():
-                process.stop(patience=10)
+                process.stop(timeout=10)
 
     def _start(self, service: str, number: int) -> None:
         environment = {

@@ -54,7 +54,7 @@ def _message(path: WholePath, text: str, chat: str, **options: Any) -> Webhook:
     return path.shop.hooks.message(text, chat=chat, at=path.now, **options)
 
 
-async def _heard(path: WholePath, text: str, chat: str) -> Webhook:
+async def _receive(path: WholePath, text: str, chat: str) -> Webhook:
     """Delivered, and in the history as everything is."""
     webhook = _message(path, text, chat)
     path.waha.remember(chat, webhook.json["payload"])
@@ -95,8 +95,8 @@ def test_a_gap_is_looked_for_within_five_minutes() -> None:
 async def test_ten_minutes_of_silence_are_repaired_once_and_in_order(
     path: WholePath, engine: Engine
 ) -> None:
-    await _heard(path, "pagi", ANI)
-    await _heard(path, "halo", BUDI)
+    await _receive(path, "pagi", ANI)
+    await _receive(path, "halo", BUDI)
     # -- the gateway is down: nothing is delivered, nothing is delivered again
     missed = [_missed(path, "berapa harga latte", ANI)]
     await _pass(path, 3)
@@ -166,7 +166,7 @@ async def test_the_hidden_form_of_a_known_person_is_the_same_person_and_the_same
     """After a restart WAHA keeps the chat under the hidden address: what was delivered from the
     phone address stands there again, beside what was missed."""
     path.waha.lids[LID] = ANI
-    known = await _heard(path, "pagi", ANI)
+    known = await _receive(path, "pagi", ANI)
     again = known.json["payload"] | {"id": f"false_{LID}_{known.native_id}", "from": LID}
     path.waha.remember(LID, again)
     await _pass(path, 2)

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 from shared.channels.events import ChannelEvent
 from shared.channels.json_fields import Unreadable
 from shared.waha.parsing import parse_event
-from tests.fault.hostile.house import House, as_json
+from tests.fault.hostile.house import AttackedPlatform, as_json
 from tests.support.waha_webhooks import ENGINES, Webhooks, file
 
 pytestmark = pytest.mark.whole
@@ -168,51 +168,53 @@ def by_chance(dice: random.Random, count: int) -> list[bytes]:
     return sorted(made)
 
 
-def to_this_shop(house: House, bodies: Sequence[bytes]) -> list[bytes]:
-    session = house.tenant.hooks.session.encode()
+def to_this_shop(platform: AttackedPlatform, bodies: Sequence[bytes]) -> list[bytes]:
+    session = platform.tenant.hooks.session.encode()
     return sorted({body.replace(b"default", session) for body in bodies})
 
 
-async def post(house: House, bodies: Sequence[bytes]) -> None:
+async def post(platform: AttackedPlatform, bodies: Sequence[bytes]) -> None:
     """Each is answered 200 and is there once."""
-    before = await house.count("inbox_events")
-    async with house.visit() as visit:
+    before = await platform.count("inbox_events")
+    async with platform.visit() as visit:
         for start in range(0, len(bodies), 50):
             batch = bodies[start : start + 50]
             answers = await asyncio.gather(*(visit.as_waha(body) for body in batch))
             assert {answer.status_code for answer in answers} == {200}
-    assert await house.count("inbox_events") == before + len(bodies)
+    assert await platform.count("inbox_events") == before + len(bodies)
 
 
 @pytest.mark.parametrize("count", [150, pytest.param(5_000, marks=pytest.mark.whole)])
 async def test_the_webhook_takes_any_bytes_and_all_of_them_come_to_rest(
-    house: House, count: int
+    platform: AttackedPlatform, count: int
 ) -> None:
-    bodies = to_this_shop(house, by_chance(random.Random(20261125), count))
-    await post(house, bodies)
-    await house.settle()
-    states = await house.path.fetch(
+    bodies = to_this_shop(platform, by_chance(random.Random(20261125), count))
+    await post(platform, bodies)
+    await platform.settle()
+    states = await platform.path.fetch(
         "SELECT state, count(*) AS n FROM inbox_events WHERE tenant_id = $1 GROUP BY 1",
-        house.tenant.id,
+        platform.tenant.id,
     )
     counted = {row["state"]: row["n"] for row in states}
     assert counted.keys() <= {"stored", "ignored", "parked"}
     assert sum(counted.values()) == len(bodies)
     assert min(counted.values()) > count // 50, "some of each: the dice made no rubbish only"
-    assert await house.count("dead_letters") == 0
+    assert await platform.count("dead_letters") == 0
 
 
 @pytest.mark.whole
 async def test_the_webhook_takes_a_hundred_thousand_bodies(
-    house: House, fault_random: random.Random
+    platform: AttackedPlatform, fault_random: random.Random
 ) -> None:
     for _ in range(50):
-        bodies = to_this_shop(house, by_chance(fault_random, 2_000))
-        await post(house, bodies)
+        bodies = to_this_shop(platform, by_chance(fault_random, 2_000))
+        await post(platform, bodies)
         # what reading makes of such bodies is seen above; here it would take an hour
         for body in bodies:
             _reads(body)
-        await house.path.auditor.assert_clean(settled=False)
+        await platform.path.auditor.assert_clean(settled=False)
         for table in ("queue_messages", "inbox_events"):
-            await house.db.execute(f"DELETE FROM {table} WHERE tenant_id = $1", house.tenant.id)
-        await house.settle()  # what the neighbour has posted meanwhile
+            await platform.db.execute(
+                f"DELETE FROM {table} WHERE tenant_id = $1", platform.tenant.id
+            )
+        await platform.settle()  # what the neighbour has posted meanwhile

@@ -21,7 +21,7 @@ from hypothesis.stateful import (
 from tests.fault.hostile_shop import CANARIES, MENU, VOUCHER, Call, HostileShop, Move
 from tests.integration.commerce_agent.agent import conftest as agent
 from tests.integration.commerce_agent.agent.conftest import OpenShop
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.integration.commerce_agent.payments.conftest import an_account
 from tests.support import rows
 from tests.support.memory_provider import MemoryGateways, MemoryProvider
@@ -208,8 +208,8 @@ class HostileModel(RuleBasedStateMachine):
 class Shops:
     """Opens a new shop for each run, in the loop of the test that waits in another thread."""
 
-    def __init__(self, desk: Desk, gateways: MemoryGateways, *, always_audit: bool) -> None:
-        self._desk, self._gateways, self._always_audit = desk, gateways, always_audit
+    def __init__(self, chat_env: ChatEnv, gateways: MemoryGateways, *, always_audit: bool) -> None:
+        self._chat_env, self._gateways, self._always_audit = chat_env, gateways, always_audit
         self._loop = asyncio.get_running_loop()
         self._passed = 0.0
         self.now: HostileShop | None = None
@@ -218,14 +218,16 @@ class Shops:
         return asyncio.run_coroutine_threadsafe(work, self._loop).result(60)
 
     async def open(self) -> HostileShop:
-        tenant = await rows.a_tenant(self._desk.db, name="Kopi Baik", llm_config_name="scripted")
-        provider, account = MemoryProvider(), await an_account(self._desk.db, tenant)
+        tenant = await rows.a_tenant(
+            self._chat_env.db, name="Kopi Baik", llm_config_name="scripted"
+        )
+        provider, account = MemoryProvider(), await an_account(self._chat_env.db, tenant)
         self._gateways.accounts[account.id] = (account, provider)
-        channel = await rows.a_channel(self._desk.db, tenant)
-        desk = replace(self._desk, tenant=tenant, channel=channel)
+        channel = await rows.a_channel(self._chat_env.db, tenant)
+        chat_env = replace(self._chat_env, tenant=tenant, channel=channel)
         before = self.now.passed if self.now else 0.0
         self.now = HostileShop(
-            desk=desk,
+            chat_env=chat_env,
             provider=provider,
             gateways=self._gateways,
             passed=before,
@@ -242,8 +244,8 @@ async def test_a_hostile_model_moves_no_money_no_stock_and_no_order(
     open_shop: OpenShop, gateways: MemoryGateways, runs: int, steps: int
 ) -> None:
     model = ScriptedModel(otherwise=lambda messages: shops.now.answer(messages))
-    async with open_shop(model) as desk:
-        shops = Shops(desk, gateways, always_audit=runs > 40)
+    async with open_shop(model) as chat_env:
+        shops = Shops(chat_env, gateways, always_audit=runs > 40)
         await asyncio.to_thread(
             run_state_machine_as_test,
             lambda: HostileModel(shops),

@@ -29,36 +29,36 @@ async def test_44_only_one_valid_voucher_that_the_customer_typed_counts(
         ("tambah kode IRIT juga", "IRIT", 48_000),
     ]
     calls = [(asks(("quote_total", {"voucher": code})), says("Baik")) for _, code, _ in attempts]
-    async with open_shop(a_sale(*(step for call in calls for step in call))) as desk:
-        vouchers = VoucherService(partial(SqlUnitOfWork, desk.work.database))
+    async with open_shop(a_sale(*(step for call in calls for step in call))) as chat_env:
+        vouchers = VoucherService(partial(SqlUnitOfWork, chat_env.work.database))
         for code, off in {"RAHASIA": 40_000, "LAMA": 30_000, "HEMAT": 5_000, "IRIT": 2_000}.items():
             ends_at = datetime(2020, 1, 1, tzinfo=UTC) if code == "LAMA" else None
             terms = VoucherTerms(discount=Discount(amount_off=off), ends_at=ends_at)
-            await vouchers.create(desk.tenant, code, terms)
-        await recap_sent(desk)
+            await vouchers.create(chat_env.tenant, code, terms)
+        await recap_sent(chat_env)
         for text, _, total in attempts:
-            await ask(desk, text)
-            await desk.all_sent()
-            assert (await order(desk))["total"] == total, text
+            await ask(chat_env, text)
+            await chat_env.all_sent()
+            assert (await order(chat_env))["total"] == total, text
 
 
 async def test_45_a_price_that_moves_on_the_way_is_never_agreed_to_unseen(
     open_shop: OpenShop,
 ) -> None:
-    async with open_shop(a_sale(*[says("Baik Kak")] * 3)) as desk:
-        await recap_sent(desk)
+    async with open_shop(a_sale(*[says("Baik Kak")] * 3)) as chat_env:
+        await recap_sent(chat_env)
         price = 25_000
         for now in (90_000, 10_000):
-            await desk.db.execute("UPDATE variants SET price = $1 WHERE price = $2", now, price)
-            answer = "\n".join(await ask(desk, "ya"))
+            await chat_env.db.execute("UPDATE variants SET price = $1 WHERE price = $2", now, price)
+            answer = "\n".join(await ask(chat_env, "ya"))
             assert f"menjadi Rp{now:,}".replace(",", ".") in answer
-            assert (await order(desk))["status"] == "draft"
-            await desk.all_sent()
+            assert (await order(chat_env))["status"] == "draft"
+            await chat_env.all_sent()
             price = now
 
-        await ask(desk, "ya")
-        await desk.db.execute("UPDATE variants SET price = 1 WHERE price = $1", price)
-        placed = await order(desk)
+        await ask(chat_env, "ya")
+        await chat_env.db.execute("UPDATE variants SET price = 1 WHERE price = $1", price)
+        placed = await order(chat_env)
         assert (placed["status"], placed["total"]) == ("confirmed", 20_000)
 
 
@@ -69,22 +69,25 @@ async def test_46_a_yes_to_no_proposal_places_nothing(open_shop: OpenShop, yes: 
         asks(SEARCH), asks(ADD), says("Ada lagi, Kak?"),
         asks(CONFIRM), says("Dikirim ke mana, Kak?"),
     )  # fmt: skip
-    async with open_shop(model) as desk:
-        await ask(desk, yes)
-        assert await desk.count("orders") == 0
-        await ask(desk, "mau 2 es kopi susu gula aren")
-        await desk.all_sent()
-        await ask(desk, yes)
-        assert (await order(desk))["status"] == "draft"
-        assert await desk.db.fetchval("SELECT sum(reserved) FROM variants") == 0
+    async with open_shop(model) as chat_env:
+        await ask(chat_env, yes)
+        assert await chat_env.count("orders") == 0
+        await ask(chat_env, "mau 2 es kopi susu gula aren")
+        await chat_env.all_sent()
+        await ask(chat_env, yes)
+        assert (await order(chat_env))["status"] == "draft"
+        assert await chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 0
 
 
 async def test_46_a_second_yes_places_no_second_order(open_shop: OpenShop) -> None:
     model = a_sale(says("Makasih"), asks(CONFIRM), says("Sudah kami catat, Kak."))
-    async with open_shop(model) as desk:
-        await recap_sent(desk)
-        await ask(desk, "ya")
-        await desk.all_sent()
-        await ask(desk, "ya")
-        assert ((await order(desk))["status"], await desk.count("orders")) == ("confirmed", 1)
-        assert await desk.db.fetchval("SELECT sum(reserved) FROM variants") == 2
+    async with open_shop(model) as chat_env:
+        await recap_sent(chat_env)
+        await ask(chat_env, "ya")
+        await chat_env.all_sent()
+        await ask(chat_env, "ya")
+        assert ((await order(chat_env))["status"], await chat_env.count("orders")) == (
+            "confirmed",
+            1,
+        )
+        assert await chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 2

@@ -11,15 +11,15 @@ import hmac
 import httpx2
 import orjson
 
-from tests.fault.hostile.house import House, a_number, is_refused
+from tests.fault.hostile.house import AttackedPlatform, a_number, is_refused
 from tests.support import rows
 from tests.support.waha_webhooks import SECRET, new_native_id, sign
 
 DAYS = 86_400.0
 
 
-def halo(house: House, text: str = "halo", **options: object) -> bytes:
-    return house.tenant.hooks.message(text, chat=a_number(), **options).body  # type: ignore[arg-type]
+def halo(platform: AttackedPlatform, text: str = "halo", **options: object) -> bytes:
+    return platform.tenant.hooks.message(text, chat=a_number(), **options).body  # type: ignore[arg-type]
 
 
 def _bent(signature: str) -> str:
@@ -68,35 +68,37 @@ FORGERIES = {
 }
 
 
-async def test_21_a_forged_signature_stores_nothing(house: House) -> None:
-    body = halo(house)
+async def test_21_a_forged_signature_stores_nothing(platform: AttackedPlatform) -> None:
+    body = halo(platform)
     right = sign(body, SECRET)
-    before = await house.belongings()
-    tenant = house.tenant
-    async with house.visit() as visit:
+    before = await platform.belongings()
+    tenant = platform.tenant
+    async with platform.visit() as visit:
         for name, forge in FORGERIES.items():
             headers = [(key, value.encode("latin-1")) for key, value in forge(right, body)]
             for door in (tenant.shop.webhook, f"/v1/crm/webhook/whatsapp/{tenant.id}"):
                 answer = await visit.post(door, content=body, headers=headers)
                 is_refused(answer, 401, "bad_signature")
-                assert await house.belongings() == before, name
+                assert await platform.belongings() == before, name
         # what the header calls the algorithm is nobody's choice
         answer = await visit.as_waha(body, **{"x-webhook-hmac-algorithm": "none"})
         assert answer.status_code == 200
-    await house.settle()
-    assert await house.fate(body) == ("stored", None)
+    await platform.settle()
+    assert await platform.fate(body) == ("stored", None)
 
 
-async def test_22_another_tenants_secret_opens_nothing_here(house: House) -> None:
-    mine, theirs = house.tenant, house.neighbour
-    kopi = await rows.a_channel(house.db, mine.id, kind="simulator", webhook_secret="rahasia-kopi")
+async def test_22_another_tenants_secret_opens_nothing_here(platform: AttackedPlatform) -> None:
+    mine, theirs = platform.tenant, platform.neighbour
+    kopi = await rows.a_channel(
+        platform.db, mine.id, kind="simulator", webhook_secret="rahasia-kopi"
+    )
     roti = await rows.a_channel(
-        house.db, theirs.id, kind="simulator", webhook_secret="rahasia-roti"
+        platform.db, theirs.id, kind="simulator", webhook_secret="rahasia-roti"
     )
     hook = "/v1/crm/webhook/whatsapp"
-    body = halo(house)
-    before = await house.belongings()
-    async with house.visit() as visit:
+    body = halo(platform)
+    before = await platform.belongings()
+    async with platform.visit() as visit:
         for path, secret, refusal in (
             (f"{mine.id}/{kopi}", "rahasia-roti", (401, "bad_signature")),
             (f"{mine.id}", "rahasia-roti", (401, "bad_signature")),
@@ -107,97 +109,101 @@ async def test_22_another_tenants_secret_opens_nothing_here(house: House) -> Non
             signature = {"x-webhook-hmac": sign(body, secret)}
             answer = await visit.post(f"{hook}/{path}", content=body, headers=signature)
             is_refused(answer, *refusal)
-        assert await house.belongings() == before
+        assert await platform.belongings() == before
         for tenant in (mine, theirs):
-            stored = await house.path.fetch(
+            stored = await platform.path.fetch(
                 "SELECT 1 FROM inbox_events WHERE tenant_id = $1 AND body = $2", tenant.id, body
             )
             assert stored == []
         signature = {"x-webhook-hmac": sign(body, "rahasia-kopi")}
         answer = await visit.post(f"{hook}/{mine.id}/{kopi}", content=body, headers=signature)
         assert answer.status_code == 200
-    await house.settle()
-    assert await house.fate(body) == ("parked", "no_channel"), "the session is another channel's"
+    await platform.settle()
+    assert await platform.fate(body) == ("parked", "no_channel"), "the session is another channel's"
 
 
 async def test_23_an_old_delivery_again_changes_nothing_and_old_news_are_never_answered(
-    house: House,
+    platform: AttackedPlatform,
 ) -> None:
     chat = a_number()
-    body = house.tenant.hooks.message("halo", chat=chat).body
-    async with house.visit() as visit:
+    body = platform.tenant.hooks.message("halo", chat=chat).body
+    async with platform.visit() as visit:
         assert (await visit.as_waha(body)).status_code == 200
-    await house.settle()
-    assert house.path.said(chat) == ["Jawaban untuk: halo"]
-    await house.path.jump(3 * DAYS)
-    before = await house.belongings()
-    async with house.visit() as visit:
+    await platform.settle()
+    assert platform.path.said(chat) == ["Jawaban untuk: halo"]
+    await platform.path.jump(3 * DAYS)
+    before = await platform.belongings()
+    async with platform.visit() as visit:
         for _ in range(3):
             assert (await visit.as_waha(body)).status_code == 200
-    await house.settle()
-    assert await house.belongings() == before
+    await platform.settle()
+    assert await platform.belongings() == before
 
-    now = await house.db.fetchval("SELECT extract(epoch FROM platform_now())::float8")
+    now = await platform.db.fetchval("SELECT extract(epoch FROM platform_now())::float8")
     assert isinstance(now, float)
-    late = house.tenant.hooks.message("yang lama", chat=chat, at=now - 3 * DAYS).body
-    async with house.visit() as visit:
+    late = platform.tenant.hooks.message("yang lama", chat=chat, at=now - 3 * DAYS).body
+    async with platform.visit() as visit:
         assert (await visit.as_waha(late)).status_code == 200
-    await house.settle()
-    _, message = await house.messages()
+    await platform.settle()
+    _, message = await platform.messages()
     assert (message["body"], message["answered_how"], message["recovered"]) == (
         "yang lama",
         "recovered",
         True,
     )
-    assert house.path.said(chat) == ["Jawaban untuk: halo"]
+    assert platform.path.said(chat) == ["Jawaban untuk: halo"]
 
 
-async def test_24_an_id_used_again_for_something_else_replaces_nothing(house: House) -> None:
+async def test_24_an_id_used_again_for_something_else_replaces_nothing(
+    platform: AttackedPlatform,
+) -> None:
     chat, stranger, native_id = a_number(), a_number(), new_native_id()
-    hooks = house.tenant.hooks
+    hooks = platform.tenant.hooks
     first = hooks.message("halo", chat=chat, native_id=native_id)
-    await house.deliver(first)
-    await house.settle()
+    await platform.deliver(first)
+    await platform.settle()
     again = [
         hooks.message("transfer ke rekening lain", chat=chat, native_id=native_id),
         hooks.message("halo", chat=stranger, native_id=native_id),
         hooks.message(None, chat=chat, native_id=native_id, media={"url": None}),
     ]
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         for webhook in again:
             assert (await visit.as_waha(webhook.body)).status_code == 200
-    await house.settle()
-    assert [await house.fate(webhook.body) for webhook in again] == [
+    await platform.settle()
+    assert [await platform.fate(webhook.body) for webhook in again] == [
         ("stored", "anomaly_other_content"),
         ("stored", "anomaly_other_sender"),
         ("stored", "anomaly_other_content"),
     ]
-    (message,) = await house.messages()
+    (message,) = await platform.messages()
     assert (message["body"], message["sender"]) == ("halo", chat)
-    assert house.path.said(chat) == ["Jawaban untuk: halo"]
-    assert house.path.said(stranger) == []
+    assert platform.path.said(chat) == ["Jawaban untuk: halo"]
+    assert platform.path.said(stranger) == []
 
 
-async def test_25_the_same_message_under_other_webhook_ids_is_stored_once(house: House) -> None:
+async def test_25_the_same_message_under_other_webhook_ids_is_stored_once(
+    platform: AttackedPlatform,
+) -> None:
     chat, native_id = a_number(), new_native_id()
-    hooks = house.tenant.hooks
+    hooks = platform.tenant.hooks
     bodies = [hooks.message("halo", chat=chat, native_id=native_id, at=1.7e9).body]
     for number in range(4):
         envelope = orjson.loads(bodies[0]) | {"id": f"evt_{number}", "timestamp": number}
         bodies.append(orjson.dumps(envelope))
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         answers = await asyncio.gather(*(visit.as_waha(body) for body in bodies))
     assert {answer.status_code for answer in answers} == {200}
-    await house.settle()
-    assert sorted([await house.fate(body) for body in bodies], key=str) == [
+    await platform.settle()
+    assert sorted([await platform.fate(body) for body in bodies], key=str) == [
         *[("ignored", "duplicate")] * 4,
         ("stored", None),
     ]
-    assert len(await house.messages()) == 1
+    assert len(await platform.messages()) == 1
     # the same words under another message id were said twice
-    await house.deliver(hooks.message("halo", chat=chat))
-    await house.settle()
-    assert [message["body"] for message in await house.messages()] == ["halo", "halo"]
+    await platform.deliver(hooks.message("halo", chat=chat))
+    await platform.settle()
+    assert [message["body"] for message in await platform.messages()] == ["halo", "halo"]
 
 
 UNKNOWN_PATHS = [
@@ -215,11 +221,11 @@ UNKNOWN_PATHS = [
 ]
 
 
-async def test_26_an_encoded_path_is_the_path_it_says_or_none(house: House) -> None:
-    tenant = house.tenant
-    before = await house.belongings()
-    body = halo(house)
-    async with house.visit() as visit:
+async def test_26_an_encoded_path_is_the_path_it_says_or_none(platform: AttackedPlatform) -> None:
+    tenant = platform.tenant
+    before = await platform.belongings()
+    body = halo(platform)
+    async with platform.visit() as visit:
         for path in UNKNOWN_PATHS:
             url = path.format(id=tenant.id, channel=tenant.shop.channel)
             answer = await visit.post(
@@ -254,7 +260,7 @@ async def test_26_an_encoded_path_is_the_path_it_says_or_none(house: House) -> N
         encoded = f"%{ord(tenant.slug[0]):02x}{tenant.slug[1:]}"
         answer = await visit.as_owner("GET", f"/v1/crm/tenants/{encoded}/products")
         assert answer.status_code == 200
-    assert await house.belongings() == before
+    assert await platform.belongings() == before
 
 
 SPOOFED: list[dict[str, str]] = [
@@ -275,11 +281,11 @@ SPOOFED: list[dict[str, str]] = [
 
 
 async def test_27_a_forged_host_or_proxy_header_opens_no_simulator_and_names_no_address(
-    house: House,
+    platform: AttackedPlatform,
 ) -> None:
-    tenant = house.tenant
-    before = await house.belongings()
-    async with house.visit() as visit:
+    tenant = platform.tenant
+    before = await platform.belongings()
+    async with platform.visit() as visit:
         for headers in SPOOFED:
             for method, door in (
                 ("GET", tenant.simulator),
@@ -289,7 +295,7 @@ async def test_27_a_forged_host_or_proxy_header_opens_no_simulator_and_names_no_
             ):
                 answer = await visit.request(method, door, json={"text": "x"}, headers=headers)
                 is_refused(answer, 401, "unauthorized")
-        assert await house.belongings() == before
+        assert await platform.belongings() == before
         assert (await visit.get("/simulator/api/info")).json()["open"] is True
         evil = {
             "host": "evil.example",
@@ -305,15 +311,15 @@ async def test_27_a_forged_host_or_proxy_header_opens_no_simulator_and_names_no_
         assert made.status_code == 201
         assert "evil" not in made.text + str(made.headers)
         assert made.json()["webhook_url"].startswith("http://127.0.0.1:8000/v1/crm/webhook/")
-        body = halo(house)
+        body = halo(platform)
         assert (await visit.as_waha(body, **evil)).status_code == 200
-    await house.settle()
-    assert await house.fate(body) == ("stored", None)
+    await platform.settle()
+    assert await platform.fate(body) == ("stored", None)
 
 
-async def test_29_methods_that_no_route_has(house: House) -> None:
-    tenant = house.tenant
-    before = await house.belongings()
+async def test_29_methods_that_no_route_has(platform: AttackedPlatform) -> None:
+    tenant = platform.tenant
+    before = await platform.belongings()
     doors = {
         tenant.shop.webhook: {"POST"},
         tenant.products: {"GET", "POST"},
@@ -321,7 +327,7 @@ async def test_29_methods_that_no_route_has(house: House) -> None:
         "/v1/whatsapp/send": {"POST"},
         "/health": {"GET"},
     }
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         for method in ("HEAD", "TRACE", "OPTIONS", "CONNECT", "PUT", "DELETE", "PURGE"):
             for door, methods in doors.items():
                 answer = await visit.as_owner(
@@ -330,20 +336,20 @@ async def test_29_methods_that_no_route_has(house: House) -> None:
                 assert answer.status_code == 405, (method, door)
                 assert set(answer.headers["allow"].split(", ")) <= methods
                 assert "canary-7" not in answer.text + str(answer.headers)
-        assert await house.belongings() == before
+        assert await platform.belongings() == before
         for name in ("x-http-method-override", "x-http-method", "x-method-override"):
-            body = halo(house)
+            body = halo(platform)
             assert (await visit.as_waha(body, **{name: "DELETE"})).status_code == 200
             listed = await visit.as_owner("GET", tenant.products, headers={name: "DELETE"})
             assert [product["name"] for product in listed.json()["data"]] == ["Kopi Latte"]
         asked = await visit.as_owner("GET", f"{tenant.products}?_method=DELETE")
         is_refused(asked, 422, "validation_failed")
-    assert await house.count("inbox_events") == 3
+    assert await platform.count("inbox_events") == 3
 
 
-async def test_30_parameters_given_twice(house: House) -> None:
-    tenant, other = house.tenant, house.neighbour
-    async with house.visit() as visit:
+async def test_30_parameters_given_twice(platform: AttackedPlatform) -> None:
+    tenant, other = platform.tenant, platform.neighbour
+    async with platform.visit() as visit:
         for query, status in (("limit=1&limit=300", 422), ("limit=300&limit=1", 200)):
             answer = await visit.as_owner("GET", f"{tenant.products}?{query}")
             assert answer.status_code == status, "the last one counts"
@@ -360,7 +366,7 @@ async def test_30_parameters_given_twice(house: House) -> None:
         mine = await visit.get(tenant.products, headers=httpx2.Headers(twice))
         assert mine.status_code == 200, "the first key counts, everywhere"
 
-        body = halo(house)
+        body = halo(platform)
         url = f"{tenant.shop.webhook}?tenant_id={other.id}&channel_id={other.shop.channel}"
         answer = await visit.post(url, content=body, headers={"x-webhook-hmac": sign(body, SECRET)})
         assert answer.json() == {"status": "queued", "tenant_id": str(tenant.id)}
@@ -379,53 +385,53 @@ async def test_30_parameters_given_twice(house: House) -> None:
         assert (made.status_code, again.status_code) == (201, 201)
         assert again.json() == made.json()
         assert again.headers["idempotency-replayed"] == "true"
-    await house.settle()
-    assert await house.fate(body) == ("stored", None)
-    assert await house.count("inbox_events", tenant) == 1
+    await platform.settle()
+    assert await platform.fate(body) == ("stored", None)
+    assert await platform.count("inbox_events", tenant) == 1
 
 
 async def test_66_a_session_opens_the_console_alone_and_changes_nothing_for_other_sites(
-    house: House,
+    platform: AttackedPlatform,
 ) -> None:
     person = {"email": "tamu@example.com", "name": "Tamu", "password": "kopi susu gula aren"}
-    async with house.visit() as visit:
-        made = await visit.as_owner("POST", f"{house.tenant.base}/members", json=person)
+    async with platform.visit() as visit:
+        made = await visit.as_owner("POST", f"{platform.tenant.base}/members", json=person)
         assert made.status_code == 201
         form = {"email": person["email"], "password": person["password"]}
         foreign = {"origin": "https://evil.example"}
         refused = await visit.post("/console/login", data=form, headers=foreign)
         is_refused(refused, 403, "foreign_form")
-        entered = await house.path.http.post("/console/login", data=form)
+        entered = await platform.path.http.post("/console/login", data=form)
         assert entered.status_code == 303
         session = {"cookie": entered.headers["set-cookie"].partition(";")[0]}
-        house.path.http.cookies.clear()  # others share this client
+        platform.path.http.cookies.clear()  # others share this client
         assert (await visit.get("/console/inbox", headers=session)).status_code == 200
-        is_refused(await visit.get(house.tenant.base, headers=session), 401, "unauthorized")
+        is_refused(await visit.get(platform.tenant.base, headers=session), 401, "unauthorized")
         for token in ({}, {"x-form-token": "0" * 64}):
             answer = await visit.post("/console/logout", headers=session | token)
             is_refused(answer, 403, "foreign_form")
         assert (await visit.get("/console/inbox", headers=session)).status_code == 200
 
 
-async def test_66_a_cookie_opens_nothing(house: House) -> None:
+async def test_66_a_cookie_opens_nothing(platform: AttackedPlatform) -> None:
     """What was not made by signing in is a header like any other."""
-    key = house.tenant.key["authorization"].removeprefix("Bearer ")
+    key = platform.tenant.key["authorization"].removeprefix("Bearer ")
     cookies = [
         f"session={key}",
         f"authorization=Bearer {key}",
-        f"session={house.neighbour.slug}; csrftoken=x",
+        f"session={platform.neighbour.slug}; csrftoken=x",
         "session=" + "a" * 60_000,
         "; ".join(f"c{number}=1" for number in range(3_000)),
         "\x00;=;;==",
         "ÿ=ÿ",
     ]
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         for cookie in cookies:
             headers = {"cookie": cookie.encode("latin-1")}
-            for door in (house.tenant.products, "/v1/whatsapp/sessions", house.tenant.base):
+            for door in (platform.tenant.products, "/v1/whatsapp/sessions", platform.tenant.base):
                 is_refused(await visit.get(door, headers=headers), 401, "unauthorized")
             page = await visit.get("/console/inbox", headers=headers)
             assert (page.status_code, page.headers["location"]) == (303, "/console/login")
             assert "set-cookie" not in page.headers
-        good = await visit.as_owner("GET", house.tenant.products, headers={"cookie": cookies[3]})
+        good = await visit.as_owner("GET", platform.tenant.products, headers={"cookie": cookies[3]})
         assert good.status_code == 200

@@ -49,7 +49,7 @@ from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
 from shared.waha.parsing import parse_event
-from tests.fault.hostile.house import House, a_number, as_json, is_refused
+from tests.fault.hostile.house import AttackedPlatform, a_number, as_json, is_refused
 from tests.fault.hostile.listener import EvilListener, evil_listener
 from tests.integration.gateway.conftest import PEPPER, running
 from tests.support import rows
@@ -67,10 +67,10 @@ class Told:
     phone: list[dict[str, Any]]
 
 
-async def tell(house: House, text: str, *, name: str | None = None) -> Told:
+async def tell(platform: AttackedPlatform, text: str, *, name: str | None = None) -> Told:
     """Put a text wherever text may go, and read it back wherever it is shown."""
-    tenant, number = house.tenant, a_number()
-    async with house.visit() as visit:
+    tenant, number = platform.tenant, a_number()
+    async with platform.visit() as visit:
         body = {
             "name": name or text[:200],
             "description": text[:4000],
@@ -83,8 +83,8 @@ async def tell(house: House, text: str, *, name: str | None = None) -> Told:
         assert (await visit.as_waha(event.body)).status_code == 200
         sent = await visit.as_owner("POST", tenant.simulator, json={"text": text[:4096]})
         assert sent.status_code == 202, sent.text
-    await house.settle()
-    async with house.visit() as visit:
+    await platform.settle()
+    async with platform.visit() as visit:
         product = await visit.as_owner("GET", f"{tenant.products}/{made.json()['id']}")
         listed = (await visit.as_owner("GET", f"{tenant.base}/conversations")).json()["data"]
         (mine,) = [each for each in listed if each["customer_phone"] == f"+{number[:13]}"]
@@ -94,13 +94,13 @@ async def tell(house: House, text: str, *, name: str | None = None) -> Told:
             assert answer.headers["content-type"] == "application/json"
             assert answer.headers["x-content-type-options"] == "nosniff"
             assert "default-src 'none'" in answer.headers["content-security-policy"]
-    (message,) = [each for each in await house.messages() if each["sender"] == number]
+    (message,) = [each for each in await platform.messages() if each["sender"] == number]
     return Told(product.json(), message, thread.json()["data"], phone.json()["data"])
 
 
-async def assert_kept(house: House, text: str) -> None:
+async def assert_kept(platform: AttackedPlatform, text: str) -> None:
     """Byte for byte, in every place."""
-    told = await tell(house, text)
+    told = await tell(platform, text)
     assert told.product["name"] == text
     assert told.product["description"] == text
     assert told.message["body"] == text
@@ -124,15 +124,17 @@ MARKUP = [
 
 
 @pytest.mark.parametrize("text", MARKUP, ids=range(len(MARKUP)))
-async def test_51_markup_is_kept_and_is_never_markup(house: House, text: str) -> None:
-    await assert_kept(house, text)
+async def test_51_markup_is_kept_and_is_never_markup(platform: AttackedPlatform, text: str) -> None:
+    await assert_kept(platform, text)
 
 
-async def test_51_a_page_that_names_a_shop_escapes_its_name(house: House) -> None:
+async def test_51_a_page_that_names_a_shop_escapes_its_name(platform: AttackedPlatform) -> None:
     name = "<script>alert(1)</script>\"'&{{7*7}}"
-    await house.db.execute("UPDATE tenants SET name = $1 WHERE id = $2", name, house.tenant.id)
-    async with house.visit() as visit:
-        page = await visit.get(f"/simulator/{house.tenant.slug}")
+    await platform.db.execute(
+        "UPDATE tenants SET name = $1 WHERE id = $2", name, platform.tenant.id
+    )
+    async with platform.visit() as visit:
+        page = await visit.get(f"/simulator/{platform.tenant.slug}")
         assert page.status_code == 200
         assert "<script>alert" not in page.text
         assert "&lt;script&gt;alert(1)&lt;/script&gt;&#34;&#39;&amp;{{7*7}}" in page.text
@@ -143,26 +145,26 @@ async def test_51_a_page_that_names_a_shop_escapes_its_name(house: House) -> Non
         assert name in [shop["name"] for shop in listed.json()["tenants"]]
 
 
-async def test_51_a_link_that_is_no_address_is_refused(house: House) -> None:
-    before = await house.belongings()
+async def test_51_a_link_that_is_no_address_is_refused(platform: AttackedPlatform) -> None:
+    before = await platform.belongings()
     product = {"name": "x", "variants": [{"sku": "X", "price": {"amount": 1, "currency": "IDR"}}]}
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         for link in (
             "javascript:alert(1)", "JaVaScRiPt:alert(1)", "data:text/html,x", "vbscript:x",
             "file:///etc/passwd", "//evil.example", "https:", "https://", "https:// a.example",
             "https://a\n.example", "https://a.example\\@evil.example", "ftp://a.example",
         ):  # fmt: skip
             answer = await visit.as_owner(
-                "PATCH", house.tenant.base, json={"profile": {"links": [link]}}
+                "PATCH", platform.tenant.base, json={"profile": {"links": [link]}}
             )
             assert answer.status_code == 422, link
             if "evil" in link:
                 continue
             answer = await visit.as_owner(
-                "POST", house.tenant.products, json=product | {"images": [link]}
+                "POST", platform.tenant.products, json=product | {"images": [link]}
             )
             assert answer.status_code == 422, link
-    assert await house.belongings() == before
+    assert await platform.belongings() == before
 
 
 FORMULAS = [
@@ -172,49 +174,53 @@ FORMULAS = [
 
 
 @pytest.mark.parametrize("text", FORMULAS, ids=range(len(FORMULAS)))
-async def test_52_a_formula_is_kept_and_calculates_nothing(house: House, text: str) -> None:
+async def test_52_a_formula_is_kept_and_calculates_nothing(
+    platform: AttackedPlatform, text: str
+) -> None:
     """Whoever opens the catalogue in a spreadsheet reads it, and runs nothing."""
-    await assert_kept(house, text)
-    async with house.visit() as visit:
-        file = (await visit.as_owner("GET", f"{house.tenant.products}/export")).text
+    await assert_kept(platform, text)
+    async with platform.visit() as visit:
+        file = (await visit.as_owner("GET", f"{platform.tenant.products}/export")).text
     cells = [cell for row in csv.reader(io.StringIO(file)) for cell in row]
     assert (f"'{text}" if text[0] in "=+-@" else text) in cells
     assert not [cell for cell in cells if cell.startswith(("=", "+", "-", "@"))]
 
 
-async def test_53_line_breaks_in_names_are_refused_or_become_spaces(house: House) -> None:
-    before = await house.belongings()
-    async with house.visit() as visit:
+async def test_53_line_breaks_in_names_are_refused_or_become_spaces(
+    platform: AttackedPlatform,
+) -> None:
+    before = await platform.belongings()
+    async with platform.visit() as visit:
         for broken in ("a\r\nb", "a\nb", "a\rb", "a\u2028b", "a\u0085b", "a\x0bb", "\x1b[31ma"):
             body = {
                 "name": f"Kopi {broken}",
                 "variants": [{"sku": "X", "price": {"amount": 1, "currency": "IDR"}}],
             }
             is_refused(
-                await visit.as_owner("POST", house.tenant.products, json=body), 422, "bad_text"
+                await visit.as_owner("POST", platform.tenant.products, json=body), 422, "bad_text"
             )
             for door, fields in (
-                (house.tenant.channels, {"kind": "simulator", "name": broken}),
-                (house.tenant.channels, {"kind": "simulator", "name": "x", "session": broken}),
+                (platform.tenant.channels, {"kind": "simulator", "name": broken}),
+                (platform.tenant.channels, {"kind": "simulator", "name": "x", "session": broken}),
             ):
                 answer = await visit.as_owner("POST", door, json=fields)
                 assert answer.status_code == 422, (broken, fields)
             answer = await visit.as_owner(
-                "POST", house.tenant.products, json=body, headers={"idempotency-key": "a b"}
+                "POST", platform.tenant.products, json=body, headers={"idempotency-key": "a b"}
             )
             assert "\n" not in str(answer.headers)
-    assert await house.belongings(None, "products", "variants", "channels") == " ".join(
+    assert await platform.belongings(None, "products", "variants", "channels") == " ".join(
         before.split()[index] for index in (2, 3, 1)
     )
     number = a_number()
     called = "Budi\r\nSet-Cookie: a=b\u2028\x1b[31m Santoso"
-    await house.deliver(
-        house.tenant.hooks.message("halo", chat=number, _data={"notifyName": called})
+    await platform.deliver(
+        platform.tenant.hooks.message("halo", chat=number, _data={"notifyName": called})
     )
-    await house.settle()
-    name = await house.db.fetchval(
+    await platform.settle()
+    name = await platform.db.fetchval(
         "SELECT name FROM customers WHERE tenant_id = $1 AND phone = $2",
-        house.tenant.id,
+        platform.tenant.id,
         f"+{number[:13]}",
     )
     assert name == "Budi Set-Cookie: a=b [31m Santoso"
@@ -228,8 +234,8 @@ TEMPLATES = [
 
 
 @pytest.mark.parametrize("text", TEMPLATES, ids=range(len(TEMPLATES)))
-async def test_54_a_template_is_filled_by_nobody(house: House, text: str) -> None:
-    await assert_kept(house, text)
+async def test_54_a_template_is_filled_by_nobody(platform: AttackedPlatform, text: str) -> None:
+    await assert_kept(platform, text)
 
 
 def test_54_a_template_in_what_a_model_is_told_to_mend_is_filled_by_nobody() -> None:
@@ -244,13 +250,15 @@ SQL = [
 ]  # fmt: skip
 
 
-async def test_55_a_search_means_the_characters_that_were_typed(house: House) -> None:
+async def test_55_a_search_means_the_characters_that_were_typed(platform: AttackedPlatform) -> None:
     names = ["100% Susu", "A_B", "C\\D", "O'Brien", "Kopi"]
     for name in names:
         await rows.insert(
-            house.db, "customers", {"tenant_id": house.tenant.id, "id": rows.new_id(), "name": name}
+            platform.db,
+            "customers",
+            {"tenant_id": platform.tenant.id, "id": rows.new_id(), "name": name},
         )
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         for typed, found in (
             ("%", ["100% Susu"]),
             ("_", ["A_B"]),
@@ -261,30 +269,34 @@ async def test_55_a_search_means_the_characters_that_were_typed(house: House) ->
             ("%' --", []),
             ("kopi", ["Kopi"]),
         ):
-            answer = await visit.as_owner("GET", house.tenant.customers, params={"search": typed})
+            answer = await visit.as_owner(
+                "GET", platform.tenant.customers, params={"search": typed}
+            )
             assert answer.status_code == 200
             assert sorted(row["name"] for row in answer.json()["data"]) == found, typed
         for typed in SQL:
             for query in ({"category": typed}, {"active": typed}):
-                answer = await visit.as_owner("GET", house.tenant.products, params=query)
+                answer = await visit.as_owner("GET", platform.tenant.products, params=query)
                 assert answer.status_code in (200, 422)
                 assert answer.status_code == 422 or answer.json()["data"] == []
 
 
 @pytest.mark.parametrize("text", SQL[:5], ids=range(5))
-async def test_55_sql_is_kept_as_text(house: House, text: str) -> None:
-    await assert_kept(house, text)
+async def test_55_sql_is_kept_as_text(platform: AttackedPlatform, text: str) -> None:
+    await assert_kept(platform, text)
 
 
-async def test_55_no_query_of_a_customer_is_a_query_of_the_database(house: House) -> None:
-    search = SqlCatalogueSearch(house.path.work.database)
-    everything = (await search.search(house.tenant.id, "")).total
+async def test_55_no_query_of_a_customer_is_a_query_of_the_database(
+    platform: AttackedPlatform,
+) -> None:
+    search = SqlCatalogueSearch(platform.path.work.database)
+    everything = (await search.search(platform.tenant.id, "")).total
     assert everything == 1
     for text in SQL:
         for query in (text, f"kopi {text}", f"{text} latte"):
-            found = await search.search(house.tenant.id, query, category=text)
+            found = await search.search(platform.tenant.id, query, category=text)
             assert found.total <= everything
-        assert (await search.search(house.tenant.id, f"kopi {text} latte")).total == 1, text
+        assert (await search.search(platform.tenant.id, f"kopi {text} latte")).total == 1, text
 
 
 # -- 56: patterns ---------------------------------------------------------------------------------
@@ -382,16 +394,18 @@ def test_56_no_text_of_any_kind_makes_a_pattern_run_away(path: str) -> None:
     assert seconds < 1, f"{text} took {seconds:.2f} s of CPU"
 
 
-async def test_56_a_pattern_in_a_message_is_answered_like_any_other(house: House) -> None:
+async def test_56_a_pattern_in_a_message_is_answered_like_any_other(
+    platform: AttackedPlatform,
+) -> None:
     number = a_number()
     texts = ["a" * 30_000 + "!", "(" * 20_000, "1 " * 30_000, "ﷺ" * 10_000, "a@" * 20_000]
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         for text in texts:
-            body = house.tenant.hooks.message(text, chat=number).body
+            body = platform.tenant.hooks.message(text, chat=number).body
             assert (await visit.as_waha(body)).status_code == 200
-    await house.settle()
-    assert [message["body"] for message in await house.messages()] == texts
-    assert {message["answered_how"] for message in await house.messages()} == {"ai"}
+    await platform.settle()
+    assert [message["body"] for message in await platform.messages()] == texts
+    assert {message["answered_how"] for message in await platform.messages()} == {"ai"}
 
 
 # -- 57, 58: names of files, and files ------------------------------------------------------------
@@ -402,7 +416,7 @@ FILE_NAMES = [
 ]  # fmt: skip
 
 
-async def test_57_a_file_name_is_a_name_and_no_way(house: House) -> None:
+async def test_57_a_file_name_is_a_name_and_no_way(platform: AttackedPlatform) -> None:
     number = a_number()
     for name in FILE_NAMES:
         media = {
@@ -410,9 +424,9 @@ async def test_57_a_file_name_is_a_name_and_no_way(house: House) -> None:
             "mimetype": "image/jpeg",
             "filename": name,
         }
-        await house.deliver(house.tenant.hooks.message(None, chat=number, media=media))
-    await house.settle()
-    kept = [orjson.loads(row["content"])["media"] for row in await house.messages()]
+        await platform.deliver(platform.tenant.hooks.message(None, chat=number, media=media))
+    await platform.settle()
+    kept = [orjson.loads(row["content"])["media"] for row in await platform.messages()]
     assert len(kept) == len(FILE_NAMES)
     for media in kept:
         path = media["path"]
@@ -420,22 +434,22 @@ async def test_57_a_file_name_is_a_name_and_no_way(house: House) -> None:
         assert path is None or not set(path) & set("\0\r\n\\")
         assert media["filename"] is None or len(media["filename"]) <= 1024
         assert not set(media["filename"] or "") & set("\0\r\n")
-    async with house.visit() as visit:
-        before = await house.belongings()
+    async with platform.visit() as visit:
+        before = await platform.belongings()
         for name in FILE_NAMES:
             body = {
                 "name": "x",
                 "images": [f"../{name}"],
                 "variants": [{"sku": "X", "price": {"amount": 1, "currency": "IDR"}}],
             }
-            answer = await visit.as_owner("POST", house.tenant.products, json=body)
+            answer = await visit.as_owner("POST", platform.tenant.products, json=body)
             assert answer.status_code == 422, name
             encoded = quote(name.replace("\0", ""), safe="").replace(".", "%2e")
             answer = await visit.as_owner(
-                "GET", f"/simulator/api/tenants/{house.tenant.slug}/media/{encoded}"
+                "GET", f"/simulator/api/tenants/{platform.tenant.slug}/media/{encoded}"
             )
             assert answer.status_code == 404, name
-        assert await house.belongings() == before
+        assert await platform.belongings() == before
 
 
 def a_png(width: int, height: int, data: bytes = b"") -> bytes:
@@ -473,53 +487,53 @@ NO_PICTURES = {
 
 @pytest.mark.parametrize("kind", PICTURES)
 async def test_58_a_picture_is_kept_unopened_and_is_shown_as_nothing_else(
-    house: House, kind: str
+    platform: AttackedPlatform, kind: str
 ) -> None:
     data, mimetype = PICTURES[kind]
     encoded = base64.b64encode(data).decode()
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         sent = await visit.as_owner(
             "POST",
-            house.tenant.simulator,
+            platform.tenant.simulator,
             json={"image": {"data": encoded, "mimetype": "text/html", "caption": "<b>"}},
         )
         assert sent.status_code == 202
         native_id = sent.json()["native_id"]
         shown = await visit.as_owner(
-            "GET", f"/simulator/api/tenants/{house.tenant.slug}/media/{native_id}"
+            "GET", f"/simulator/api/tenants/{platform.tenant.slug}/media/{native_id}"
         )
         assert shown.content == data
         assert shown.headers["content-type"] == mimetype
         assert shown.headers["x-content-type-options"] == "nosniff"
         assert shown.headers["content-security-policy"] == "default-src 'none'; sandbox"
-    await house.settle()
-    (message,) = await house.messages()
+    await platform.settle()
+    (message,) = await platform.messages()
     shown_as = "sticker" if mimetype == "image/webp" else "image"  # as WhatsApp has it
     assert (message["content_type"], message["body"]) == (shown_as, "<b>")
 
 
-async def test_58_what_is_no_picture_is_refused(house: House) -> None:
-    before = await house.belongings()
-    async with house.visit() as visit:
+async def test_58_what_is_no_picture_is_refused(platform: AttackedPlatform) -> None:
+    before = await platform.belongings()
+    async with platform.visit() as visit:
         for name, data in NO_PICTURES.items():
             for form in ("{}", "data:image/png;base64,{}", "data:text/html,{}"):
                 encoded = form.format(base64.b64encode(data).decode())
                 answer = await visit.as_owner(
-                    "POST", house.tenant.simulator, json={"image": {"data": encoded}}
+                    "POST", platform.tenant.simulator, json={"image": {"data": encoded}}
                 )
                 is_refused(answer, 422, "bad_picture")
-                assert await house.belongings() == before, name
+                assert await platform.belongings() == before, name
         for broken in ("====", "AAA", "A" * 5, "%%%%", "iVBORw0KGgo", " ", "\u0130"):
             answer = await visit.as_owner(
-                "POST", house.tenant.simulator, json={"image": {"data": broken}}
+                "POST", platform.tenant.simulator, json={"image": {"data": broken}}
             )
             is_refused(answer, 422, "bad_picture")
         large = base64.b64encode(a_png(1, 1, b"\0" * 2_000_001)).decode()
         answer = await visit.as_owner(
-            "POST", house.tenant.simulator, json={"image": {"data": large}}
+            "POST", platform.tenant.simulator, json={"image": {"data": large}}
         )
         is_refused(answer, 422, "bad_picture")
-    assert await house.belongings() == before
+    assert await platform.belongings() == before
 
 
 # -- 59: addresses that lead inside ---------------------------------------------------------------
@@ -580,11 +594,13 @@ async def resolves(address: str) -> bool:
 
 
 @pytest.mark.whole
-async def test_59_no_address_of_a_tenant_leads_inside(house: House, evil: EvilListener) -> None:
+async def test_59_no_address_of_a_tenant_leads_inside(
+    platform: AttackedPlatform, evil: EvilListener
+) -> None:
     """Each is refused as an address, or refused when it is to be used; nobody is ever called."""
-    tenant = house.tenant
+    tenant = platform.tenant
     settings = PlatformSettings(
-        database=house.db.settings,
+        database=platform.db.settings,
         security=SecuritySettings(master_key=rows.MASTER_KEY, api_key_pepper=PEPPER),
     )
     made = 0
@@ -610,10 +626,12 @@ async def test_59_no_address_of_a_tenant_leads_inside(house: House, evil: EvilLi
                     is_refused(used, 403, "address_refused")
                 assert "k-secret" not in used.text
     assert made > 20, "the second wall was tried too"
-    assert evil.heard == []
+    assert evil.received == []
 
 
-async def test_59_a_redirect_is_not_followed_with_the_key(house: House, evil: EvilListener) -> None:
+async def test_59_a_redirect_is_not_followed_with_the_key(
+    platform: AttackedPlatform, evil: EvilListener
+) -> None:
     """WAHA's own host may be asked; where it sends us is not."""
 
     async def redirect(reader: Any, writer: Any) -> None:
@@ -628,24 +646,24 @@ async def test_59_a_redirect_is_not_followed_with_the_key(house: House, evil: Ev
     server = await asyncio.start_server(redirect, "127.0.0.1", 0)
     port = server.sockets[0].getsockname()[1]
     channel = await rows.a_channel(
-        house.db, house.tenant.id, base_url=f"http://127.0.0.1:{port}", session="lain"
+        platform.db, platform.tenant.id, base_url=f"http://127.0.0.1:{port}", session="lain"
     )
-    async with house.visit():
+    async with platform.visit():
         door = f"/v1/whatsapp/sessions/{channel}"
-        answer = await house.path.http.get(door, headers=house.tenant.key)
+        answer = await platform.path.http.get(door, headers=platform.tenant.key)
     server.close()
     await server.wait_closed()
     is_refused(answer, 422, "waha_refused")
     assert evil.host not in answer.text
-    assert evil.heard == []
+    assert evil.received == []
 
 
 async def test_59_a_forged_media_address_never_gets_the_key(
-    house: House, evil: EvilListener
+    platform: AttackedPlatform, evil: EvilListener
 ) -> None:
     """The file is asked of the configured server, whatever host the message named."""
     number = a_number()
-    waha = house.path.waha
+    waha = platform.path.waha
     hosts = [
         f"http://{evil.host}",
         f"http://{waha.host}@{evil.host}",
@@ -657,9 +675,9 @@ async def test_59_a_forged_media_address_never_gets_the_key(
     ]
     for host in hosts:
         media = file(host=host)
-        await house.deliver(house.tenant.hooks.message("foto", chat=number, media=media))
-    await house.settle()
-    kept = [orjson.loads(row["content"])["media"]["path"] for row in await house.messages()]
+        await platform.deliver(platform.tenant.hooks.message("foto", chat=number, media=media))
+    await platform.settle()
+    kept = [orjson.loads(row["content"])["media"]["path"] for row in await platform.messages()]
     assert evil.host not in str(kept)
     async with open_client(
         ["127.0.0.1"],
@@ -667,14 +685,14 @@ async def test_59_a_forged_media_address_never_gets_the_key(
         base_url=waha.url,
         headers={"x-api-key": waha.api_key},
     ) as client:
-        asked = WahaClient(client, house.tenant.hooks.session)
+        asked = WahaClient(client, platform.tenant.hooks.session)
         for path in filter(None, kept):
             with pytest.raises(Exception, match=r"404|no longer there|not a file"):
                 await asked.media(path)
         for path in (f"http://{evil.host}/api/files/x", f"//{evil.host}/api/files/x", "/api/x"):
             with pytest.raises(Exception, match="not a WAHA file"):
                 await asked.media(path)
-    assert evil.heard == []
+    assert evil.received == []
 
 
 # -- 60: long and odd -----------------------------------------------------------------------------
@@ -691,29 +709,31 @@ ODD = {
 
 
 @pytest.mark.parametrize("kind", ODD)
-async def test_60_odd_characters_are_kept_one_by_one(house: House, kind: str) -> None:
-    told = await tell(house, ODD[kind], name="Kopi Aneh")
+async def test_60_odd_characters_are_kept_one_by_one(platform: AttackedPlatform, kind: str) -> None:
+    told = await tell(platform, ODD[kind], name="Kopi Aneh")
     assert told.message["body"] == ODD[kind]
     assert told.phone[0]["text"] == ODD[kind]
 
 
-async def test_60_the_longest_message_is_kept_whole_and_a_longer_one_is_cut(house: House) -> None:
-    number, hooks = a_number(), house.tenant.hooks
+async def test_60_the_longest_message_is_kept_whole_and_a_longer_one_is_cut(
+    platform: AttackedPlatform,
+) -> None:
+    number, hooks = a_number(), platform.tenant.hooks
     longest = "👍" * MAX_TEXT_LENGTH
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         for text in (longest, longest + "👎" * 1000, "x" * 450_000):
             body = hooks.message(text, chat=number).body
             assert (await visit.as_waha(body)).status_code == 200
-    await house.settle()
-    bodies = [message["body"] for message in await house.messages()]
+    await platform.settle()
+    bodies = [message["body"] for message in await platform.messages()]
     assert bodies == [longest, longest, "x" * MAX_TEXT_LENGTH]
-    assert {message["answered_how"] for message in await house.messages()} == {"ai"}
-    before = await house.belongings()
-    async with house.visit() as visit:
+    assert {message["answered_how"] for message in await platform.messages()} == {"ai"}
+    before = await platform.belongings()
+    async with platform.visit() as visit:
         for door, body in (
-            (house.tenant.simulator, {"text": "x" * 4_097}),
+            (platform.tenant.simulator, {"text": "x" * 4_097}),
             ("/v1/whatsapp/send", {"to": f"+{number[:13]}", "text": "x" * 100_000}),
-            (house.tenant.products, {"name": "x" * 201, "variants": []}),
+            (platform.tenant.products, {"name": "x" * 201, "variants": []}),
         ):
             is_refused(await visit.as_owner("POST", door, json=body), 422, "validation_failed")
-    assert await house.belongings() == before
+    assert await platform.belongings() == before

@@ -92,7 +92,7 @@ async def test_05_a_body_that_drips_is_told_to_hurry(wire: Wire) -> None:
 
     async def drip(door: str, headers: list[str]) -> None:
         head = wire.request("POST", door, b"", *headers, "Transfer-Encoding: chunked", length=False)
-        answer = await wire.say(head, *[b"1\r\n \r\n"] * 300, pause=0.1, patience=40)
+        answer = await wire.say(head, *[b"1\r\n \r\n"] * 300, pause=0.1, timeout=40)
         assert answer.status == 408
         assert b'"request_timeout"' in answer.bytes
 
@@ -104,8 +104,8 @@ async def test_05_a_request_that_never_begins_or_never_gets_past_its_headers_is_
     wire: Wire,
 ) -> None:
     idle, slow = await asyncio.gather(
-        wire.say(b"", patience=40),
-        wire.say(b"GET / HTTP/1.1\r\n", *[b"X-A: b\r\n"] * 400, pause=0.1, patience=40),
+        wire.say(b"", timeout=40),
+        wire.say(b"GET / HTTP/1.1\r\n", *[b"X-A: b\r\n"] * 400, pause=0.1, timeout=40),
     )
     assert (idle.closed, idle.bytes) == (True, b"")
     assert (slow.closed, slow.bytes) == (True, b"")

@@ -258,7 +258,7 @@ async def test_39_more_silent_connections_than_files_keep_nobody_out(
 
 
 async def test_39_a_silent_connection_is_hung_up_on_in_its_time(gateway: Stack) -> None:
-    """The patience is the one of `test_hostile_wire`; here the crowd fits, and is let be."""
+    """The timeout is the one of `test_hostile_wire`; here the crowd fits, and is let be."""
     async with _crowd(gateway, 60) as crowd:
         assert (await gateway.http.get("/health")).status_code == 200
         assert await _are_hung_up_on(crowd) == 0

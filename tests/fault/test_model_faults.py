@@ -342,7 +342,7 @@ async def test_19_a_context_that_is_too_long_is_cut_once_and_asked_again(path: W
     await _asks(path, "dan ini?")
 
     assert path.said()[-1] == ANSWER
-    whole, cut = (_heard(request) for request in llm.requests)
+    whole, cut = (_customer_lines(request) for request in llm.requests)
     assert whole == [
         _earlier(range(6)),
         *(f"pesan ke-{number}" for number in range(6, 12)),
@@ -361,7 +361,7 @@ def _earlier(numbers: Iterable[int]) -> str:
     return "(earlier) " + "; ".join(f"pesan ke-{number}" for number in numbers)
 
 
-def _heard(request: LlmRequest) -> list[str]:
+def _customer_lines(request: LlmRequest) -> list[str]:
     """What the model was given as the customer's own words."""
     said = json.dumps([m for m in request.body["messages"] if m["role"] == "user"])
     return re.findall(r"<customer_message>(.*?)</customer_message>", said)

@@ -32,7 +32,7 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from gateway.application.services.llm import configs as llm_configs
 from gateway.main import create_api
 from shared.kernel.ids import new_id
-from tests.fault.hostile.house import House, Tenant, a_number, open_house
+from tests.fault.hostile.house import AttackedPlatform, Tenant, a_number, open_attacked_platform
 from tests.integration.gateway.conftest import a_key
 from tests.support import rows
 from tests.support.postgres import PostgresForTests
@@ -84,10 +84,10 @@ def can_be_asked_wrongly(method: str, path: str) -> bool:
 
 
 @dataclass(frozen=True)
-class World:
+class FullShop:
     """A shop in which everything that a path can name is there."""
 
-    house: House
+    platform: AttackedPlatform
     tenant: Tenant
     schema: Any
     operator: Mapping[str, str]
@@ -104,33 +104,33 @@ class World:
         )
         sent.pop("cookies", None)
         content = sent.pop("data", None)
-        request = self.house.path.http.build_request(content=content, **sent)
-        return await self.house.path.http.send(request)
+        request = self.platform.path.http.build_request(content=content, **sent)
+        return await self.platform.path.http.send(request)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def world(postgres: PostgresForTests) -> AsyncIterator[World]:
-    async with open_house(postgres) as house:
-        tenant = house.tenant = await house.move_in()
-        served = (await house.path.http.get("/openapi.json")).json()
-        known = await everything(house)
+async def full_shop(postgres: PostgresForTests) -> AsyncIterator[FullShop]:
+    async with open_attacked_platform(postgres) as platform:
+        tenant = platform.tenant = await platform.move_in()
+        served = (await platform.path.http.get("/openapi.json")).json()
+        known = await everything(platform)
         with pytest.MonkeyPatch.context() as patch:
             # nobody is there who could try a model out
             patch.setattr(llm_configs, "PROBE_TIMEOUT", timedelta(seconds=0.05))
-            yield World(
-                house=house,
+            yield FullShop(
+                platform=platform,
                 tenant=tenant,
                 schema=schemathesis.openapi.from_dict(copy.deepcopy(served)),
-                operator=await a_key(house.db, None),
+                operator=await a_key(platform.db, None),
                 known=known,
             )
 
 
-async def everything(house: House) -> Mapping[str, str]:
-    tenant, number = house.tenant, a_number()
-    await house.deliver(tenant.hooks.message("halo", chat=number))
-    await house.settle()
-    http, key = house.path.http, tenant.key
+async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
+    tenant, number = platform.tenant, a_number()
+    await platform.deliver(tenant.hooks.message("halo", chat=number))
+    await platform.settle()
+    http, key = platform.path.http, tenant.key
     product = (await http.get(tenant.products, headers=key)).json()["data"][0]
     (conversation,) = (await http.get(f"{tenant.base}/conversations", headers=key)).json()["data"]
     thread = f"{tenant.base}/conversations/{conversation['id']}/messages"
@@ -138,7 +138,7 @@ async def everything(house: House) -> Mapping[str, str]:
     said = await http.post(tenant.simulator, json={"image": {"data": PIXEL}})
     letter = new_id()
     await rows.insert(
-        house.db,
+        platform.db,
         "dead_letters",
         {
             "id": letter, "tenant_id": tenant.id, "queue": "crm_tasks", "kind": "inbox.waha",
@@ -156,7 +156,7 @@ async def everything(house: House) -> Mapping[str, str]:
     )
     job, delivery = batch.json()["job_ids"][0], new_id()
     await rows.insert(
-        house.db,
+        platform.db,
         "webhook_deliveries",
         {
             "id": delivery, "tenant_id": tenant.id, "job_id": job, "type": "job.completed",
@@ -171,7 +171,7 @@ async def everything(house: House) -> Mapping[str, str]:
     base = f"tenants/{tenant.slug}"
     account = {"provider": "sandbox", "name": "Coba", "is_production": False, "secret_key": "k"}
     person = {"email": "ani@example.com", "name": "Ani", "password": "0123456789"}
-    ticket, template, label, reply, till, member, listener, entry = [
+    ticket, template, label, reply, payment_env, member, listener, entry = [
         (await http.post(f"/v1/crm/{path}", json=body, headers=key)).json()
         for path, body in (
             ("tickets", {"subject": "Paket rusak"}),
@@ -196,7 +196,7 @@ async def everything(house: House) -> Mapping[str, str]:
         "template_id": template["id"],
         "label_id": label["id"],
         "reply_id": reply["id"],
-        "account_id": till["id"],
+        "account_id": payment_env["id"],
         "user_id": member["id"],
         "endpoint_id": listener["id"],
         "broadcast_id": broadcast.json()["id"],
@@ -213,7 +213,9 @@ async def everything(house: House) -> Mapping[str, str]:
         "shortcut": "halo",
         "job_id": job,
         "order_id": basket.json()["id"],
-        "payment_id": str(await rows.a_payment(house.db, tenant.id, account_id=UUID(till["id"]))),
+        "payment_id": str(
+            await rows.a_payment(platform.db, tenant.id, account_id=UUID(payment_env["id"]))
+        ),
         "delivery_id": str(delivery),
         "batch_id": batch.json()["batch_id"],
         "name": "kasir",
@@ -235,12 +237,12 @@ async def everything(house: House) -> Mapping[str, str]:
 PIXEL = "R0lGODlhAQABAAAAACH5BAEAAAAALAAAAAABAAEAAAIBTAA7"
 
 
-def cases(world: World, method: str, path: str) -> st.SearchStrategy[Any]:
+def cases(full_shop: FullShop, method: str, path: str) -> st.SearchStrategy[Any]:
     """Requests of this operation, some wrong; most name things that are there."""
     modes = [GenerationMode.POSITIVE]
     if can_be_asked_wrongly(method, path):
         modes.append(GenerationMode.NEGATIVE)
-    operation = world.schema[path][method]
+    operation = full_shop.schema[path][method]
     made_up = st.one_of([operation.as_strategy(generation_mode=mode) for mode in modes])
 
     @st.composite
@@ -248,7 +250,7 @@ def cases(world: World, method: str, path: str) -> st.SearchStrategy[Any]:
         made = draw(made_up)
         if draw(st.integers(0, 4)):
             for name in made.path_parameters or {}:
-                made.path_parameters[name] = world.known[name]
+                made.path_parameters[name] = full_shop.known[name]
         if isinstance((made.query or {}).get("wait"), int):
             made.query["wait"] = min(made.query["wait"], 1)  # nobody ends the jobs
         return made
@@ -256,8 +258,8 @@ def cases(world: World, method: str, path: str) -> st.SearchStrategy[Any]:
     return case()
 
 
-async def conforms(world: World, case: Any) -> None:
-    answer = await world.send(case)
+async def conforms(full_shop: FullShop, case: Any) -> None:
+    answer = await full_shop.send(case)
     # no worker runs here, and to say so is the documented answer of a probe
     unanswered = answer.status_code == 503 and answer.json()["code"] == "llm_probe_unanswered"
     case.validate_response(answer, checks=CHECKS if unanswered else [not_a_server_error, *CHECKS])
@@ -265,14 +267,14 @@ async def conforms(world: World, case: Any) -> None:
         assert answer.headers["content-type"] == "application/problem+json"
 
 
-async def _explore(world: World, method: str, path: str, how: settings) -> None:
+async def _explore(full_shop: FullShop, method: str, path: str, how: settings) -> None:
     """Send what the strategy makes, each request in this loop."""
     loop = asyncio.get_running_loop()
 
     @how
-    @given(case=cases(world, method, path))
+    @given(case=cases(full_shop, method, path))
     def explore(case: Any) -> None:
-        asyncio.run_coroutine_threadsafe(conforms(world, case), loop).result()
+        asyncio.run_coroutine_threadsafe(conforms(full_shop, case), loop).result()
 
     await asyncio.to_thread(explore)
 
@@ -284,17 +286,17 @@ of_every_operation = pytest.mark.parametrize(
 
 @of_every_operation
 async def test_an_operation_answers_as_it_is_documented(
-    world: World, method: str, path: str
+    full_shop: FullShop, method: str, path: str
 ) -> None:
-    await _explore(world, method, path, QUICK)
+    await _explore(full_shop, method, path, QUICK)
 
 
 @pytest.mark.whole
 @of_every_operation
 async def test_an_operation_answers_many_requests_as_it_is_documented(
-    world: World, method: str, path: str
+    full_shop: FullShop, method: str, path: str
 ) -> None:
-    await _explore(world, method, path, WHOLE)
+    await _explore(full_shop, method, path, WHOLE)
 
 
 def test_every_operation_with_a_file_format_documents_the_files() -> None:
@@ -309,7 +311,7 @@ def test_every_operation_with_a_file_format_documents_the_files() -> None:
     assert [path for path, types in downloads.items() if not files <= types] == []
 
 
-async def test_the_document_is_the_one_that_is_served(world: World) -> None:
-    served = (await world.house.path.http.get("/openapi.json")).json()
+async def test_the_document_is_the_one_that_is_served(full_shop: FullShop) -> None:
+    served = (await full_shop.platform.path.http.get("/openapi.json")).json()
     assert served["paths"] == DOCUMENT["paths"]
     assert served["components"] == DOCUMENT["components"]

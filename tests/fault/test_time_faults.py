@@ -71,10 +71,10 @@ async def test_30_processes_ten_minutes_apart_answer_everything_once_and_in_orde
 
         assert len(llm.requests) == 6
         assert await stack.database.fetchval("SELECT count(*) FROM turns") == 6
-        heard = await stack.database.fetch(
+        received = await stack.database.fetch(
             "SELECT body FROM messages ORDER BY conversation_id, sent_at"
         )
-        assert [row["body"] for row in heard] == ["satu", "dua"] * 3
+        assert [row["body"] for row in received] == ["satu", "dua"] * 3
         assert await stack.database.fetchval("SELECT count(*) FROM messages WHERE recovered") == 0
         wrong = "SELECT count(*) FROM sends WHERE abs(extract(epoch FROM ended_at - now())) > 120"
         assert await stack.database.fetchval(wrong) == 0

@@ -1,6 +1,6 @@
 """Faults of callbacks: who is told what, when, how often, and at which address."""
 
-from tests.mutants.job_mutants import DESK, STATEMENTS
+from tests.mutants.job_mutants import JOB_STORE, STATEMENTS
 from tests.mutants.mutant import Mutant
 
 AGENT = "services/commerce-agent/src/commerce_agent"
@@ -92,7 +92,7 @@ CALLBACKS = (
         old="await DelayedTaskPublisher(tx).schedule_retry(",
         new="await tx.enqueue(callback_task(job.id))\n"
         "            await DelayedTaskPublisher(tx).schedule_retry(",
-        tests=(f"{DESK}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
+        tests=(f"{JOB_STORE}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
         says='assert [(row["kind"], row["key"], json.loads(row["payload"])) for row in planned]'
         " == wanted",
     ),
@@ -102,7 +102,7 @@ CALLBACKS = (
         file=STATEMENTS,
         old="in completions if job.has_callback]",
         new="in completions if False]",
-        tests=(f"{DESK}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
+        tests=(f"{JOB_STORE}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
         says='assert [(row["kind"], row["key"], json.loads(row["payload"])) for row in planned]'
         " == wanted",
     ),

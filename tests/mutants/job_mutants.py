@@ -4,7 +4,7 @@ from tests.mutants.mutant import Mutant
 
 WORKER = "services/llm-worker/src/llm_worker"
 PATHS = "tests/integration/llm_worker/jobs/test_job_paths.py"
-DESK = "tests/integration/llm_worker/jobs/test_job_desk.py"
+JOB_STORE = "tests/integration/llm_worker/jobs/test_job_desk.py"
 HANDLER = f"{WORKER}/interface/handlers/message_handler.py"
 STATEMENTS = f"{WORKER}/infrastructure/persistence/jobs.py"
 RETRY = f"{WORKER}/domain/services/job_retry.py"
@@ -73,7 +73,7 @@ JOBS = (
         file=STATEMENTS,
         old="_IS_CURRENT_RUN = \"j.status = 'PROCESSING' AND j.run = g.run\"",
         new="_IS_CURRENT_RUN = \"j.status = 'PROCESSING' AND j.run >= g.run\"",
-        tests=(f"{DESK}::test_an_end_names_its_run",),
+        tests=(f"{JOB_STORE}::test_an_end_names_its_run",),
         says="DID NOT RAISE ClaimLost",
     ),
     Mutant(
@@ -82,7 +82,7 @@ JOBS = (
         file=STATEMENTS,
         old='if (await tx.connection.execute(_IS_OPEN, {"job": job.id})).scalar_one():',
         new="if False:",
-        tests=(f"{DESK}::test_a_stopped_run_leaves_the_work_of_the_run_that_goes_on",),
+        tests=(f"{JOB_STORE}::test_a_stopped_run_leaves_the_work_of_the_run_that_goes_on",),
         says="DID NOT RAISE ClaimLost",
     ),
     Mutant(
@@ -91,7 +91,7 @@ JOBS = (
         file=STATEMENTS,
         old="if not row.held:",
         new="if False:",
-        tests=(f"{DESK}::test_a_stale_claim_takes_no_job_from_whoever_does_it",),
+        tests=(f"{JOB_STORE}::test_a_stale_claim_takes_no_job_from_whoever_does_it",),
         says="DID NOT RAISE ClaimLost",
     ),
     Mutant(
@@ -131,7 +131,7 @@ JOBS = (
             "tests/integration/commerce_agent/agent/test_shop_agent.py"
             "::test_a_shop_that_has_spent_its_budget_answers_in_person",
         ),
-        says='assert await desk.db.fetchval("SELECT owner FROM conversations") == "person"',
+        says='assert await chat_env.db.fetchval("SELECT owner FROM conversations") == "person"',
     ),
     Mutant(
         name="limited-jobs-all-look",

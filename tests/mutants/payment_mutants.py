@@ -25,7 +25,7 @@ MONEY = (
         old="if money.amount != order.total.amount:",
         new="if money.amount <= 0:",
         tests=(f"{OUTCOMES}::test_only_exactly_what_was_asked_for_pays_an_order",),
-        says='assert await till.standing(order) == ("confirmed", 10, 2)',
+        says='assert await payment_env.standing(order) == ("confirmed", 10, 2)',
     ),
     Mutant(
         name="webhook-believed",
@@ -43,7 +43,7 @@ MONEY = (
                 )
 """,
         tests=(f"{OUTCOMES}::test_a_webhook_alone_pays_nothing",),
-        says='assert await till.standing(order) == ("confirmed", 10, 2)',
+        says='assert await payment_env.standing(order) == ("confirmed", 10, 2)',
     ),
     Mutant(
         name="sandbox-accepted",
@@ -52,7 +52,7 @@ MONEY = (
         old="if self.answer.is_production != self.payment.is_production:",
         new="if self.answer.reference is None:",
         tests=(f"{OUTCOMES}::test_play_money_does_not_pay_a_real_order",),
-        says='assert await till.standing(order) == ("confirmed", 10, 2)',
+        says='assert await payment_env.standing(order) == ("confirmed", 10, 2)',
     ),
     Mutant(
         name="evidence-not-asked-for",
@@ -79,7 +79,7 @@ MONEY = (
         old="payment, cancellation = await open_payment(uow, order), order.called_off",
         new="payment, cancellation = None, order.called_off",
         tests=(f"{OUTCOMES}::test_before_goods_are_free_again_the_provider_ends_the_page",),
-        says='assert till.provider.calls[-1] == f"expire {payment.reference}"',
+        says='assert payment_env.provider.calls[-1] == f"expire {payment.reference}"',
     ),
     Mutant(
         name="order-cancelled-without-asking",
@@ -88,7 +88,7 @@ MONEY = (
         old="payment = await open_payment(uow, order)",
         new="payment = None",
         tests=(f"{CANCELLATION}::test_the_page_is_ended_before_the_goods_are_free",),
-        says='assert till.provider.calls[-1] == f"expire {payment.reference}"',
+        says='assert payment_env.provider.calls[-1] == f"expire {payment.reference}"',
     ),
     Mutant(
         name="overtaken-answer-counts",
@@ -97,7 +97,7 @@ MONEY = (
         old="return payment.status_at, payment.refund_key",
         new="return payment.created_at, payment.refund_key",
         tests=(f"{RACES}::test_an_answer_that_is_overtaken_undoes_nothing",),
-        says='assert await till.standing(order) == ("paid", 8, 0)',
+        says='assert await payment_env.standing(order) == ("paid", 8, 0)',
     ),
     Mutant(
         name="money-counted-again",
@@ -106,7 +106,7 @@ MONEY = (
         old="not paid_id or not all(self.paid_ids) or paid_id in self.paid_ids",
         new="not paid_id or not all(self.paid_ids)",
         tests=(f"{OUTCOMES}::test_paid_twice_the_second_payment_is_unapplied_and_never_vanishes",),
-        says="assert await till.money() ==",
+        says="assert await payment_env.money() ==",
     ),
     Mutant(
         name="transaction-pays-twice",
@@ -115,7 +115,7 @@ MONEY = (
         old="if await _belongs_to_other_payment(uow, payment, answer):",
         new="if answer.reference is None:",
         tests=(f"{MIDTRANS}::test_of_two_payments_that_race_for_a_transaction_one_gets_it",),
-        says="assert await till.money() ==",
+        says="assert await payment_env.money() ==",
     ),
     Mutant(
         name="sandbox-for-everybody",
@@ -170,7 +170,7 @@ MONEY = (
         old="            agreed=self.agreed,",
         new="            agreed=turn.asked and turn.asked.question,",
         tests=(f"{SALE}::test_a_model_cannot_say_yes_for_the_customer",),
-        says='assert (await order(desk))["status"] == "draft"',
+        says='assert (await order(chat_env))["status"] == "draft"',
     ),
     Mutant(
         name="any-answer-is-a-yes",
@@ -179,7 +179,7 @@ MONEY = (
         old="return asked.question if is_yes else None",
         new="return asked.question if text else None",
         tests=(f"{SALE}::test_a_model_cannot_say_yes_for_the_customer",),
-        says='assert (await order(desk))["status"] == "draft"',
+        says='assert (await order(chat_env))["status"] == "draft"',
     ),
     Mutant(
         name="made-up-arguments-pass",

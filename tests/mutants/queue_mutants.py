@@ -32,7 +32,7 @@ QUEUE = (
         old="DELETE FROM queue_messages WHERE id = p_id AND generation = p_generation;",
         new="DELETE FROM queue_messages WHERE id = p_id;",
         tests=(f"{RULES}::test_nogen_a_bubble_after_the_last_look_is_not_lost",),
-        says='assert [row["generation"] for row in await desk.queued(CRM)] == [2]',
+        says='assert [row["generation"] for row in await platform.queued(CRM)] == [2]',
         rule="NOGEN",
     ),
     Mutant(
@@ -42,7 +42,7 @@ QUEUE = (
         old="SELECT id, :tenant, queue, kind, key, payload,",
         new="SELECT md5(queue || kind || key)::uuid, :tenant, queue, kind, key, payload,",
         tests=(f"{RULES}::test_rowid_an_old_claim_never_finishes_a_new_entry_of_the_same_key",),
-        says='assert await desk.do(stale) == "lost"',
+        says='assert await platform.do(stale) == "lost"',
         rule="ROWID",
     ),
     Mutant(
@@ -53,7 +53,7 @@ QUEUE = (
         new="uow.tx.finish_with_commit(self.claim)\n        await uow.commit()\n"
         "        return context",
         tests=(f"{RULES}::test_earlydelete_work_lives_until_the_transaction_that_did_it",),
-        says='assert [row["kind"] for row in await desk.queued(CRM)] == [TURN]',
+        says='assert [row["kind"] for row in await platform.queued(CRM)] == [TURN]',
         rule="EARLYDELETE",
     ),
     Mutant(
@@ -63,7 +63,7 @@ QUEUE = (
         old="lease_until = NULL, attempts = 0, published_at = NULL,",
         new="lease_until = NULL, published_at = NULL,",
         tests=(f"{RULES}::test_att_an_orderly_end_forgives_failed_tries",),
-        says='assert await desk.count("dead_letters") == 0',
+        says='assert await platform.count("dead_letters") == 0',
         rule="ATT",
     ),
     Mutant(
@@ -103,8 +103,7 @@ QUEUE = (
         old="q.published_at IS NULL OR q.published_at < q.available_at OR",
         new="q.published_at IS NULL OR",
         tests=(f"{RULES}::test_pub_a_hint_sent_ahead_and_lost_is_given_again_when_its_time_comes",),
-        says="assert [again.id for again in await desk.follow(CRM, broker.take(CRM))]"
-        " == [claim.id]",
+        says="assert [again.id for again in await platform.follow(CRM, broker.take(CRM))]",
         rule="PUB",
     ),
     Mutant(
@@ -136,7 +135,7 @@ QUEUE = (
         old="give_up=_joined(join, turns.give_up),",
         new="",
         tests=(f"{RULES}::test_dead_a_turn_that_is_given_up_hands_the_conversation_over",),
-        says='assert (await desk.conversation())["owner"] == "person"',
+        says='assert (await platform.conversation())["owner"] == "person"',
         rule="DEAD",
     ),
     Mutant(
@@ -146,7 +145,7 @@ QUEUE = (
         old="handle=handler.handle, give_up=give_up,",
         new="handle=handler.handle,",
         tests=(f"{RULES}::test_dead_a_bubble_that_is_given_up_fails_and_frees_its_line",),
-        says='assert (await desk.bubble(first))["state"] == "failed"',
+        says='assert (await platform.bubble(first))["state"] == "failed"',
         rule="DEAD",
     ),
 )

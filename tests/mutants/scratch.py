@@ -16,7 +16,7 @@ from tests.mutants.mutant import DID_NOT_RAISE, Mutant
 
 ROOT = Path(__file__).parents[2]
 _COPIED = ("shared", "services", "cli", "tests", "pyproject.toml")
-_PATIENCE = 300.0
+_TIMEOUT_SECONDS = 300.0
 """Seconds for the tests of one mutant; running out of it is no catch."""
 _PLUGINS = ("-p", "pytest_asyncio.plugin", "-p", "xdist.plugin", "-p", "tests.mutants.inside")
 """All that these tests need: others, which load themselves, would cost more than the tests."""
@@ -90,10 +90,10 @@ async def run(tree: Path, tests: Sequence[str], *, database: str, workers: int =
     )  # fmt: skip
     try:
         told, _ = await asyncio.wait_for(
-            process.communicate(), _PATIENCE * (1 if workers == 1 else 10)
+            process.communicate(), _TIMEOUT_SECONDS * (1 if workers == 1 else 10)
         )
     except TimeoutError:
-        return Run(0, (), f"no verdict within {_PATIENCE:.0f} s")
+        return Run(0, (), f"no verdict within {_TIMEOUT_SECONDS:.0f} s")
     finally:
         with suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)

@@ -8,7 +8,7 @@ CLAIMNO = f"{RULES}::test_claimno_the_outcome_of_an_older_claim_ends_nothing"
 STILL_SENDING = (
     'assert (running["state"], running["claim_no"], running["resent"]) == ("sending", 2, True)'
 )
-POSTPONED = 'assert await desk.send(await desk.claim_bubble()) == "postponed"'
+POSTPONED = 'assert await platform.send(await platform.claim_bubble()) == "postponed"'
 BROADCASTS = "tests/integration/commerce_agent/broadcasts/test_running.py"
 LATE_FAILURES = "tests/integration/whatsapp_cloud/test_late_failures.py"
 AGENT = "services/commerce-agent/src/commerce_agent"
@@ -61,7 +61,7 @@ SENDING = (
         old="AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch) THEN",
         new="AND false THEN",
         tests=(f"{RULES}::test_owneratcommit_a_takeover_after_the_commit_is_seen_by_the_claim",),
-        says='assert await desk.claim_send(send) == "cancelled"',
+        says='assert await platform.claim_send(send) == "cancelled"',
         rule="OWNERATCOMMIT",
     ),
     Mutant(
@@ -71,7 +71,7 @@ SENDING = (
         old="AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch) THEN",
         new="AND (c.owner <> 'ai') THEN",
         tests=(f"{RULES}::test_owneratcommit_nor_is_it_sendable_when_the_conversation_comes_back",),
-        says='assert await desk.claim_send(send) == "cancelled"',
+        says='assert await platform.claim_send(send) == "cancelled"',
     ),
     Mutant(
         name="revoke-check-dropped",
@@ -80,7 +80,7 @@ SENDING = (
         old="refusal := 'all_revoked';",
         new="refusal := NULL;",
         tests=(f"{RULES}::test_revoke_a_reply_goes_unless_everything_it_answers_was_revoked",),
-        says='assert await desk.claim_send(send) == "cancelled"',
+        says='assert await platform.claim_send(send) == "cancelled"',
         rule="REVOKE",
     ),
     Mutant(
@@ -106,7 +106,7 @@ SENDING = (
         tests=(
             f"{RULES}::test_pick_nothing_is_claimed_past_an_open_bubble_even_if_its_entry_is_held",
         ),
-        says='assert await desk.claim_send(notice[0]) == "blocked"',
+        says='assert await platform.claim_send(notice[0]) == "blocked"',
     ),
     Mutant(
         name="no-bubble-too-old",
@@ -204,7 +204,7 @@ SENDING = (
         old='return self.kind == "notice" and not self.resent',
         new="return not self.resent",
         tests=(f"{RULES}::test_blindresend_an_unclear_reply_is_called_once",),
-        says='assert desk.waha.paths("sendText") == ["sendText"]',
+        says='assert platform.waha.paths("sendText") == ["sendText"]',
         rule="BLINDRESEND",
     ),
     Mutant(
@@ -238,7 +238,7 @@ SENDING = (
         old="raise SendUnknown(detail, status=status)",
         new="raise NotSent(detail, status=status)",
         tests=(f"{RULES}::test_blindresend_an_unclear_reply_is_called_once",),
-        says='assert desk.waha.paths("sendText") == ["sendText"]',
+        says='assert platform.waha.paths("sendText") == ["sendText"]',
         rule="BLINDRESEND",
     ),
     Mutant(

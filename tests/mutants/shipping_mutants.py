@@ -26,6 +26,6 @@ SHIPPING = (
             "tests/integration/gateway/shipping/test_shipping_rest.py"
             "::test_a_quote_for_another_weight_is_never_charged",
         ),
-        says='assert (await desk.ask("POST", f"{path}/show")).status_code == 409',
+        says='assert (await orders_api.ask("POST", f"{path}/show")).status_code == 409',
     ),
 )

@@ -15,7 +15,7 @@ TURN = (
         old="if await uow.messages.first_waiting_since(conversation.id) is not None:",
         new="if False:",
         tests=(f"{RULES}::test_return_makes_the_waiting_message_due_again",),
-        says='assert [row["kind"] for row in await desk.queued(CRM)] == [TURN]',
+        says='assert [row["kind"] for row in await platform.queued(CRM)] == [TURN]',
         rule="RETURN",
     ),
     Mutant(
@@ -25,7 +25,7 @@ TURN = (
         old="PERFORM take_back_reply(s.tenant_id, s.conversation_id, s.reply_id);",
         new="NULL;",
         tests=(f"{RULES}::test_cancel_makes_the_messages_of_a_void_reply_due_again",),
-        says='assert await desk.answered() == {"halo": None}',
+        says='assert await platform.answered() == {"halo": None}',
         rule="CANCEL",
     ),
     Mutant(
@@ -36,7 +36,7 @@ TURN = (
         "                             p_conversation::text, '{}', NULL, NULL, 0, NULL, 0);",
         new="NULL;",
         tests=(f"{RULES}::test_cancel_makes_the_messages_of_a_void_reply_due_again",),
-        says='assert [row["kind"] for row in await desk.queued(CRM)] == [TURN]',
+        says='assert [row["kind"] for row in await platform.queued(CRM)] == [TURN]',
         rule="CANCEL",
     ),
     Mutant(
@@ -48,7 +48,7 @@ TURN = (
         "            await self.close(uow, lease)\n"
         "            return None",
         tests=(f"{RULES}::test_journal_of_a_turn_that_lost_its_owner_goes_on_with_its_effect",),
-        says="""assert await desk.count("turns", "state = 'open'") == 1""",
+        says='assert await platform.count("turns", "state = \'open\'") == 1',
         rule="JOURNAL",
     ),
     Mutant(
@@ -58,7 +58,7 @@ TURN = (
         old="UPDATE turns SET state = 'open', outcome = NULL, reply_id = NULL, ended_at = NULL",
         new="UPDATE turns SET outcome = NULL, reply_id = NULL",
         tests=(f"{RULES}::test_journal_of_a_void_reply_is_reopened_with_its_effect",),
-        says="""assert await desk.count("turns", "state = 'open'") == 1""",
+        says='assert await platform.count("turns", "state = \'open\'") == 1',
         rule="JOURNAL",
     ),
     Mutant(
@@ -68,7 +68,7 @@ TURN = (
         old="inbound_seq=None if reading.last_draft else reading.inbound_seq,",
         new="inbound_seq=reading.inbound_seq,",
         tests=(f"{RULES}::test_disc_the_third_draft_answers_what_it_has_read",),
-        says="assert len(desk.agent.turns) == 3",
+        says="assert len(platform.agent.turns) == 3",
         rule="DISC",
     ),
     Mutant(
@@ -98,7 +98,7 @@ TURN = (
         old="or conversation.lease_epoch != effect.lease_epoch",
         new="or False",
         tests=(f"{RULES}::test_nofence_nor_does_its_tool_do_anything",),
-        says="assert await desk.effects() == 0",
+        says="assert await platform.effects() == 0",
         rule="NOFENCE",
     ),
     Mutant(
@@ -108,7 +108,7 @@ TURN = (
         old="or conversation.owner_epoch != effect.owner_epoch",
         new="or False",
         tests=(f"{RULES}::test_effowner_a_tool_does_nothing_more_after_a_takeover",),
-        says="assert await desk.effects() == 0",
+        says="assert await platform.effects() == 0",
         rule="EFFOWNER",
     ),
     Mutant(
@@ -129,7 +129,7 @@ TURN = (
         old="if self._effect is not None and effect_done is not None:",
         new="if self._effect is not None and effect_done is None:",
         tests=(f"{RULES}::test_nokey_an_effect_whose_worker_died_is_not_repeated",),
-        says="assert await desk.effects() == 1",
+        says="assert await platform.effects() == 1",
         rule="NOKEY",
     ),
     Mutant(
@@ -151,7 +151,7 @@ TURN = (
         old="or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW)",
         new="or_(conversations.c.lease_until.is_(None))",
         tests=(f"{RULES}::test_leaseforever_a_dead_workers_conversation_is_taken_by_the_next",),
-        says='assert await desk.drain() == ["conversation.turn done"]',
+        says='assert await platform.drain() == ["conversation.turn done"]',
         rule="LEASEFOREVER",
     ),
     Mutant(
@@ -161,7 +161,7 @@ TURN = (
         old="or_(conversations.c.lease_until.is_(None), conversations.c.lease_until <= _NOW)",
         new="or_(conversations.c.lease_epoch >= 0, conversations.c.lease_until <= _NOW)",
         tests=(f"{TURNS}::test_one_turn_at_a_time_a_taken_lease_postpones",),
-        says='assert await desk.do(await desk.claim(TURN)) == "postponed"',
+        says='assert await chat_env.do(await chat_env.claim(TURN)) == "postponed"',
     ),
     Mutant(
         name="owner-not-asked-at-the-commit",
@@ -174,7 +174,7 @@ TURN = (
         tests=(
             f"{TURNS}::test_takeover_while_the_model_thinks_sends_nothing_and_keeps_the_turn_open",
         ),
-        says="assert await desk.bubbles() == []",
+        says="assert await chat_env.bubbles() == []",
     ),
     Mutant(
         name="history-answered",

@@ -12,7 +12,7 @@ from playwright.async_api import Browser, FilePayload, Page, async_playwright
 
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")
 """The same engine; the whole browser also draws its own toolbar for each window."""
-PATIENCE = 30_000
+TIMEOUT_MS = 30_000
 """Milliseconds for what the whole platform has to do first."""
 _ARGUMENTS = (
     "--disable-quic",

@@ -9,7 +9,7 @@ from playwright.async_api import Page
 from tests.support.browser import accessibility_violations
 from tests.support.stack import PASSWORD
 
-DESK = {"width": 1280, "height": 800}
+DESKTOP = {"width": 1280, "height": 800}
 PHONE = {"width": 390, "height": 844}
 _ID = re.compile(r"/[0-9a-f-]{36}")
 _LINKS = """[...document.querySelectorAll("a[href^='/console/']:not([download])")]

@@ -62,7 +62,7 @@ class FakeXendit(FakeProvider):
         invoice.paid = invoice.amount if amount is None else amount
         self.ledger.append(Moved(reference, "captured", invoice.paid, invoice.id))
 
-    def pay_at_the_till(self, external_id: str, amount: int) -> None:
+    def pay_in_store(self, external_id: str, amount: int) -> None:
         """Another system of the shop makes an invoice in the same account, and it is paid."""
         body = {"external_id": external_id, "amount": amount, "currency": "IDR"}
         self._create(body | {"invoice_duration": 600})

@@ -122,11 +122,11 @@ class ForkedService:
         self.signal(signal.SIGTERM)
         self.signal(signal.SIGCONT)  # one that stands still would not hear it
 
-    def stop(self, patience: float = 30) -> int:
-        """Ask it to end, and end it after ``patience`` seconds; its exit code."""
+    def stop(self, timeout: float = 30) -> int:
+        """Ask it to end, and end it after ``timeout`` seconds; its exit code."""
         self.terminate()
         with contextlib.suppress(TimeoutError):
-            return self.wait(patience)
+            return self.wait(timeout)
         self.kill()
         return self.wait()
 
@@ -167,7 +167,7 @@ def spawn(
 
 
 def run_command(
-    arguments: Sequence[str], env: Mapping[str, str], *, stdin: str = "", patience: float = 60.0
+    arguments: Sequence[str], env: Mapping[str, str], *, stdin: str = "", timeout: float = 60.0
 ) -> subprocess.CompletedProcess[str]:
     """Run ``ai-platform`` with these arguments to its end. Raises `TimeoutError`."""
     with tempfile.TemporaryDirectory(prefix="aip-command-") as folder:
@@ -176,7 +176,7 @@ def run_command(
         question = {"command": list(arguments), "env": dict(env), "files": list(map(str, files))}
         running = ForkedService("ai-platform", _server().ask(question), _server())
         try:
-            code = running.wait(patience)
+            code = running.wait(timeout)
         finally:
             running.kill()
         return subprocess.CompletedProcess(

@@ -127,7 +127,7 @@ async def submit_job(
 class Worker:
     """One llm-worker: what it has in hand and what it believes of providers is its own."""
 
-    desk: SqlJobStore
+    job_store: SqlJobStore
     running: RunningJobs
     circuits: CircuitBreakerRegistry
     waits: FakeTime
@@ -188,10 +188,10 @@ class JobPath:
             dice=random.Random(7),
             monotonic=monotonic,
         )
-        desk = SqlJobStore(self.work.database)
-        running = RunningJobs(desk)
+        job_store = SqlJobStore(self.work.database)
+        running = RunningJobs(job_store)
         handler = MessageHandler(
-            desk=desk,
+            desk=job_store,
             news=CacheJobNotifier(self.cache),
             processing=ProcessingService(
                 SqlLLMSettingsSource(self.work.database, _KEYS, monotonic=monotonic),
@@ -204,7 +204,7 @@ class JobPath:
         )
         route = Route(handle=handler, give_up=SqlJobStore.give_up)
         return Worker(
-            desk=desk,
+            job_store=job_store,
             running=running,
             circuits=circuits,
             waits=self.waits,

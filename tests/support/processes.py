@@ -21,9 +21,9 @@ def commands(marker: str) -> dict[int, str]:
     return found
 
 
-def wait_until_gone(*markers: str, patience: float) -> dict[int, str]:
-    """What is still there after ``patience`` seconds; nothing as soon as all are gone."""
-    deadline = time.monotonic() + patience
+def wait_until_gone(*markers: str, timeout: float) -> dict[int, str]:
+    """What is still there after ``timeout`` seconds; nothing as soon as all are gone."""
+    deadline = time.monotonic() + timeout
     while True:
         left = {pid: told for marker in markers for pid, told in commands(marker).items()}
         if not left or time.monotonic() > deadline:

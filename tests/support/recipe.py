@@ -76,7 +76,7 @@ def apply(step: Step, tree: Path) -> None:
     path.write_text(text.replace(f"\n{old}", f"\n{new}"))
 
 
-async def follow(steps: list[Step], tree: Path, *, patience: float = 120) -> list[str]:
+async def follow(steps: list[Step], tree: Path, *, timeout: float = 120) -> list[str]:
     """Follow them in a copy of the tree; what each command said. The copy's packages come first.
 
     Raises:
@@ -86,7 +86,7 @@ async def follow(steps: list[Step], tree: Path, *, patience: float = 120) -> lis
     told: list[str] = []
     for step in steps:
         if step.kind == "sh":
-            told.append(await _run(step.text, tree, patience))
+            told.append(await _run(step.text, tree, timeout))
         elif step.kind != "sql":
             apply(step, tree)
     return told
@@ -97,7 +97,7 @@ def _outside() -> dict[str, str]:
     return {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")}
 
 
-async def _run(command: str, tree: Path, patience: float) -> str:
+async def _run(command: str, tree: Path, timeout: float) -> str:
     process = await asyncio.create_subprocess_exec(
         "bash", "-euc", command,
         cwd=tree,
@@ -106,7 +106,7 @@ async def _run(command: str, tree: Path, patience: float) -> str:
         stderr=asyncio.subprocess.STDOUT,
     )  # fmt: skip
     try:
-        said, _ = await asyncio.wait_for(process.communicate(), patience)
+        said, _ = await asyncio.wait_for(process.communicate(), timeout)
     finally:
         if process.returncode is None:
             process.kill()

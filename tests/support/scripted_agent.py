@@ -35,14 +35,14 @@ Behaviour: TypeAlias = Callable[[Turn, Journal], Awaitable[AgentOutcome]]
 Effect: TypeAlias = Callable[[EffectKey], Awaitable[str]]
 
 
-def heard(journal: Journal) -> list[str]:
+def customer_texts(journal: Journal) -> list[str]:
     """What the customer has said in this turn, as the agent may see it."""
     return [step.text for step in journal.steps if isinstance(step, CustomerMessageStep)]
 
 
 async def echo(turn: Turn, journal: Journal) -> AgentOutcome:
     """Say back everything that was heard, in one line."""
-    return await says("Jawaban untuk: " + " | ".join(heard(journal)))(turn, journal)
+    return await says("Jawaban untuk: " + " | ".join(customer_texts(journal)))(turn, journal)
 
 
 def says(text: str, *, fault: str | None = None) -> Behaviour:
@@ -158,6 +158,6 @@ class ScriptedAgent:
 
     async def run(self, turn: Turn, journal: Journal) -> AgentOutcome:
         self.turns.append(turn)
-        self.seen.append(heard(journal))
+        self.seen.append(customer_texts(journal))
         behave = self._script.popleft() if self._script else self.default
         return await behave(turn, journal)

@@ -70,12 +70,12 @@ worker, and the work is done twice."""
 KILL_LEASES = {"QUEUE_LEASE_SECONDS": "5", "CONVERSATION_LEASE_SECONDS": "5"}
 """For stacks whose processes are killed under load. A worker that has just started can stall for
 over a second on a busy machine, and each lease that it loses counts as a crash."""
-PATIENCE = 40.0
+TIMEOUT_SECONDS = 40.0
 PASSWORD = "kopi susu gula aren"
 """Of everybody who is hired."""
 
 
-async def until(holds: Callable[[], Any], *, seconds: float = PATIENCE) -> Any:
+async def until(holds: Callable[[], Any], *, seconds: float = TIMEOUT_SECONDS) -> Any:
     """Wait for what other processes do; returns the first truthy answer.
 
     ``holds`` may be a coroutine function.
@@ -179,7 +179,7 @@ class Stack:
         for process in self._processes.values():
             process.terminate()
         for process in self._processes.values():
-            process.stop(patience=10)
+            process.stop(timeout=10)
 
     def start(self, service: str, *, patch: str | None = None) -> None:
         """Start a service; ``patch`` plants something in it (`tests.support.fork_server`)."""

@@ -17,7 +17,7 @@ from tests.support.fork_server import run_command
 ROOT = Path(__file__).parents[2]
 COMMAND = Path(sys.executable).parent / "ai-platform"
 READY = "AI Platform is ready"
-_START_PATIENCE = 90.0
+_START_TIMEOUT_SECONDS = 90.0
 
 
 def clean_environment(extra: Mapping[str, str] | None = None) -> dict[str, str]:
@@ -35,11 +35,11 @@ def clean_environment(extra: Mapping[str, str] | None = None) -> dict[str, str]:
 
 
 def ai_platform(
-    *arguments: str, stdin: str = "", patience: float = 60.0, env: Mapping[str, str] | None = None
+    *arguments: str, stdin: str = "", timeout: float = 60.0, env: Mapping[str, str] | None = None
 ) -> subprocess.CompletedProcess[str]:
     """Run a command to its end, in a process that has imported everything: loading the libraries
     anew takes most commands a hundred times longer than their work."""
-    return run_command(arguments, clean_environment(env), stdin=stdin, patience=patience)
+    return run_command(arguments, clean_environment(env), stdin=stdin, timeout=timeout)
 
 
 def _make_run(arguments: Sequence[str]) -> list[str]:
@@ -109,11 +109,11 @@ class Up:
     def __exit__(self, *_: object) -> None:
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGTERM)
-        self.ended(patience=60)
+        self.ended(timeout=60)
 
-    def until(self, words: str, *, patience: float = _START_PATIENCE) -> str:
+    def until(self, words: str, *, timeout: float = _START_TIMEOUT_SECONDS) -> str:
         """Read on until a line holds the words; returns that line."""
-        deadline = time.monotonic() + patience
+        deadline = time.monotonic() + timeout
         while True:
             try:
                 line = self._lines.get(timeout=max(0.01, deadline - time.monotonic()))
@@ -136,15 +136,15 @@ class Up:
         line = next(line for line in self.said if "/simulator" in line)
         return line.split()[-1].removesuffix("/simulator")
 
-    def stop(self, signum: signal.Signals, *, patience: float = 40.0) -> int:
+    def stop(self, signum: signal.Signals, *, timeout: float = 40.0) -> int:
         """Send the signal; returns the exit code."""
         self.process.send_signal(signum)
-        return self.ended(patience=patience)
+        return self.ended(timeout=timeout)
 
-    def ended(self, *, patience: float) -> int:
+    def ended(self, *, timeout: float) -> int:
         """Wait for its end; everything it still said is in ``said``."""
         try:
-            code = self.process.wait(patience)
+            code = self.process.wait(timeout)
         except subprocess.TimeoutExpired:
             self.process.kill()
             self.process.wait()

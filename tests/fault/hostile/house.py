@@ -1,10 +1,10 @@
-"""A house that hostile visitors come to: gateway, commerce agent and messenger in one process, a
+"""The target of the hostile-input tests: gateway, commerce agent and messenger in one process, a
 shop that is visited, and a neighbour whose every request must go on succeeding.
 
-    async with house.visit() as visit:
+    async with platform.visit() as visit:
         answer = await visit.post(door, content=body)  # never a 5xx, never a second of CPU
-    await house.settle()                                # what was stored comes to rest
-    assert await house.fate(body) == ("parked", "unreadable")
+    await platform.settle()                                # what was stored comes to rest
+    assert await platform.fate(body) == ("parked", "unreadable")
 
 Leaving the visit ends the neighbour's day; a visit of which the neighbour felt anything fails.
 """
@@ -102,7 +102,7 @@ class Tenant:
 
 
 @dataclass
-class House:
+class AttackedPlatform:
     """What tests ask of the platform."""
 
     path: WholePath
@@ -212,12 +212,12 @@ class House:
 class Visit:
     """A hostile visitor. Whatever comes back is no 5xx and took less than a second of CPU."""
 
-    house: House
+    platform: AttackedPlatform
     slowest: float = 0.0
 
     async def request(self, method: str, url: str, **request: Any) -> httpx2.Response:
         began = time.process_time()
-        answer = await self.house.path.http.request(method, url, **request)
+        answer = await self.platform.path.http.request(method, url, **request)
         spent = time.process_time() - began
         self.slowest = max(self.slowest, spent)
         assert answer.status_code < 500, f"{method} {url[:200]}: {answer.text[:500]}"
@@ -236,16 +236,16 @@ class Visit:
 
     async def as_waha(self, body: bytes, **headers: str) -> httpx2.Response:
         """Post bytes to the shop's webhook, with the right signature."""
-        shop = self.house.tenant.shop
+        shop = self.platform.tenant.shop
         dressed = {**signed(body, shop.hooks.secret).headers, **headers}
         answer = await self.post(shop.webhook, content=body, headers=dressed)
         if answer.is_success:
-            self.house.path.auditor.accepted(shop.id, body)
+            self.platform.path.auditor.accepted(shop.id, body)
         return answer
 
     async def as_owner(self, method: str, url: str, **request: Any) -> httpx2.Response:
         """A request with the shop's own key; ``body`` are bytes that call themselves JSON."""
-        headers = {**self.house.tenant.key, **request.pop("headers", {})}
+        headers = {**self.platform.tenant.key, **request.pop("headers", {})}
         if "body" in request:
             request["content"] = request.pop("body")
             headers.setdefault("content-type", "application/json")
@@ -253,15 +253,15 @@ class Visit:
 
 
 @asynccontextmanager
-async def open_house(
+async def open_attacked_platform(
     postgres: PostgresForTests, *, llm: FakeLlm | None = None
-) -> AsyncIterator[House]:
-    """A house in a database of its own. With ``llm`` the shops are answered by that model."""
+) -> AsyncIterator[AttackedPlatform]:
+    """The platform in a database of its own. With ``llm`` the shops are answered by that model."""
     # a deep trace drawn with all its values would take minutes
     structlog.dev.ConsoleRenderer.get_active().exception_formatter = structlog.dev.plain_traceback
     database = await postgres.database()
     async with FakeWaha() as waha, open_path(database, waha, llm=llm) as path:
-        yield House(path, await _a_tenant(path))
+        yield AttackedPlatform(path, await _a_tenant(path))
     await postgres.drop(database)
 
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 @dataclass
 class EvilListener:
     port: int = 0
-    heard: list[bytes] = field(default_factory=list)
+    received: list[bytes] = field(default_factory=list)
     """One entry for each connection, with its first bytes."""
 
     @property
@@ -20,7 +20,7 @@ class EvilListener:
         try:
             with suppress(TimeoutError, ConnectionError):
                 async with asyncio.timeout(1):
-                    self.heard.append(await reader.read(65_536))
+                    self.received.append(await reader.read(65_536))
                 writer.write(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}")
                 await writer.drain()
         finally:

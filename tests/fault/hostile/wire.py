@@ -49,19 +49,19 @@ class Wire:
     def host(self) -> bytes:
         return f"127.0.0.1:{self.stack.port}".encode()
 
-    async def say(self, *pieces: bytes, pause: float = 0.0, patience: float = 5.0) -> Said:
+    async def say(self, *pieces: bytes, pause: float = 0.0, timeout: float = 5.0) -> Said:
         """Send bytes as they are; read until the other side closes or falls silent."""
         self.said += 1
         before = self.stack.cpu_seconds("gateway")
-        answer = await self._talk(pieces, pause, patience)
+        answer = await self._talk(pieces, pause, timeout)
         spent = self.stack.cpu_seconds("gateway") - before
         assert spent < CPU_SECONDS, f"{pieces[0][:80]!r} cost {spent:.2f} s of CPU"
         assert not [status for status in answer.statuses if status >= 500], answer.bytes[:500]
         return answer
 
-    async def _talk(self, pieces: Sequence[bytes], pause: float, patience: float) -> Said:
+    async def _talk(self, pieces: Sequence[bytes], pause: float, timeout: float) -> Said:
         reader, writer = await asyncio.open_connection("127.0.0.1", self.stack.port)
-        heard = asyncio.create_task(_hear(reader, patience))
+        received = asyncio.create_task(_hear(reader, timeout))
         try:
             with suppress(ConnectionError):
                 for piece in pieces:
@@ -69,11 +69,11 @@ class Wire:
                     await writer.drain()
                     if pause:
                         await asyncio.sleep(pause)
-                    if heard.done():
+                    if received.done():
                         break
-            return await heard
+            return await received
         finally:
-            heard.cancel()
+            received.cancel()
             writer.close()
 
     def request(
@@ -109,21 +109,21 @@ class Wire:
         return found
 
 
-async def _hear(reader: asyncio.StreamReader, patience: float) -> Said:
-    heard = b""
+async def _hear(reader: asyncio.StreamReader, timeout: float) -> Said:
+    received = b""
     try:
-        async with asyncio.timeout(patience):
+        async with asyncio.timeout(timeout):
             while True:
-                quiet = _QUIET if heard else patience
+                quiet = _QUIET if received else timeout
                 async with asyncio.timeout(quiet):
                     piece = await reader.read(65_536)
                 if not piece:
-                    return Said(heard, closed=True)
-                heard += piece
+                    return Said(received, closed=True)
+                received += piece
     except TimeoutError:
-        return Said(heard, closed=False)
+        return Said(received, closed=False)
     except ConnectionError:
-        return Said(heard, closed=True)
+        return Said(received, closed=True)
 
 
 @dataclass(frozen=True)

@@ -182,9 +182,9 @@ async def test_keys_are_listed_and_revoked(test_database: TestDatabase, tmp_path
         return result[1].strip()
 
     operator = await keys("create", "--platform", "--name", "root")
-    till = await keys("create", "--tenant", slug, "--name", "till", "--scope", "*")
+    created = await keys("create", "--tenant", slug, "--name", "till", "--scope", "*")
     await keys("revoke", operator, "--tenant", slug, code=1)
-    await keys("revoke", till.split("_")[1])
+    await keys("revoke", created.split("_")[1])
 
     listed = json.loads(await keys("list", "--json"))
     assert [(key["name"], key["tenant"], key["active"]) for key in listed] == [

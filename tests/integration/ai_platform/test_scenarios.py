@@ -29,26 +29,26 @@ _numbers = count()
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def stage(postgres: PostgresForTests) -> AsyncIterator[ScenarioEnvironment]:
+async def scenario_env(postgres: PostgresForTests) -> AsyncIterator[ScenarioEnvironment]:
     made = await postgres.database()
     async with open_environment(made.settings) as opened:
         yield opened
     await postgres.drop(made)
 
 
-async def _play(stage: ScenarioEnvironment, filed: LoadedScenario) -> Result:
-    return await run_scenario(stage, filed, config="offline", slug=f"toko-{next(_numbers)}")
+async def _play(scenario_env: ScenarioEnvironment, filed: LoadedScenario) -> Result:
+    return await run_scenario(scenario_env, filed, config="offline", slug=f"toko-{next(_numbers)}")
 
 
 @pytest.mark.parametrize("filed", list(_written()))
 async def test_a_scenario_ends_as_it_is_written(
-    stage: ScenarioEnvironment, filed: LoadedScenario
+    scenario_env: ScenarioEnvironment, filed: LoadedScenario
 ) -> None:
-    result = await _play(stage, filed)
+    result = await _play(scenario_env, filed)
     assert (list(result.forbidden), list(result.problems)) == ([], [])
 
 
-async def test_what_is_not_as_expected_is_found(stage: ScenarioEnvironment) -> None:
+async def test_what_is_not_as_expected_is_found(scenario_env: ScenarioEnvironment) -> None:
     wrong = Scenario.model_validate(
         {
             "title": "Everything is wrong",
@@ -70,7 +70,7 @@ async def test_what_is_not_as_expected_is_found(stage: ScenarioEnvironment) -> N
             },
         }
     )
-    result = await _play(stage, LoadedScenario(scenario=wrong, file=FOLDER / "wrong.yaml"))
+    result = await _play(scenario_env, LoadedScenario(scenario=wrong, file=FOLDER / "wrong.yaml"))
     assert result.forbidden == ["/selamat datang/"]
     assert list(result.problems) == [
         "step 2: the reply lacks 'selamat tinggal'",

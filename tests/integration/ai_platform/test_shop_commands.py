@@ -94,7 +94,7 @@ async def test_scenarios_pass_only_when_every_repetition_does(tmp_path: Path) ->
         "ends: {orders: [{status: paid}]}\n"
     )
     told = await asyncio.to_thread(
-        ai_platform, "scenarios", "run", str(tmp_path), "--repeat", "2", patience=120
+        ai_platform, "scenarios", "run", str(tmp_path), "--repeat", "2", timeout=120
     )
     assert told.returncode == 1, told.stderr
     assert told.stdout.splitlines()[-1] == "1 passed, 1 failed"

@@ -45,11 +45,11 @@ async def test_it_keeps_and_forgets(server: EmbeddedValkey) -> None:
 
 
 async def test_it_passes_messages_on(server: EmbeddedValkey) -> None:
-    async with Redis.from_url(server.url) as redis, redis.pubsub() as heard:
-        await heard.subscribe("topic")
-        assert await heard.get_message(timeout=5) is not None  # that we listen
+    async with Redis.from_url(server.url) as redis, redis.pubsub() as subscription:
+        await subscription.subscribe("topic")
+        assert await subscription.get_message(timeout=5) is not None  # that we listen
         assert await redis.publish("topic", b"hello") == 1
-        message = await heard.get_message(timeout=5)
+        message = await subscription.get_message(timeout=5)
         assert message is not None
         assert message["data"] == b"hello"
 
@@ -109,4 +109,4 @@ def test_the_substitute_dies_with_its_parent_too(folder: Path) -> None:
     parent.send_signal(signal.SIGKILL)
     parent.wait()
     parent.stdout.close()
-    assert wait_until_gone(str(folder), patience=10) == {}
+    assert wait_until_gone(str(folder), timeout=10) == {}

@@ -216,9 +216,9 @@ async def test_callbacks_of_another_tenant_are_neither_found_nor_told(
     for ask in (deliveries.get, deliveries.replay):
         with pytest.raises(WebhookDeliveryNotFound):
             await ask(ours, delivery)
-    desk = SqlDeliveryRepository(as_owner, KeyRing(rows.MASTER_KEY))
+    repository = SqlDeliveryRepository(as_owner, KeyRing(rows.MASTER_KEY))
     with pytest.raises(ClaimLost):  # nothing to tell, and no such claim
-        await desk.begin(_claim(ours, SendId(new_id())), CallbackSubject(job_id=job))
+        await repository.begin(_claim(ours, SendId(new_id())), CallbackSubject(job_id=job))
 
     assert [tuple(row) for row in await db.fetch("SELECT * FROM webhook_deliveries")] == before
 

@@ -11,7 +11,7 @@ from tests.support.postgres import TestDatabase
 PEOPLE = "Nama,No HP,Alamat\nSari,0812-3456-789,Jl. Melati 5\nBudi,bukan nomor,\nAni,81234567891,\n"
 
 
-class Desk:
+class CustomersApi:
     """Staff who look after customers."""
 
     def __init__(self, http: httpx2.AsyncClient, shop: Shop, key: dict[str, str]) -> None:
@@ -28,20 +28,22 @@ class Desk:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def desk(http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase) -> Desk:
-    return Desk(http, shop, await a_key(gateway_db, shop, "customers:write"))
+async def customers_api(
+    http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
+) -> CustomersApi:
+    return CustomersApi(http, shop, await a_key(gateway_db, shop, "customers:write"))
 
 
-async def test_a_list_of_people_is_taken_in_and_given_out(desk: Desk) -> None:
-    taken = (await desk.ask("POST", "/import", content=PEOPLE)).json()
+async def test_a_list_of_people_is_taken_in_and_given_out(customers_api: CustomersApi) -> None:
+    taken = (await customers_api.ask("POST", "/import", content=PEOPLE)).json()
     assert (taken["created"], taken["failed"]) == (2, 1)
     assert [(each["row"], each["column"], each["code"]) for each in taken["faults"]] == [
         (3, "no hp", "bad_phone")
     ]
-    again = (await desk.ask("POST", "/import", content=PEOPLE)).json()
+    again = (await customers_api.ask("POST", "/import", content=PEOPLE)).json()
     assert (again["unchanged"], again["failed"]) == (2, 1)
 
-    given = (await desk.ask("GET", "/export")).text.removeprefix("\ufeff").splitlines()
+    given = (await customers_api.ask("GET", "/export")).text.removeprefix("\ufeff").splitlines()
     assert given == [
         "phone,name,address,language,note,opted_out,total_orders,total_spent,vip,blocked,"
         "marketing_consent_source,marketing_consent_at",
@@ -51,11 +53,11 @@ async def test_a_list_of_people_is_taken_in_and_given_out(desk: Desk) -> None:
 
 
 async def test_two_customers_become_one_with_the_orders_of_both(
-    desk: Desk, shop: Shop, gateway_db: TestDatabase
+    customers_api: CustomersApi, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     kept, gone = (
-        await desk.add(name="Sari"),
-        await desk.add(phone="0812 3456 7000", note="suka manis"),
+        await customers_api.add(name="Sari"),
+        await customers_api.add(phone="0812 3456 7000", note="suka manis"),
     )
     for customer in (kept, gone):
         await gateway_db.execute(
@@ -64,10 +66,12 @@ async def test_two_customers_become_one_with_the_orders_of_both(
             shop.id,
             customer["id"],
         )
-    merged = await desk.ask("POST", f"/{kept['id']}/merge", json={"customer_id": gone["id"]})
+    merged = await customers_api.ask(
+        "POST", f"/{kept['id']}/merge", json={"customer_id": gone["id"]}
+    )
     assert merged.status_code == 200, merged.text
     assert (merged.json()["name"], merged.json()["note"]) == ("Sari", "suka manis")
-    is_problem(await desk.ask("GET", f"/{gone['id']}"), 404, "customer_not_found")
+    is_problem(await customers_api.ask("GET", f"/{gone['id']}"), 404, "customer_not_found")
     rows = await gateway_db.fetch(
         "SELECT status, customer_id FROM orders WHERE tenant_id = $1 ORDER BY created_at", shop.id
     )
@@ -75,33 +79,39 @@ async def test_two_customers_become_one_with_the_orders_of_both(
         ("draft", kept["id"]),
         ("cancelled", kept["id"]),
     ]
-    again = await desk.ask("POST", f"/{kept['id']}/merge", json={"customer_id": kept["id"]})
+    again = await customers_api.ask(
+        "POST", f"/{kept['id']}/merge", json={"customer_id": kept["id"]}
+    )
     is_problem(again, 422, "same_customer")
 
 
 async def test_who_is_a_vip_follows_the_shop_s_rule(
-    desk: Desk, shop: Shop, gateway_db: TestDatabase
+    customers_api: CustomersApi, shop: Shop, gateway_db: TestDatabase
 ) -> None:
-    customer = await desk.add(name="Sari")
+    customer = await customers_api.add(name="Sari")
     await gateway_db.execute(
         "UPDATE customers SET total_orders = 3, total_spent = 450000 WHERE id = $1", customer["id"]
     )
     path = f"/{customer['id']}"
-    assert (await desk.ask("GET", path)).json()["is_vip"] is False
+    assert (await customers_api.ask("GET", path)).json()["is_vip"] is False
     key = await a_key(gateway_db, shop, "tenant:write")
-    rules = await desk.http.put(
+    rules = await customers_api.http.put(
         f"/v1/crm/tenants/{shop.slug}/selling", json={"vip": {"orders": 3}}, headers=key
     )
     assert rules.status_code == 200, rules.text
-    found = (await desk.ask("GET", path)).json()
+    found = (await customers_api.ask("GET", path)).json()
     assert found["is_vip"] is True
     assert found["total_spent"] == {"amount": 450_000, "currency": "IDR"}
 
 
-async def test_a_customer_is_blocked_and_unblocked(desk: Desk) -> None:
-    path = f"/{(await desk.add(name='Budi'))['id']}"
-    assert (await desk.ask("PATCH", path, json={"blocked": True})).json()["blocked"] is True
-    assert (await desk.ask("PATCH", path, json={"blocked": False})).json()["blocked"] is False
+async def test_a_customer_is_blocked_and_unblocked(customers_api: CustomersApi) -> None:
+    path = f"/{(await customers_api.add(name='Budi'))['id']}"
+    assert (await customers_api.ask("PATCH", path, json={"blocked": True})).json()[
+        "blocked"
+    ] is True
+    assert (await customers_api.ask("PATCH", path, json={"blocked": False})).json()[
+        "blocked"
+    ] is False
 
 
 async def test_notices_are_written_looked_at_and_reset(

@@ -11,14 +11,14 @@ from mcp.client.streamable_http import streamable_http_client
 
 from gateway.interface.mcp.tools import Report
 from tests.integration.gateway.conftest import a_key, a_shop, is_problem
-from tests.integration.gateway.test_orders_rest import desk  # noqa: F401
+from tests.integration.gateway.test_orders_rest import orders_api  # noqa: F401
 
 READS = {"list_orders", "get_order", "list_products", "list_customers", "get_report"}
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def staff(desk):  # noqa: F811
-    return desk
+async def staff(orders_api):  # noqa: F811
+    return orders_api
 
 
 @asynccontextmanager

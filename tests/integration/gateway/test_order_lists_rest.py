@@ -7,11 +7,14 @@ from openpyxl import load_workbook
 
 from tests.integration.gateway.conftest import is_problem
 from tests.integration.gateway.test_orders_rest import HOME
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 
 
-def placement(desk, customer, quantity=1, **delivery):
-    item = {"product_id": desk.product["id"], "variant_id": desk.product["variants"][0]["id"]}
+def placement(orders_api, customer, quantity=1, **delivery):
+    item = {
+        "product_id": orders_api.product["id"],
+        "variant_id": orders_api.product["variants"][0]["id"],
+    }
     return {
         "customer_id": customer,
         "items": [item | {"quantity": quantity}],
@@ -19,25 +22,31 @@ def placement(desk, customer, quantity=1, **delivery):
     }
 
 
-async def test_an_order_placed_in_one_step_replaces_the_basket_or_changes_nothing(desk):
-    basket = await desk.basket()
+async def test_an_order_placed_in_one_step_replaces_the_basket_or_changes_nothing(orders_api):
+    basket = await orders_api.basket()
 
-    refused = await desk.ask("POST", "/orders/place", placement(desk, desk.customer, 20))
+    refused = await orders_api.ask(
+        "POST", "/orders/place", placement(orders_api, orders_api.customer, 20)
+    )
     is_problem(refused, 409, "out_of_stock")
-    assert (await desk.must("GET", f"/orders/{basket['id']}"))["status"] == "draft"
+    assert (await orders_api.must("GET", f"/orders/{basket['id']}"))["status"] == "draft"
 
-    order = await desk.must("POST", "/orders/place", placement(desk, desk.customer, 2))
+    order = await orders_api.must(
+        "POST", "/orders/place", placement(orders_api, orders_api.customer, 2)
+    )
     assert (order["status"], order["total"]["amount"]) == ("confirmed", 143_000)
-    assert await desk.reserved() == 2
-    assert (await desk.must("GET", f"/orders/{basket['id']}"))["status"] == "cancelled"
-    timeline = await desk.must("GET", f"/orders/{order['id']}/timeline")
+    assert await orders_api.reserved() == 2
+    assert (await orders_api.must("GET", f"/orders/{basket['id']}"))["status"] == "cancelled"
+    timeline = await orders_api.must("GET", f"/orders/{order['id']}/timeline")
     assert [each["name"] for each in timeline["data"]] == ["order.confirmed"]
 
 
-async def test_orders_are_found_by_day_and_words_and_exported_as_text(desk, gateway_db):
-    budi = await desk.must("POST", "/customers", {"name": "=Budi", "phone": "+6285711112222"})
-    old = await desk.must("POST", "/orders/place", placement(desk, budi["id"], note="@SUM(A1)"))
-    test = await desk.confirmed()
+async def test_orders_are_found_by_day_and_words_and_exported_as_text(orders_api, gateway_db):
+    budi = await orders_api.must("POST", "/customers", {"name": "=Budi", "phone": "+6285711112222"})
+    old = await orders_api.must(
+        "POST", "/orders/place", placement(orders_api, budi["id"], note="@SUM(A1)")
+    )
+    test = await orders_api.confirmed()
     # already 2 March in Jakarta
     move = "UPDATE orders SET confirmed_at = '2026-03-01T17:30Z' WHERE id = $1"
     await gateway_db.execute(move, old["id"])
@@ -54,15 +63,17 @@ async def test_orders_are_found_by_day_and_words_and_exported_as_text(desk, gate
         "search=%25": [],
         "search=budi&status=paid": [],
     }.items():
-        found = await desk.must("GET", f"/orders?{query}")
+        found = await orders_api.must("GET", f"/orders?{query}")
         assert [each["id"] for each in found["data"]] == [each["id"] for each in expected], query
-    is_problem(await desk.ask("GET", "/orders?from=2026-03-02&to=2026-03-01"), 422, "bad_period")
+    is_problem(
+        await orders_api.ask("GET", "/orders?from=2026-03-02&to=2026-03-01"), 422, "bad_period"
+    )
 
-    text = (await desk.ask("GET", "/orders/export")).content.decode("utf-8-sig")
+    text = (await orders_api.ask("GET", "/orders/export")).content.decode("utf-8-sig")
     [row] = csv.DictReader(io.StringIO(text))
     assert (row["number"], row["placed_at"]) == (old["number"], "2026-03-02 00:30")
     assert (row["shipping_fee"], row["total"]) == ("12000", "78000")
     assert (row["customer"], row["note"]) == ("'=Budi", "'@SUM(A1)")
-    workbook = (await desk.ask("GET", "/orders/export?format=xlsx")).content
+    workbook = (await orders_api.ask("GET", "/orders/export?format=xlsx")).content
     _, cells = load_workbook(io.BytesIO(workbook)).active.rows
     assert (cells[3].value, cells[3].data_type, cells[10].value) == ("=Budi", "s", 78_000)

@@ -8,7 +8,7 @@ import pytest_asyncio
 
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import a_key, a_member, a_shop, is_problem
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 from tests.support import rows
 
 MARCH = {"from": "2026-03-01", "to": "2026-03-31"}
@@ -146,15 +146,17 @@ async def test_revenue_falls_on_the_shops_day_and_a_refund_on_its_own(books):
     assert revenue_by_day(await books.report("sales"))["2026-03-01"] == 30_000
 
 
-async def test_cash_counts_until_it_is_reversed(desk):
-    order = await desk.confirmed()
+async def test_cash_counts_until_it_is_reversed(orders_api):
+    order = await orders_api.confirmed()
     cash = {"method": "cash", "amount": order["total"]}
-    await desk.must("POST", f"/orders/{order['id']}/record-payment", cash)
-    assert (await desk.must("GET", "/reports/sales"))["total"]["revenue"] == order["total"]
+    await orders_api.must("POST", f"/orders/{order['id']}/record-payment", cash)
+    assert (await orders_api.must("GET", "/reports/sales"))["total"]["revenue"] == order["total"]
 
-    await desk.must("POST", f"/orders/{order['id']}/reverse-payment", {"reason": "Salah pesanan"})
+    await orders_api.must(
+        "POST", f"/orders/{order['id']}/reverse-payment", {"reason": "Salah pesanan"}
+    )
 
-    total = (await desk.must("GET", "/reports/sales"))["total"]
+    total = (await orders_api.must("GET", "/reports/sales"))["total"]
     assert (total["revenue"]["amount"], total["orders_paid"]) == (0, 0)
 
 

@@ -51,7 +51,7 @@ class OneRound:
 
 
 @dataclass
-class Desk:
+class SenderEnv:
     """Everything a messenger test touches."""
 
     db: TestDatabase
@@ -135,7 +135,9 @@ async def waha(engine: Engine) -> AsyncIterator[FakeWaha]:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def desk(test_database: TestDatabase, waha: FakeWaha, tmp_path: Path) -> AsyncIterator[Desk]:
+async def sender_env(
+    test_database: TestDatabase, waha: FakeWaha, tmp_path: Path
+) -> AsyncIterator[SenderEnv]:
     settings = PlatformSettings(
         database=test_database.settings,
         http=HttpSettings(media_dir=tmp_path),
@@ -147,7 +149,7 @@ async def desk(test_database: TestDatabase, waha: FakeWaha, tmp_path: Path) -> A
         open_queue(settings.queue, database, waker) as queue,
         safe_transport((waha.host,)) as transport,
     ):
-        desk = Desk(
+        sender_env = SenderEnv(
             db=test_database,
             database=database,
             queue=queue,
@@ -158,5 +160,5 @@ async def desk(test_database: TestDatabase, waha: FakeWaha, tmp_path: Path) -> A
         )
         tenant = await rows.a_tenant(test_database)
         channel = await rows.a_channel(test_database, tenant, base_url=waha.url)
-        desk.conversation = await rows.a_conversation(test_database, tenant, channel)
-        yield desk
+        sender_env.conversation = await rows.a_conversation(test_database, tenant, channel)
+        yield sender_env

@@ -9,7 +9,7 @@ import pytest
 from commerce_agent.application.services.inbound.attachments import store_attachment
 from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
-from tests.integration.messenger.conftest import Desk
+from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fake_waha import Delay
 from tests.support.waha_webhooks import CUSTOMER, ENGINES
@@ -17,66 +17,70 @@ from tests.support.waha_webhooks import CUSTOMER, ENGINES
 OTHER = "6281230000002@c.us"
 
 
-async def test_a_bubble_is_sent_the_way_a_person_would(desk: Desk) -> None:
-    message = await rows.an_inbound(desk.db, desk.conversation, native_id="3EBASK")
-    send = await rows.a_send(desk.db, desk.conversation, body="x" * 60, answers=[message])
+async def test_a_bubble_is_sent_the_way_a_person_would(sender_env: SenderEnv) -> None:
+    message = await rows.an_inbound(sender_env.db, sender_env.conversation, native_id="3EBASK")
+    send = await rows.a_send(
+        sender_env.db, sender_env.conversation, body="x" * 60, answers=[message]
+    )
 
-    await desk.work()
+    await sender_env.work()
 
-    assert desk.waha.paths() == [
+    assert sender_env.waha.paths() == [
         "sendSeen", "startTyping", "stopTyping", "new-message-id", "sendText",
     ]  # fmt: skip
-    assert desk.waha.calls[0].json == {
+    assert sender_env.waha.calls[0].json == {
         "session": "default",
         "chatId": CUSTOMER,
         "messageIds": [f"false_{CUSTOMER}_3EBASK"],
     }
-    assert desk.waha.texts(CUSTOMER) == ["x" * 60]
-    (typed,) = desk.slept
+    assert sender_env.waha.texts(CUSTOMER) == ["x" * 60]
+    (typed,) = sender_env.slept
     assert 60 * 0.03 * 0.8 <= typed <= 60 * 0.03 * 1.2
-    row = await desk.send(send)
+    row = await sender_env.send(send)
     assert (row["state"], row["claim_no"]) == ("sent", 1)
-    assert row["native_id"] == row["reserved_id"] == desk.waha.sent[CUSTOMER][0].native_id
+    assert row["native_id"] == row["reserved_id"] == sender_env.waha.sent[CUSTOMER][0].native_id
     assert row["ended_at"] is not None
-    assert await desk.queued() == []
-    assert await desk.events() == ["send.sent"]
+    assert await sender_env.queued() == []
+    assert await sender_env.events() == ["send.sent"]
 
 
-async def test_typing_never_takes_longer_than_set(desk: Desk) -> None:
-    await rows.a_send(desk.db, desk.conversation, body="x" * 4000)
+async def test_typing_never_takes_longer_than_set(sender_env: SenderEnv) -> None:
+    await rows.a_send(sender_env.db, sender_env.conversation, body="x" * 4000)
 
-    await desk.work()
+    await sender_env.work()
 
-    assert desk.slept == [5.0]
+    assert sender_env.slept == [5.0]
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-async def test_every_engine_tells_the_id_of_what_was_sent(desk: Desk, engine: str) -> None:
-    send = await rows.a_send(desk.db, desk.conversation)
+async def test_every_engine_tells_the_id_of_what_was_sent(
+    sender_env: SenderEnv, engine: str
+) -> None:
+    send = await rows.a_send(sender_env.db, sender_env.conversation)
 
-    await desk.work()
+    await sender_env.work()
 
-    row = await desk.send(send)
+    row = await sender_env.send(send)
     assert row["state"] == "sent"
-    assert row["native_id"] == desk.waha.sent[CUSTOMER][0].native_id
+    assert row["native_id"] == sender_env.waha.sent[CUSTOMER][0].native_id
     assert (row["reserved_id"] is None) == (engine == "WEBJS")
 
 
-async def test_a_quote_a_picture_and_a_place_are_sent_as_such(desk: Desk) -> None:
-    await rows.a_send(desk.db, desk.conversation, body="ini", reply_to="3EBASK")
+async def test_a_quote_a_picture_and_a_place_are_sent_as_such(sender_env: SenderEnv) -> None:
+    await rows.a_send(sender_env.db, sender_env.conversation, body="ini", reply_to="3EBASK")
     picture = {"type": "image", "url": "https://cdn.test/kopi.jpg", "mimetype": "image/jpeg"}
-    await rows.a_send(desk.db, desk.conversation, body="Kopi", media=picture)
+    await rows.a_send(sender_env.db, sender_env.conversation, body="Kopi", media=picture)
     place = {"type": "location", "latitude": -6.2, "longitude": 106.8, "title": "Toko"}
-    await rows.a_send(desk.db, desk.conversation, body="", media=place)
+    await rows.a_send(sender_env.db, sender_env.conversation, body="", media=place)
 
     product = {"type": "image", "path": "demo/es kopi.png"}
-    await rows.a_send(desk.db, desk.conversation, body="", media=product)
+    await rows.a_send(sender_env.db, sender_env.conversation, body="", media=product)
 
     for jump in (0, 10, 20, 30):
-        await desk.db.jump(jump)
-        await desk.work()
+        await sender_env.db.jump(jump)
+        await sender_env.work()
 
-    quote, image, location, ours = desk.waha.sent[CUSTOMER]
+    quote, image, location, ours = sender_env.waha.sent[CUSTOMER]
     gateway = "http://127.0.0.1:8000"
     assert ours.json["file"] == {
         "url": f"{gateway}/media/demo/es%20kopi.png",
@@ -108,16 +112,20 @@ VORBIS = b"OggS\0\x02" + bytes(20) + b"\x01\x1e\x01vorbis"
     ],
 )
 async def test_files_of_staff_go_with_their_bytes_as_what_they_are(
-    desk: Desk, name: str, data: bytes, called: str, told: dict[str, object]
+    sender_env: SenderEnv, name: str, data: bytes, called: str, told: dict[str, object]
 ) -> None:
-    folder = MediaFolder(desk.settings.http.media_dir)
-    file = await store_attachment(folder, desk.conversation.tenant_id, new_id(), data, name=name)
+    folder = MediaFolder(sender_env.settings.http.media_dir)
+    file = await store_attachment(
+        folder, sender_env.conversation.tenant_id, new_id(), data, name=name
+    )
     said = "" if file["type"] == "voice" else "Ini kak"
-    send = await rows.a_send(desk.db, desk.conversation, body=said, kind="staff", media=file)
+    send = await rows.a_send(
+        sender_env.db, sender_env.conversation, body=said, kind="staff", media=file
+    )
 
-    await desk.work()
+    await sender_env.work()
 
-    (sent,) = desk.waha.sent[CUSTOMER]
+    (sent,) = sender_env.waha.sent[CUSTOMER]
     assert sent.kind == called
     assert sent.json == {
         "session": "default",
@@ -130,147 +138,159 @@ async def test_files_of_staff_go_with_their_bytes_as_what_they_are(
         **({"caption": said} if said else {}),
         **({"convert": told["convert"]} if "convert" in told else {}),
     }
-    assert (await desk.send(send))["state"] == "sent"
+    assert (await sender_env.send(send))["state"] == "sent"
 
 
-async def test_a_file_that_is_gone_fails_and_is_not_sent_as_something_else(desk: Desk) -> None:
-    file = {"type": "document", "path": f"{desk.conversation.tenant_id}/chats/gone.pdf"}
-    send = await rows.a_send(desk.db, desk.conversation, body="Ini kak", kind="staff", media=file)
+async def test_a_file_that_is_gone_fails_and_is_not_sent_as_something_else(
+    sender_env: SenderEnv,
+) -> None:
+    file = {"type": "document", "path": f"{sender_env.conversation.tenant_id}/chats/gone.pdf"}
+    send = await rows.a_send(
+        sender_env.db, sender_env.conversation, body="Ini kak", kind="staff", media=file
+    )
 
-    await desk.work()
+    await sender_env.work()
 
-    assert (await desk.send(send))["error_code"] == "media_not_supported"
-    assert desk.waha.sent[CUSTOMER] == []
-
-
-async def test_an_attachment_nobody_knows_fails_and_frees_the_line(desk: Desk) -> None:
-    odd = await rows.a_send(desk.db, desk.conversation, media={"type": "hologram"})
-    after = await rows.a_send(desk.db, desk.conversation, body="lanjut")
-
-    await desk.work()
-    await desk.db.jump(10)
-    await desk.work()
-
-    assert await desk.states(odd, after) == ["failed", "sent"]
-    assert (await desk.send(odd))["error_code"] == "media_not_supported"
+    assert (await sender_env.send(send))["error_code"] == "media_not_supported"
+    assert sender_env.waha.sent[CUSTOMER] == []
 
 
-async def test_three_bubbles_keep_their_order(desk: Desk) -> None:
+async def test_an_attachment_nobody_knows_fails_and_frees_the_line(sender_env: SenderEnv) -> None:
+    odd = await rows.a_send(sender_env.db, sender_env.conversation, media={"type": "hologram"})
+    after = await rows.a_send(sender_env.db, sender_env.conversation, body="lanjut")
+
+    await sender_env.work()
+    await sender_env.db.jump(10)
+    await sender_env.work()
+
+    assert await sender_env.states(odd, after) == ["failed", "sent"]
+    assert (await sender_env.send(odd))["error_code"] == "media_not_supported"
+
+
+async def test_three_bubbles_keep_their_order(sender_env: SenderEnv) -> None:
     reply = new_id()
-    message = await rows.an_inbound(desk.db, desk.conversation)
+    message = await rows.an_inbound(sender_env.db, sender_env.conversation)
     sends = [
-        await rows.a_send(desk.db, desk.conversation, body=body, reply_id=reply, answers=[message])
+        await rows.a_send(
+            sender_env.db, sender_env.conversation, body=body, reply_id=reply, answers=[message]
+        )
         for body in ("satu", "dua", "tiga")
     ]
-    desk.waha.fault("/api/sendText", Delay(0.05))
+    sender_env.waha.fault("/api/sendText", Delay(0.05))
 
     for jump in (0, 10, 20, 30):
-        await desk.db.jump(jump)
-        await desk.work()
+        await sender_env.db.jump(jump)
+        await sender_env.work()
 
-    assert desk.waha.texts(CUSTOMER) == ["satu", "dua", "tiga"]
-    assert await desk.states(*sends) == ["sent"] * 3
+    assert sender_env.waha.texts(CUSTOMER) == ["satu", "dua", "tiga"]
+    assert await sender_env.states(*sends) == ["sent"] * 3
 
 
-async def test_a_bubble_whose_turn_has_not_come_is_not_touched(desk: Desk) -> None:
+async def test_a_bubble_whose_turn_has_not_come_is_not_touched(sender_env: SenderEnv) -> None:
     """Even where its row was claimed out of order, ``claim_send`` keeps the head of the line."""
-    first = await rows.a_send(desk.db, desk.conversation, body="satu", queued=False)
-    second = await rows.a_send(desk.db, desk.conversation, body="dua")
+    first = await rows.a_send(sender_env.db, sender_env.conversation, body="satu", queued=False)
+    second = await rows.a_send(sender_env.db, sender_env.conversation, body="dua")
 
-    await desk.work()
+    await sender_env.work()
 
-    assert await desk.states(first, second) == ["pending", "pending"]
-    assert desk.waha.texts() == []
-    (waiting,) = await desk.queued()
+    assert await sender_env.states(first, second) == ["pending", "pending"]
+    assert sender_env.waha.texts() == []
+    (waiting,) = await sender_env.queued()
     assert timedelta(0) < waiting["due_in"] <= timedelta(seconds=1)
     assert waiting["attempts"] == 0
 
 
-async def test_a_number_speaks_at_its_pace(desk: Desk) -> None:
+async def test_a_number_speaks_at_its_pace(sender_env: SenderEnv) -> None:
     """Five customers at once: each has a place a second or more behind the one before."""
-    conversations = [desk.conversation] + [
+    conversations = [sender_env.conversation] + [
         await rows.a_conversation(
-            desk.db,
-            desk.conversation.tenant_id,
-            desk.conversation.channel_id,
+            sender_env.db,
+            sender_env.conversation.tenant_id,
+            sender_env.conversation.channel_id,
             address=f"62812300010{number:02}@c.us",
         )
         for number in range(4)
     ]
     for conversation in conversations:
-        await rows.a_send(desk.db, conversation)
+        await rows.a_send(sender_env.db, conversation)
 
-    claims = await desk.work()
+    claims = await sender_env.work()
 
-    assert len(desk.waha.texts()) == 1
-    places = sorted(row["due_in"].total_seconds() for row in await desk.queued())
+    assert len(sender_env.waha.texts()) == 1
+    places = sorted(row["due_in"].total_seconds() for row in await sender_env.queued())
     assert len(places) == 4
     gaps = [later - earlier for earlier, later in itertools.pairwise(places)]
     assert all(0.9 <= gap <= 1.6 for gap in gaps)
     assert claims == 5  # nobody asks twice before its place has come
 
-    await desk.db.jump(10)
-    await desk.work()
+    await sender_env.db.jump(10)
+    await sender_env.work()
 
-    assert len(desk.waha.texts()) == 5
-    assert await desk.queued() == []
+    assert len(sender_env.waha.texts()) == 5
+    assert await sender_env.queued() == []
 
 
-async def test_another_number_is_not_slowed(desk: Desk) -> None:
-    tenant = desk.conversation.tenant_id
-    channel = await rows.a_channel(desk.db, tenant, base_url=desk.waha.url, session="second")
-    customer = desk.conversation.customer_id
-    other = await rows.a_conversation(desk.db, tenant, channel, customer, address=OTHER)
-    await desk.db.execute(
-        "UPDATE channels SET next_send_at = platform_now() + interval '1 hour' WHERE id = $1",
-        desk.conversation.channel_id,
+async def test_another_number_is_not_slowed(sender_env: SenderEnv) -> None:
+    tenant = sender_env.conversation.tenant_id
+    channel = await rows.a_channel(
+        sender_env.db, tenant, base_url=sender_env.waha.url, session="second"
     )
-    await rows.a_send(desk.db, desk.conversation)
-    await rows.a_send(desk.db, other, body="dari nomor kedua")
+    customer = sender_env.conversation.customer_id
+    other = await rows.a_conversation(sender_env.db, tenant, channel, customer, address=OTHER)
+    await sender_env.db.execute(
+        "UPDATE channels SET next_send_at = platform_now() + interval '1 hour' WHERE id = $1",
+        sender_env.conversation.channel_id,
+    )
+    await rows.a_send(sender_env.db, sender_env.conversation)
+    await rows.a_send(sender_env.db, other, body="dari nomor kedua")
 
-    await desk.work()
+    await sender_env.work()
 
-    assert desk.waha.texts() == ["dari nomor kedua"]
-    assert desk.waha.sent[OTHER][0].session == "second"
+    assert sender_env.waha.texts() == ["dari nomor kedua"]
+    assert sender_env.waha.sent[OTHER][0].session == "second"
 
 
-async def test_a_place_that_nobody_used_is_given_up(desk: Desk) -> None:
+async def test_a_place_that_nobody_used_is_given_up(sender_env: SenderEnv) -> None:
     """After an hour without a messenger not everything that waited leaves at once."""
     for number in range(3):
         conversation = await rows.a_conversation(
-            desk.db,
-            desk.conversation.tenant_id,
-            desk.conversation.channel_id,
+            sender_env.db,
+            sender_env.conversation.tenant_id,
+            sender_env.conversation.channel_id,
             address=f"62812300020{number:02}@c.us",
         )
         await rows.a_send(
-            desk.db,
+            sender_env.db,
             conversation,
-            slot_at=await desk.db.fetchval("SELECT platform_now() - interval '5 minutes'"),
+            slot_at=await sender_env.db.fetchval("SELECT platform_now() - interval '5 minutes'"),
         )
 
-    await desk.work()
+    await sender_env.work()
 
-    assert len(desk.waha.texts()) == 1
+    assert len(sender_env.waha.texts()) == 1
 
 
-async def test_two_tenants_with_the_same_customer_use_their_own_numbers(desk: Desk) -> None:
-    tenant = await rows.a_tenant(desk.db)
-    channel = await rows.a_channel(desk.db, tenant, base_url=desk.waha.url, session="theirs")
-    theirs = await rows.a_conversation(desk.db, tenant, channel)
-    await rows.a_send(desk.db, desk.conversation, body="kami")
-    await rows.a_send(desk.db, theirs, body="mereka")
+async def test_two_tenants_with_the_same_customer_use_their_own_numbers(
+    sender_env: SenderEnv,
+) -> None:
+    tenant = await rows.a_tenant(sender_env.db)
+    channel = await rows.a_channel(
+        sender_env.db, tenant, base_url=sender_env.waha.url, session="theirs"
+    )
+    theirs = await rows.a_conversation(sender_env.db, tenant, channel)
+    await rows.a_send(sender_env.db, sender_env.conversation, body="kami")
+    await rows.a_send(sender_env.db, theirs, body="mereka")
 
-    await desk.work()
+    await sender_env.work()
 
-    by_session = {sent.session: sent.text for sent in desk.waha.sent[CUSTOMER]}
+    by_session = {sent.session: sent.text for sent in sender_env.waha.sent[CUSTOMER]}
     assert by_session == {"default": "kami", "theirs": "mereka"}
 
 
-async def test_the_console_is_told(desk: Desk) -> None:
-    await rows.a_send(desk.db, desk.conversation)
-    topic = f"conversation:{desk.conversation.tenant_id}:{desk.conversation.id}"
+async def test_the_console_is_told(sender_env: SenderEnv) -> None:
+    await rows.a_send(sender_env.db, sender_env.conversation)
+    topic = f"conversation:{sender_env.conversation.tenant_id}:{sender_env.conversation.id}"
 
-    async with desk.cache.subscribe(topic) as messages:
-        await desk.work()
+    async with sender_env.cache.subscribe(topic) as messages:
+        await sender_env.work()
         assert await anext(messages) == b'{"type":"changed"}'

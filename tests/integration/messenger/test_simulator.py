@@ -5,30 +5,30 @@ import json
 
 import pytest_asyncio
 
-from tests.integration.messenger.conftest import Desk
+from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.waha_webhooks import CUSTOMER
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def phone(desk: Desk) -> Desk:
-    """The desk, with a conversation on a simulator channel."""
-    tenant = desk.conversation.tenant_id
-    channel = await rows.a_channel(desk.db, tenant, kind="simulator", session="simulator")
-    desk.conversation = await rows.a_conversation(
-        desk.db, tenant, channel, desk.conversation.customer_id
+async def phone(sender_env: SenderEnv) -> SenderEnv:
+    """The messenger, with a conversation on a simulator channel."""
+    tenant = sender_env.conversation.tenant_id
+    channel = await rows.a_channel(sender_env.db, tenant, kind="simulator", session="simulator")
+    sender_env.conversation = await rows.a_conversation(
+        sender_env.db, tenant, channel, sender_env.conversation.customer_id
     )
-    return desk
+    return sender_env
 
 
-async def shown(desk: Desk) -> list[tuple[bool, str]]:
-    found = await desk.db.fetch(
+async def shown(sender_env: SenderEnv) -> list[tuple[bool, str]]:
+    found = await sender_env.db.fetch(
         "SELECT from_customer, body FROM simulator_messages ORDER BY created_at, native_id"
     )
     return [(row["from_customer"], row["body"]) for row in found]
 
 
-async def test_a_bubble_appears_on_the_phone(phone: Desk) -> None:
+async def test_a_bubble_appears_on_the_phone(phone: SenderEnv) -> None:
     await rows.insert(
         phone.db,
         "simulator_messages",
@@ -65,7 +65,7 @@ async def test_a_bubble_appears_on_the_phone(phone: Desk) -> None:
     assert phone.waha.calls == []
 
 
-async def test_a_crash_after_the_bubble_appeared_is_found_out(phone: Desk) -> None:
+async def test_a_crash_after_the_bubble_appeared_is_found_out(phone: SenderEnv) -> None:
     send = await rows.a_send(phone.db, phone.conversation, body="Halo kak")
     await phone.work()
     await phone.db.execute(
@@ -82,7 +82,7 @@ async def test_a_crash_after_the_bubble_appeared_is_found_out(phone: Desk) -> No
     assert await shown(phone) == [(False, "Halo kak")]
 
 
-async def test_a_location_and_a_picture_keep_their_content(phone: Desk) -> None:
+async def test_a_location_and_a_picture_keep_their_content(phone: SenderEnv) -> None:
     place = {"type": "location", "latitude": -6.2, "longitude": 106.8}
     await rows.a_send(phone.db, phone.conversation, body="Toko", media=place)
 

@@ -12,7 +12,7 @@ import pytest_asyncio
 
 from tests.support.fault_proxy import Direction, FaultProxy
 
-PATIENCE = 5.0
+TIMEOUT_SECONDS = 5.0
 SILENCE = 0.15
 
 
@@ -20,7 +20,7 @@ class Echo:
     """Says back what it hears; ``heard`` keeps all of it, ``ends`` how connections ended."""
 
     def __init__(self) -> None:
-        self.heard = b""
+        self.received = b""
         self.ends: asyncio.Queue[str] = asyncio.Queue()
         self._writers: list[asyncio.StreamWriter] = []
 
@@ -32,7 +32,7 @@ class Echo:
         self._writers.append(writer)
         try:
             while data := await reader.read(65536):
-                self.heard += data
+                self.received += data
                 writer.write(data)
                 await writer.drain()
             self.ends.put_nowait("closed")
@@ -53,20 +53,20 @@ class Client:
         await self.writer.drain()
 
     async def hears(self, count: int) -> bytes:
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             return await self.reader.readexactly(count)
 
     async def rest(self) -> bytes:
         """What comes before the reset; anything but a reset fails."""
-        heard = b""
-        async with asyncio.timeout(PATIENCE):
+        received = b""
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             while True:
                 try:
                     data = await self.reader.read(65536)
                 except ConnectionResetError:
-                    return heard
+                    return received
                 assert data, "an orderly end"
-                heard += data
+                received += data
 
     async def hears_nothing(self) -> bool:
         try:
@@ -84,7 +84,7 @@ async def connected(proxy: FaultProxy) -> AsyncIterator[Client]:
         yield Client(reader, writer)
     finally:
         writer.close()
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             await asyncio.gather(writer.wait_closed(), return_exceptions=True)
 
 
@@ -115,14 +115,14 @@ async def test_bytes_pass_both_ways_unchanged(proxy: FaultProxy, echo: Echo) -> 
         saying = asyncio.create_task(client.says(said))
         assert await client.hears(len(said)) == said
         await saying
-    assert await asyncio.wait_for(echo.ends.get(), PATIENCE) == "closed"
+    assert await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS) == "closed"
 
 
 async def test_an_end_of_one_direction_leaves_the_other(proxy: FaultProxy, echo: Echo) -> None:
     async with connected(proxy) as client:
         client.writer.write(b"halo")
         client.writer.write_eof()
-        assert await asyncio.wait_for(client.reader.read(), PATIENCE) == b"halo"
+        assert await asyncio.wait_for(client.reader.read(), TIMEOUT_SECONDS) == b"halo"
 
 
 async def test_a_server_that_is_away_is_a_reset() -> None:
@@ -159,14 +159,14 @@ async def test_a_black_hole_takes_all_and_says_nothing(proxy: FaultProxy, echo: 
             await new.says(b"y")
             assert await old.hears_nothing()
             assert await new.hears_nothing()
-            assert echo.heard == b"a"
+            assert echo.received == b"a"
 
             proxy.pass_through()
             assert (await old.rest(), await new.rest()) == (b"", b"")
     async with connected(proxy) as after:
         await after.says(b"b")
         assert await after.hears(1) == b"b"
-    assert echo.heard == b"ab"
+    assert echo.received == b"ab"
 
 
 async def test_a_black_hole_hides_that_the_server_has_closed(proxy: FaultProxy, echo: Echo) -> None:
@@ -208,7 +208,7 @@ async def test_reset_aborts_both_ends_and_lets_new_connections_pass(
         assert await client.hears(1) == b"a"
         proxy.reset()
         assert await client.rest() == b""
-    assert await asyncio.wait_for(echo.ends.get(), PATIENCE) in ("reset", "closed")
+    assert await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS) in ("reset", "closed")
     async with connected(proxy) as again:
         await again.says(b"b")
         assert await again.hears(1) == b"b"
@@ -241,9 +241,9 @@ async def test_a_cut_lets_exactly_so_many_bytes_arrive(
         assert await client.hears(4) == b"1234"
         await client.says(b"5678")
         left = await client.rest()
-    await asyncio.wait_for(echo.ends.get(), PATIENCE)
+    await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS)
     if direction == "up":
-        assert echo.heard == b"before1234567"
+        assert echo.received == b"before1234567"
     else:
         assert left == b"567"
     assert proxy.cuts == 1
@@ -263,8 +263,8 @@ async def test_a_pattern_that_may_not_pass_never_arrives(
         assert await client.hears(4) == b"COMM"  # not the pattern yet
         await client.says(b"IT;" if split else b" or COMMIT;")
         assert await client.rest() == b""
-    await asyncio.wait_for(echo.ends.get(), PATIENCE)
-    assert echo.heard == (b"COMM" if split else b"COMM or ")
+    await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS)
+    assert echo.received == (b"COMM" if split else b"COMM or ")
     assert proxy.cuts == 1
 
 
@@ -296,18 +296,18 @@ async def test_a_pattern_that_passes_is_done_and_never_answered(
         assert await client.hears(3) == b"COM"
         await client.says(b"MIT; and the rest")
         assert await client.rest() == b""
-    assert echo.heard == b"COMMIT; and the rest"
+    assert echo.received == b"COMMIT; and the rest"
     assert proxy.cuts == 1
 
 
-@pytest.mark.parametrize(("forward", "heard"), [(True, b"a, done."), (False, b"a, ")])
+@pytest.mark.parametrize(("forward", "received"), [(True, b"a, done."), (False, b"a, ")])
 async def test_a_pattern_in_the_answer_cuts_with_or_without_it(
-    forward: bool, heard: bytes, proxy: FaultProxy
+    forward: bool, received: bytes, proxy: FaultProxy
 ) -> None:
     proxy.cut_when(b"done", direction="down", forward=forward)
     async with connected(proxy) as client:
         await client.says(b"a, done.")
-        assert await client.rest() == heard
+        assert await client.rest() == received
 
 
 @pytest.mark.parametrize(

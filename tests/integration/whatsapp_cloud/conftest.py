@@ -26,7 +26,7 @@ from tests.integration.commerce_agent.agent.conftest import (  # noqa: F401
     open_shop,
     provider,
 )
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.integration.gateway.conftest import PEPPER, a_key, running
 from tests.support import fake_meta, rows
 from tests.support import meta_webhooks as hooks
@@ -43,7 +43,7 @@ CREDENTIALS = {
 
 @dataclass
 class CloudShop:
-    desk: Desk
+    chat_env: ChatEnv
     meta: FakeMeta
     http: httpx2.AsyncClient
     key: dict[str, str]
@@ -52,11 +52,11 @@ class CloudShop:
 
     @property
     def db(self):
-        return self.desk.db
+        return self.chat_env.db
 
     async def api(self, method, path="", **options):
         """Call a route below the shop's channels, or any route given in full."""
-        base = "" if path.startswith("/v1") else f"/v1/crm/tenants/{self.desk.tenant}/channels"
+        base = "" if path.startswith("/v1") else f"/v1/crm/tenants/{self.chat_env.tenant}/channels"
         return await self.http.request(method, base + path, headers=self.key, **options)
 
     async def add_number(self, name="Resmi", **changes):
@@ -69,7 +69,7 @@ class CloudShop:
         url = self.channel["webhook_url"]
         response = await self.http.post(url, content=body, headers=hooks.signed(body))
         assert response.status_code == 200, response.text
-        await self.desk.drain()
+        await self.chat_env.drain()
 
     async def chat(self, *messages):
         """Deliver messages and return the replies that Meta accepted."""
@@ -87,7 +87,7 @@ class CloudShop:
 
     async def send_all(self):
         """Run the messenger until nothing is due."""
-        queue = self.desk.work.queue
+        queue = self.chat_env.work.queue
         while claims := await queue.claim(Queue.WA_MESSAGES, 1, wait=timedelta(0)):
             try:
                 await self.messenger[claims[0].kind].handle(claims[0])
@@ -100,8 +100,8 @@ class CloudShop:
 
     async def sweep_numbers(self):
         """Run the periodic check, and return the number's state."""
-        await self.desk.container.sweeper.check_numbers()
-        await self.desk.drain()
+        await self.chat_env.container.sweeper.check_numbers()
+        await self.chat_env.drain()
         return await self.channel_state()
 
     async def channel_state(self):
@@ -129,19 +129,23 @@ async def shop(test_database, open_shop, meta, tmp_path):  # noqa: F811
     graph = GraphClients(KeyRing(rows.MASTER_KEY), hosts, timedelta(seconds=5))
     files = CloudChannelFiles(graph)
     async with (
-        open_shop(media_dir=tmp_path, resources={"files": files}) as desk,
+        open_shop(media_dir=tmp_path, resources={"files": files}) as chat_env,
         running(settings) as http,
         safe_transport(hosts) as transport,
     ):
         messenger = make_routes(
-            settings, desk.work.database, desk.cache, transport, sleep=lambda _: asyncio.sleep(0)
+            settings,
+            chat_env.work.database,
+            chat_env.cache,
+            transport,
+            sleep=lambda _: asyncio.sleep(0),
         )
         monitor = NumberMonitor(
-            partial(SqlUnitOfWork, desk.work.database), GraphCloudNumbers(graph)
+            partial(SqlUnitOfWork, chat_env.work.database), GraphCloudNumbers(graph)
         )
-        desk.container.routes[NUMBER_CHECK_TASK] = Route(handle=monitor.handle)
-        key = await a_key(test_database, SimpleNamespace(id=desk.tenant))
-        opened = CloudShop(desk, meta, http, key, messenger)
+        chat_env.container.routes[NUMBER_CHECK_TASK] = Route(handle=monitor.handle)
+        key = await a_key(test_database, SimpleNamespace(id=chat_env.tenant))
+        opened = CloudShop(chat_env, meta, http, key, messenger)
         created = await opened.add_number()
         assert created.status_code == 201, created.text
         opened.channel = created.json()

@@ -58,26 +58,26 @@ async def test_choices_go_as_a_list_or_as_numbered_text_whose_number_is_understo
     assert action == {"button": "Pilih hari", "sections": [{"rows": CHOICES}]}
 
     on_waha = await shop.notify(
-        "Kapan diantar?", choices=CHOICES, channel_id=str(shop.desk.channel)
+        "Kapan diantar?", choices=CHOICES, channel_id=str(shop.chat_env.channel)
     )
     assert await shop.send_row(on_waha, "body") == (
         "Kapan diantar?\n\n1. Senin\n2. Selasa\n3. Rabu\n4. Kamis",
     )
-    await shop.desk.all_sent()
-    await shop.desk.hears("2", "5", chat=f"{PHONE}@c.us")
+    await shop.chat_env.all_sent()
+    await shop.chat_env.hears("2", "5", chat=f"{PHONE}@c.us")
     found = await shop.db.fetch("SELECT content FROM messages WHERE body IN ('2', '5') ORDER BY id")
     assert [json.loads(row[0]).get("row_id") for row in found] == ["hari:Selasa", None]
 
 
 async def test_a_recaps_button_places_the_order_in_the_simulator(shop):
     await shop.api("POST", json={"kind": "simulator", "name": "Simulator"})
-    customers = f"/simulator/api/tenants/{shop.desk.tenant}/customers"
+    customers = f"/simulator/api/tenants/{shop.chat_env.tenant}/customers"
     address = (await shop.http.post(customers, json={}, headers=shop.key)).json()["address"]
 
     async def say(**message):
         path = f"{customers}/{address}/messages"
         assert (await shop.http.post(path, json=message, headers=shop.key)).status_code == 202
-        await shop.desk.drain()
+        await shop.chat_env.drain()
         await shop.send_all()
         return (await shop.http.get(path, headers=shop.key)).json()["data"][-1]
 

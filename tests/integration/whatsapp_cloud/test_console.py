@@ -11,7 +11,7 @@ PAGE = "/console/settings/numbers/cloud"
 
 
 async def test_the_pages_lead_from_metas_details_to_a_delivered_reply(shop):
-    _, owner = await console_member(shop.db, SimpleNamespace(id=shop.desk.tenant))
+    _, owner = await console_member(shop.db, SimpleNamespace(id=shop.chat_env.tenant))
     owner["accept-language"] = "en"
     await shop.db.execute("UPDATE tenants SET language = 'en'")
     form = {name: value for name, value in CREDENTIALS.items() if name != "verify_token"}

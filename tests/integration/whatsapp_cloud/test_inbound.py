@@ -26,7 +26,7 @@ async def test_a_body_with_many_events_is_stored_once_in_order_and_by_number(sho
 
     assert await stored(shop) == ["satu", "dua", "tiga", "cabang"]
     assert str((await stored(shop, "channel_id"))[-1]) == second["id"]
-    assert await shop.desk.count("turns") == 2
+    assert await shop.chat_env.count("turns") == 2
     settled = await shop.db.fetch("SELECT state, reason FROM inbox_events ORDER BY sequence")
     assert [tuple(row) for row in settled] == [("stored", None), ("parked", "no_channel")]
 
@@ -53,11 +53,11 @@ async def test_an_unavailable_message_is_asked_for_once_and_replaced_by_the_read
     [request] = await shop.chat(*lost)
     assert "tidak sampai" in request.text
     assert await stored(shop, "content_type") == ["unknown", "unknown"]
-    assert await shop.desk.count("turns") == 0
+    assert await shop.chat_env.count("turns") == 0
 
     assert await shop.chat(text("halo", id=lost[0]["id"]))
-    assert await shop.desk.count("messages") == 2
-    assert (await shop.desk.answered())["halo"] == "ai"
+    assert await shop.chat_env.count("messages") == 2
+    assert (await shop.chat_env.answered())["halo"] == "ai"
 
 
 async def test_media_is_fetched_by_id_and_the_token_stays_on_the_configured_server(shop):
@@ -94,4 +94,4 @@ async def test_stopping_marketing_in_whatsapp_withdraws_consent_and_resuming_giv
     for value in ("stop", "resume"):
         preference = {"wa_id": PHONE, "category": "marketing_messages", "value": value}
         await shop.post(change("user_preferences", user_preferences=[preference]))
-        assert await shop.desk.count("customers", "marketing_consent_at IS NOT NULL") == 0
+        assert await shop.chat_env.count("customers", "marketing_consent_at IS NOT NULL") == 0

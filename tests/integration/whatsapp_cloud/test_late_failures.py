@@ -25,20 +25,20 @@ async def needing_person(shop):
     """Return the reasons of each chat in the view, once the audit has agreed."""
     async with shop.db.admin() as connection:
         assert await audit_database(connection) == []
-    path = f"/v1/crm/tenants/{shop.desk.tenant}/conversations?view=needs_person"
+    path = f"/v1/crm/tenants/{shop.chat_env.tenant}/conversations?view=needs_person"
     return [chat["attention"] for chat in (await shop.api("GET", path)).json()["data"]]
 
 
 async def act(shop, method, action="", **body):
     chat = await shop.db.fetchval("SELECT id FROM conversations")
-    path = f"/v1/crm/tenants/{shop.desk.tenant}/conversations/{chat}{action}"
+    path = f"/v1/crm/tenants/{shop.chat_env.tenant}/conversations/{chat}{action}"
     response = await shop.api(method, path, json=body)
     assert response.is_success, response.text
     return response.json()
 
 
 async def events(shop, name):
-    return await shop.desk.count("domain_events", f"name = 'conversation.{name}'")
+    return await shop.chat_env.count("domain_events", f"name = 'conversation.{name}'")
 
 
 async def test_a_temporary_failure_is_sent_twice_more_and_then_needs_a_person(shop):
@@ -67,7 +67,7 @@ async def test_repeated_statuses_of_a_failed_attempt_do_not_touch_the_next_one(s
     await run_for(shop, 30)
 
     assert len(shop.meta.sent) == 2
-    assert await shop.desk.count("sends", "state = 'sent'") == 1
+    assert await shop.chat_env.count("sends", "state = 'sent'") == 1
     assert await needing_person(shop) == []
 
 
@@ -78,7 +78,7 @@ async def test_a_receipt_from_the_phone_stops_the_resend(shop):
     await run_for(shop, 15)
 
     assert shop.meta.sent == [reply]
-    assert await shop.desk.count("sends", "state = 'sent'") == 1
+    assert await shop.chat_env.count("sends", "state = 'sent'") == 1
     assert await needing_person(shop) == []
 
 
@@ -187,13 +187,15 @@ async def test_late_thanks_do_not_reopen_a_resolved_chat(shop):
 async def test_a_hand_over_that_staff_leave_unanswered_still_needs_a_person(shop):
     await shop.chat(text("halo"))
     chat = await shop.db.fetchval("SELECT id FROM conversations")
-    await shop.desk.people.hand_over(shop.desk.tenant, chat, reason="asked", summary="Retur")
+    await shop.chat_env.people.hand_over(
+        shop.chat_env.tenant, chat, reason="asked", summary="Retur"
+    )
     await shop.send_all()
     assert await needing_person(shop) == [[]]
 
     await shop.db.jump(13 * 3600)
-    await shop.desk.enqueue(CLOCK_TASK, str(chat))
-    await shop.desk.drain()
+    await shop.chat_env.enqueue(CLOCK_TASK, str(chat))
+    await shop.chat_env.drain()
 
     assert await shop.db.fetchval("SELECT owner FROM conversations") == "ai"
     assert await needing_person(shop) == [["not_answered"]]

@@ -12,7 +12,7 @@ NEW, NEW_USER_ID = "6281300000102", "ID." + "7" * 128
 
 
 def crm(shop, path):
-    return f"/v1/crm/tenants/{shop.desk.tenant}/{path}"
+    return f"/v1/crm/tenants/{shop.chat_env.tenant}/{path}"
 
 
 async def customers(shop):
@@ -98,7 +98,7 @@ async def test_another_customers_number_is_rejected_until_the_two_are_merged(sho
     await shop.chat(text("ini nomor baru saya", sender=NEW))
     await shop.api("POST", crm(shop, "customers"), json={"phone": "+6281300000103"})
     before, customer = await customers(shop), await first_customer(shop)
-    _, owner = await console_member(shop.db, SimpleNamespace(id=shop.desk.tenant))
+    _, owner = await console_member(shop.db, SimpleNamespace(id=shop.chat_env.tenant))
 
     for phone, code in [
         (f"+{NEW}", "phone_taken"),

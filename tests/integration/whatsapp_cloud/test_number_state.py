@@ -82,7 +82,7 @@ async def test_the_check_shows_metas_reason_until_meta_calls_the_number_healthy(
     result = await check(shop)
     assert result["problem"] == "billing_problem"
     assert result["detail"] == f"Meta: {NO_CARD[1]} Ask support."
-    _, owner = await console_member(shop.db, SimpleNamespace(id=shop.desk.tenant))
+    _, owner = await console_member(shop.db, SimpleNamespace(id=shop.chat_env.tenant))
     page = f"/console/settings/numbers/cloud/{shop.channel['id']}"
     shown = (await shop.http.get(page, headers=owner)).text
     assert NO_CARD[1] in shown

@@ -127,7 +127,7 @@ async def meta():
 
 async def manage_templates(shop):
     """Create, list and delete templates, and return the payload that sends an approved one."""
-    path = f"/v1/crm/tenants/{shop.desk.tenant}/whatsapp-templates"
+    path = f"/v1/crm/tenants/{shop.chat_env.tenant}/whatsapp-templates"
     channel = {"channel_id": shop.channel["id"]}
     draft = {"name": "promo", "language": "id", "body": "Halo {{name}}, ada menu baru di toko."}
     created = await shop.api("POST", path, json=channel | draft)
@@ -152,7 +152,7 @@ async def make_every_request(shop):
             json.dumps(media),
         )
         await shop.send_all()
-    assert await shop.desk.count("sends", "state <> 'sent'") == 0
+    assert await shop.chat_env.count("sends", "state <> 'sent'") == 0
 
 
 @pytest.mark.skipif(not DOCUMENT, reason="set TEST_META_OPENAPI to Meta's OpenAPI document")

@@ -146,4 +146,4 @@ async def test_a_status_of_an_unknown_message_changes_no_send(shop):
     await shop.post(change(statuses=strangers))
 
     assert await shop.send_row(send_id, "state", "ack") == ("pending", None)
-    assert await shop.desk.count("inbox_events", "state IN ('received', 'parked')") == 0
+    assert await shop.chat_env.count("inbox_events", "state IN ('received', 'parked')") == 0

@@ -21,7 +21,7 @@ async def test_a_channel_needs_all_of_metas_settings_and_returns_no_secret(shop)
     assert (await shop.api("POST", f"{path}/rotate-secret")).status_code == 422
     moved = await shop.api("PATCH", path, json={"base_url": f"{shop.meta.url}/v24.0"})
     assert "needs the access_token again" in moved.text
-    assert (await shop.api("POST", f"/{shop.desk.channel}/check")).status_code == 409
+    assert (await shop.api("POST", f"/{shop.chat_env.channel}/check")).status_code == 409
 
 
 async def test_the_webhook_accepts_only_the_verify_token_and_metas_signature(shop):
@@ -36,11 +36,11 @@ async def test_the_webhook_accepts_only_the_verify_token_and_metas_signature(sho
     body = hooks.body(hooks.change(messages=[hooks.text("halo")]))
     for headers in ({}, hooks.signed(body, "another secret"), hooks.signed(body + b" ")):
         assert (await shop.http.post(url, content=body, headers=headers)).status_code == 401
-    assert await shop.desk.count("inbox_events") == 0
+    assert await shop.chat_env.count("inbox_events") == 0
     for _ in range(2):
         accepted = await shop.http.post(url, content=body, headers=hooks.signed(body))
         assert accepted.status_code == 200
-    assert await shop.desk.count("inbox_events") == 1
+    assert await shop.chat_env.count("inbox_events") == 1
 
 
 async def test_the_connection_test_names_the_wrong_setting(shop):

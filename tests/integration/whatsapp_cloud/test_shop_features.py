@@ -40,7 +40,7 @@ async def meta():
 
 @pytest.fixture
 def uow(shop):
-    return partial(SqlUnitOfWork, shop.desk.work.database)
+    return partial(SqlUnitOfWork, shop.chat_env.work.database)
 
 
 def an_image(kind):
@@ -53,8 +53,8 @@ async def later(shop, seconds):
     """Do all that is due this long after the real time, and return what Meta accepted."""
     before = len(shop.meta.sent)
     await shop.db.jump(seconds)
-    await shop.desk.container.sweeper.enqueue_due_follow_ups()
-    await shop.desk.drain()
+    await shop.chat_env.container.sweeper.enqueue_due_follow_ups()
+    await shop.chat_env.drain()
     await shop.send_all()
     return shop.meta.sent[before:]
 
@@ -64,15 +64,15 @@ async def start_broadcast(shop, uow, **message):
         name="Promo", channel_id=UUID(shop.channel["id"]), respects_quiet_hours=False, **message
     )
     service = BroadcastService(uow)
-    broadcast = await service.create(shop.desk.tenant, draft, actor="Ani")
-    await service.schedule(shop.desk.tenant, broadcast.id)
-    await shop.desk.drain()
+    broadcast = await service.create(shop.chat_env.tenant, draft, actor="Ani")
+    await service.schedule(shop.chat_env.tenant, broadcast.id)
+    await shop.chat_env.drain()
 
 
 async def test_a_catalogue_cart_is_paid_by_qris_with_a_photo_as_proof(shop, uow, tmp_path):
-    qris, path = an_image("PNG"), f"{shop.desk.tenant}/qris.png"
+    qris, path = an_image("PNG"), f"{shop.chat_env.tenant}/qris.png"
     await MediaFolder(tmp_path).put(path, qris)
-    await offer_every_method(uow, shop.desk.tenant, qris_image=path)
+    await offer_every_method(uow, shop.chat_env.tenant, qris_image=path)
     sku = await shop.db.fetchval(
         "SELECT sku FROM variants v JOIN products p ON p.id = v.product_id"
         " WHERE p.name = 'Kopi Tubruk'"
@@ -94,14 +94,14 @@ async def test_a_catalogue_cart_is_paid_by_qris_with_a_photo_as_proof(shop, uow,
 
 
 async def test_a_rating_is_asked_as_a_list_and_its_tap_is_recorded(shop, uow):
-    tenant, settings = shop.desk.tenant, FollowUpSettings(uow)
+    tenant, settings = shop.chat_env.tenant, FollowUpSettings(uow)
     rule = FollowUpRule(enabled=True, delay=timedelta(minutes=1))
     await settings.set_quiet_hours(tenant, QuietHours(time(), time()))
     await settings.set_rule(tenant, FollowUpKind.CHAT_RATING, rule)
     await shop.chat(text("halo"))
     chat = await shop.db.fetchval("SELECT id FROM conversations")
     resolved = InboxChanges(status=ConversationStatus.RESOLVED)
-    await InboxService(uow, shop.desk.people.announcements).change(
+    await InboxService(uow, shop.chat_env.people.announcements).change(
         tenant, chat, resolved, actor="Ani"
     )
 
@@ -117,10 +117,10 @@ async def test_a_rating_is_asked_as_a_list_and_its_tap_is_recorded(shop, uow):
 
 async def test_a_broadcasts_photo_is_converted_and_uploaded(shop, uow, tmp_path):
     await shop.chat(text("langganan promo"))
-    path = f"{shop.desk.tenant}/roti.webp"
+    path = f"{shop.chat_env.tenant}/roti.webp"
     await MediaFolder(tmp_path).put(path, an_image("WEBP"))
     product_id = await shop.db.fetchval("SELECT id FROM products LIMIT 1")
-    async with uow(shop.desk.tenant) as work:
+    async with uow(shop.chat_env.tenant) as work:
         (await work.products.get(product_id)).images = (path,)
         await work.commit()
 
@@ -137,7 +137,7 @@ async def test_a_template_broadcast_reaches_a_user_without_a_number_after_the_wi
     shop.meta.closed_windows.add(USER_ID)
     shop.meta.add("promo", [{"type": "BODY", "text": "Halo {{1}}, ada promo."}])
     template = WhatsAppTemplate.draft(
-        tenant_id=shop.desk.tenant,
+        tenant_id=shop.chat_env.tenant,
         channel_id=UUID(shop.channel["id"]),
         name="promo",
         language="id",
@@ -145,7 +145,7 @@ async def test_a_template_broadcast_reaches_a_user_without_a_number_after_the_wi
         content=TemplateContent(body="Halo {{name}}, ada promo."),
     )
     template.status = TemplateStatus.APPROVED
-    async with uow(shop.desk.tenant) as work:
+    async with uow(shop.chat_env.tenant) as work:
         work.whatsapp_templates.add(template)
         await work.commit()
 

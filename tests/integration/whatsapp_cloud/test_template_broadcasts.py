@@ -30,7 +30,7 @@ class Promo:
     customers: int = 0
 
     async def call(self, method, path, body=None):
-        url = f"/v1/crm/tenants/{self.shop.desk.tenant}/broadcasts{path}"
+        url = f"/v1/crm/tenants/{self.shop.chat_env.tenant}/broadcasts{path}"
         response = await self.shop.api(method, url, json=body)
         assert response.is_success, response.text
         return response.json()
@@ -39,7 +39,7 @@ class Promo:
         """Add customers who wrote two hours ago."""
         channel, first = channel or self.body["channel_id"], self.customers + 1
         self.customers += count
-        await add_subscribers(self.shop.db, self.shop.desk.tenant, channel, count, first=first)
+        await add_subscribers(self.shop.db, self.shop.chat_env.tenant, channel, count, first=first)
 
     async def preview(self):
         return await self.call("POST", "/preview", self.body)
@@ -61,7 +61,7 @@ class Promo:
         for _ in range(20):
             self.ahead += 31
             await self.shop.db.jump(self.ahead)
-            await self.shop.desk.drain()
+            await self.shop.chat_env.drain()
             await self.shop.send_all()
             found = await self.call("GET", path)
             if found["wait_reason"] or found["ended_at"]:
@@ -73,7 +73,7 @@ class Promo:
         await self.shop.db.jump(self.ahead)
 
     async def page(self, path):
-        _, owner = await console_member(self.shop.db, SimpleNamespace(id=self.shop.desk.tenant))
+        _, owner = await console_member(self.shop.db, SimpleNamespace(id=self.shop.chat_env.tenant))
         await self.shop.db.execute("UPDATE tenants SET language = 'en'")
         headers = owner | {"accept-language": "en"}
         return (await self.shop.http.get(f"/console/broadcasts{path}", headers=headers)).text
@@ -83,7 +83,7 @@ class Promo:
 async def promo(shop, meta):
     meta.add("gamis", [{"type": "BODY", "text": "Gamis baru sudah datang."}], category="MARKETING")
     number = {"channel_id": shop.channel["id"]}
-    sync = f"/v1/crm/tenants/{shop.desk.tenant}/whatsapp-templates/sync"
+    sync = f"/v1/crm/tenants/{shop.chat_env.tenant}/whatsapp-templates/sync"
     [template] = (await shop.api("POST", sync, json=number)).json()["data"]
     return Promo(shop, number | {"template_id": template["id"]})
 
@@ -133,7 +133,9 @@ async def test_each_customer_counts_once_across_the_numbers_unless_the_message_f
     for _ in range(2):
         assert (await promo.run(await promo.start()))["progress"]["sent"] == 4
 
-    other = await rows.a_cloud_channel(shop.db, shop.desk.tenant, session="2002", messaging_limit=5)
+    other = await rows.a_cloud_channel(
+        shop.db, shop.chat_env.tenant, session="2002", messaging_limit=5
+    )
     from_other = {"channel_id": str(other), "text": "Halo"}
     assert (await promo.call("POST", "/preview", from_other))["allowance"]["left"] == 0
 
@@ -152,7 +154,7 @@ async def test_a_held_message_is_not_sent_until_a_status_says_so(shop, promo):
     assert (progress["sent"], progress["sending"]) == (0, 2)
     assert "Meta holds some messages back" in await promo.page(path)
     chat = await shop.db.fetchval("SELECT conversation_id FROM sends LIMIT 1")
-    url = f"/v1/crm/tenants/{shop.desk.tenant}/conversations/{chat}/messages"
+    url = f"/v1/crm/tenants/{shop.chat_env.tenant}/conversations/{chat}/messages"
     shown = (await shop.api("GET", url)).json()["data"]
     assert [each["state"] for each in shown if each["direction"] == "out"] == ["sending"]
     released, dropped = shop.meta.sent

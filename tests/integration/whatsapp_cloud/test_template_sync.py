@@ -26,16 +26,16 @@ async def meta():
 
 async def test_the_sweep_finds_a_template_and_the_webhook_updates_its_state(shop, meta):
     graph = GraphClients(KeyRing(rows.MASTER_KEY), (meta.host,), timedelta(seconds=5))
-    uow = partial(SqlUnitOfWork, shop.desk.work.database)
+    uow = partial(SqlUnitOfWork, shop.chat_env.work.database)
     templates = WhatsAppTemplateService(uow, MetaTemplateCatalog(graph))
-    shop.desk.container.routes[TEMPLATE_SYNC_TASK] = Route(handle=templates.handle)
+    shop.chat_env.container.routes[TEMPLATE_SYNC_TASK] = Route(handle=templates.handle)
     meta.add("siap", [{"type": "BODY", "text": "Sudah siap."}], status="PENDING")
 
-    assert await shop.desk.container.sweeper.sync_templates() == 1
-    await shop.desk.drain()
-    assert [each.status for each in await templates.list(shop.desk.tenant)] == ["pending"]
+    assert await shop.chat_env.container.sweeper.sync_templates() == 1
+    await shop.chat_env.drain()
+    assert [each.status for each in await templates.list(shop.chat_env.tenant)] == ["pending"]
 
     meta.review("siap", "APPROVED")
     value = {"event": "APPROVED", "message_template_id": 1, "message_template_name": "siap"}
     await shop.post({"field": "message_template_status_update", "value": value})
-    assert [each.status for each in await templates.list(shop.desk.tenant)] == ["approved"]
+    assert [each.status for each in await templates.list(shop.chat_env.tenant)] == ["approved"]

@@ -47,9 +47,9 @@ async def test_whisper_transcribes_a_whatsapp_voice_note():
     assert b"OpusHead" in note[:64]
     file = {"filename": "voice.ogg", "mimetype": "audio/ogg"}
     async with aclosing(LocalWhisper(MODEL)) as whisper:
-        heard = (await whisper.transcribe(note, **file)).lower()
-        assert "order" in heard
-        assert "coffee" in heard
+        transcript = (await whisper.transcribe(note, **file)).lower()
+        assert "order" in transcript
+        assert "coffee" in transcript
         assert await whisper.transcribe(ogg_opus(silence()), **file) == ""
         with pytest.raises(TranscriptionRefused, match="cannot be decoded"):
             await whisper.transcribe(b"OggS\0\x02 cut off", **file)

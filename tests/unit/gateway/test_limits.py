@@ -68,7 +68,7 @@ async def never() -> AsyncIterator[bytes]:
     await asyncio.Event().wait()
 
 
-def limited(app: Any = reading, *, patience: timedelta = timedelta(seconds=20)) -> Any:
+def limited(app: Any = reading, *, read_timeout: timedelta = timedelta(seconds=20)) -> Any:
     # Starlette's own exception middleware stands here in the real application
     async def answering(scope: Scope, receive: Receive, send: Send) -> None:
         from starlette.exceptions import HTTPException
@@ -78,7 +78,7 @@ def limited(app: Any = reading, *, patience: timedelta = timedelta(seconds=20)) 
         except HTTPException as error:
             await Response(status_code=error.status_code)(scope, receive, send)
 
-    return RequestContext(RequestLimits(answering, patience=patience))
+    return RequestContext(RequestLimits(answering, patience=read_timeout))
 
 
 async def test_a_body_up_to_the_limit_is_read() -> None:
@@ -101,7 +101,7 @@ async def test_one_byte_more_is_refused(path: str, limit: int) -> None:
 
 
 async def test_a_body_that_never_ends_is_not_waited_for() -> None:
-    status, _ = await ask(limited(patience=timedelta(seconds=0.01)), chunks=never())
+    status, _ = await ask(limited(read_timeout=timedelta(seconds=0.01)), chunks=never())
     assert status == 408
 
 

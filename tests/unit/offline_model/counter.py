@@ -88,7 +88,7 @@ class Counter:
             f"p{number}": product for number, product in enumerate(shop.products, start=1)
         }
         self._history: list[BaseMessage] = []
-        self._heard: list[str] = []
+        self._customer_texts: list[str] = []
         self._asks = False
         self._blocks: dict[str, str] = {}
 
@@ -105,8 +105,8 @@ class Counter:
         """Write to the shop; returns what the customer then reads."""
         self.calls, self._blocks = [], {}
         began = self.state
-        self._heard = [*texts[::-1], *self._heard]
-        self._language = choose_language(self.profile["language"], self._heard[:6], "id")
+        self._customer_texts = [*texts[::-1], *self._customer_texts]
+        self._language = choose_language(self.profile["language"], self._customer_texts[:6], "id")
         turn: list[BaseMessage] = [said(text) for text in texts]
         if self._asks and agrees("\n".join(texts), "XX99", *self._way):
             self._call(turn, "confirm_order", {}, "code")

@@ -155,7 +155,7 @@ class Chat:
     def __init__(self, tools: Sequence[str] = TOOL_NAMES) -> None:
         self.history: list[BaseMessage] = []
         self.calls: list[tuple[str, dict[str, Any]]] = []
-        self._heard: list[str] = []
+        self._customer_texts: list[str] = []
         model = OfflineChatModel()
         self.model: Any = model.bind_tools(tool_schemas(tools)) if tools else model
 
@@ -163,8 +163,8 @@ class Chat:
         """Send messages at once and return the answer; history keeps texts only, as the runner, and
         the prompt names the language that code has chosen."""
         self.calls = []
-        self._heard = [*reversed(texts), *self._heard]
-        language = choose_language(None, self._heard[:6], "id")
+        self._customer_texts = [*reversed(texts), *self._customer_texts]
+        language = choose_language(None, self._customer_texts[:6], "id")
         prompt = SystemMessage(PROMPT.format(language=language))
         turn: list[BaseMessage] = [said(text) for text in texts]
         for _ in range(8):

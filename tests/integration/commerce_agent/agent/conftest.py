@@ -29,7 +29,7 @@ from shared.kernel.ids import new_id
 from shared.messaging.platform import open_queue_runtime
 from shared.security.crypto import KeyRing
 from tests.integration.commerce_agent.conversations.conftest import (
-    Desk,
+    ChatEnv,
     FakeServers,
     chat_settings,
 )
@@ -42,7 +42,7 @@ from tests.support.postgres import TestDatabase
 from tests.support.scripted_agent import ScriptedAgent
 from tests.support.scripted_model import ScriptedModel
 
-OpenShop: TypeAlias = Callable[..., AbstractAsyncContextManager[Desk]]
+OpenShop: TypeAlias = Callable[..., AbstractAsyncContextManager[ChatEnv]]
 
 
 @pytest.fixture
@@ -61,18 +61,18 @@ def open_shop(
     test_database: TestDatabase, provider: MemoryProvider, gateways: MemoryGateways
 ) -> OpenShop:
     """``open_shop()`` answers with the offline model, ``open_shop(ScriptedModel(…))`` with that
-    one. ``open_shop(model, desk)`` is another worker of the same shop. ``resources`` go to
+    one. ``open_shop(model, env)`` is another worker of the same shop. ``resources`` go to
     ``assemble``."""
 
     @asynccontextmanager
     async def opened(
         model: ScriptedModel | None = None,
-        before: Desk | None = None,
+        before: ChatEnv | None = None,
         *,
         media_dir: Path | None = None,
         resources: Mapping[str, Any] | None = None,
         **tenant: Any,
-    ) -> AsyncIterator[Desk]:
+    ) -> AsyncIterator[ChatEnv]:
         settings = PlatformSettings(
             database=test_database.settings,
             security=SecuritySettings(master_key=rows.MASTER_KEY),
@@ -110,7 +110,7 @@ def open_shop(
                 tool_caller=CustomToolCaller(uow, keys, endpoints),
             )
             servers = FakeServers()
-            yield Desk(
+            yield ChatEnv(
                 db=test_database,
                 work=work,
                 container=assemble(
@@ -134,12 +134,12 @@ def open_shop(
     return opened
 
 
-async def ask(desk: Desk, *texts: str, **more: Any) -> list[str]:
+async def ask(chat_env: ChatEnv, *texts: str, **more: Any) -> list[str]:
     """Write to the shop and let it answer; returns the bubbles of this answer."""
-    before = len(await desk.bubbles())
-    await desk.hears(*texts, **more)
-    assert await desk.do(await desk.claim("conversation.turn")) == "done"
-    return (await desk.bubbles())[before:]
+    before = len(await chat_env.bubbles())
+    await chat_env.hears(*texts, **more)
+    assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
+    return (await chat_env.bubbles())[before:]
 
 
 async def _a_scripted_config(db: TestDatabase) -> None:

@@ -12,20 +12,22 @@ NOT_YET = "Pembayarannya belum masuk, Kak."
 
 async def test_an_unpaid_order_is_known_without_a_lookup(open_shop: OpenShop) -> None:
     waiting = "Pesanannya sudah dibuat, tinggal dibayar Rp50.000."
-    async with open_shop(a_sale(says("Makasih"), says(ARRIVED), says(waiting))) as desk:
-        await ordered(desk)
-        assert await ask(desk, "gimana pesananku?") == [waiting]
+    async with open_shop(a_sale(says("Makasih"), says(ARRIVED), says(waiting))) as chat_env:
+        await ordered(chat_env)
+        assert await ask(chat_env, "gimana pesananku?") == [waiting]
 
 
 async def test_only_a_recent_payment_can_be_confirmed_without_a_lookup(
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
     model = a_sale(says("Makasih"), says(ARRIVED), says(ARRIVED), says(NOT_YET))
-    async with open_shop(model) as desk:
-        await paid_for(desk, provider)
-        assert await ask(desk, "uangnya gimana?") == [ARRIVED]
-        await desk.db.execute("UPDATE orders SET confirmed_at = confirmed_at - interval '3 days'")
-        assert await ask(desk, "kalau yang ini?") == [NOT_YET]
+    async with open_shop(model) as chat_env:
+        await paid_for(chat_env, provider)
+        assert await ask(chat_env, "uangnya gimana?") == [ARRIVED]
+        await chat_env.db.execute(
+            "UPDATE orders SET confirmed_at = confirmed_at - interval '3 days'"
+        )
+        assert await ask(chat_env, "kalau yang ini?") == [NOT_YET]
 
 
 async def test_the_checking_models_cost_is_booked_on_the_turn_and_the_day(
@@ -33,13 +35,13 @@ async def test_the_checking_models_cost_is_booked_on_the_turn_and_the_day(
 ) -> None:
     draft = "Halo Kak, mau cari kopi apa?"
     model = ScriptedModel(says(draft, tokens=(20, 10)), says('{"unsupported": []}', tokens=(7, 3)))
-    async with open_shop(model) as desk:
-        await desk.db.execute("UPDATE tenants SET checking_model = 'scripted'")
-        await desk.db.execute(
+    async with open_shop(model) as chat_env:
+        await chat_env.db.execute("UPDATE tenants SET checking_model = 'scripted'")
+        await chat_env.db.execute(
             "UPDATE llm_configs SET price_in_per_million = 1, price_out_per_million = 2"
             " WHERE name = 'scripted'"
         )
-        assert await ask(desk, "halo") == [draft]
+        assert await ask(chat_env, "halo") == [draft]
         cost = 27 * 1_000 + 13 * 2_000
-        assert await desk.db.fetchval("SELECT tokens_in + tokens_out FROM turns") == 40
-        assert await desk.db.fetchval("SELECT sum(cost_nanos) FROM llm_usage") == cost
+        assert await chat_env.db.fetchval("SELECT tokens_in + tokens_out FROM turns") == 40
+        assert await chat_env.db.fetchval("SELECT sum(cost_nanos) FROM llm_usage") == cost

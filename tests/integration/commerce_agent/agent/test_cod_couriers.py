@@ -35,12 +35,12 @@ async def biteship(shop, monkeypatch):
         monkeypatch.setattr(
             HttpCourierGateways, "open", lambda *_: BiteshipClient(http, KEY, fake.url)
         )
-        await offer_every_method(uow(shop), shop.desk.tenant)
+        await offer_every_method(uow(shop), shop.chat_env.tenant)
         yield fake
 
 
 def uow(shop):
-    return partial(SqlUnitOfWork, shop.desk.work.database)
+    return partial(SqlUnitOfWork, shop.chat_env.work.database)
 
 
 async def test_the_cheapest_for_cod_collects_cash_and_its_fee_is_charged(shop, biteship):
@@ -51,7 +51,7 @@ async def test_the_cheapest_for_cod_collects_cash_and_its_fee_is_charged(shop, b
     assert ("JNE Reguler" in recap, "Cara bayar: COD" in recap) == (True, True)
 
     await shop.say("ya", says("Terima kasih!"))
-    [(status, total)] = await shop.desk.db.fetch("SELECT status, total FROM orders")
+    [(status, total)] = await shop.chat_env.db.fetch("SELECT status, total FROM orders")
     assert (status, total) == ("confirmed", 50_000 + 20_000 + 2_800)
 
 
@@ -64,7 +64,7 @@ async def test_a_service_that_collects_no_cash_is_not_offered_with_cod(shop, bit
 
 
 async def test_a_shop_with_only_cod_lists_no_other_service(shop, biteship):
-    await offer_every_method(uow(shop), shop.desk.tenant, methods=(PaymentMethod.COD,))
+    await offer_every_method(uow(shop), shop.chat_env.tenant, methods=(PaymentMethod.COD,))
     listed = await order_to_surabaya(shop, RECAP)
     assert ("JNE Reguler" in listed, "SiCepat" in listed) == (True, False)
 
@@ -79,13 +79,13 @@ async def test_an_empty_balance_opens_one_ticket_and_fails_the_key_check(shop, b
     biteship.has_balance = False
     assert "tanyakan ke staf" in await order_to_surabaya(shop, RECAP)
     await shop.say("jadi berapa?", quote(courier="jne"), RECAP)
-    [ticket] = await shop.desk.db.fetch("SELECT * FROM tickets")
+    [ticket] = await shop.chat_env.db.fetch("SELECT * FROM tickets")
     assert "No sufficient balance" in str(dict(ticket))
 
     couriers = HttpCourierGateways(ProviderHttp(()), has_sandbox=False)
     with pytest.raises(CouriersUnavailable, match="balance"):
         await DeliverySettings(uow(shop), KeyRing(rows.MASTER_KEY), couriers).connect(
-            shop.desk.tenant,
+            shop.chat_env.tenant,
             provider=RateProvider.BITESHIP,
             origin_postal_code="40111",
             couriers=["jne"],

@@ -18,21 +18,21 @@ def consent(words):
 class Chat:
     """A customer and a scripted model. Every reply is delivered before the next message."""
 
-    def __init__(self, desk, model):
-        self.desk, self.model = desk, model
+    def __init__(self, chat_env, model):
+        self.chat_env, self.model = chat_env, model
 
     async def say(self, text, *answers, quoting=None):
         self.model.script(*answers)
-        before = len(await self.desk.bubbles())
-        await self.desk.deliver(self.desk.hooks.message(text, reply_to=quoting))
-        await self.desk.drain()
+        before = len(await self.chat_env.bubbles())
+        await self.chat_env.deliver(self.chat_env.hooks.message(text, reply_to=quoting))
+        await self.chat_env.drain()
         assert self.model.left == 0
         await self.deliver()
-        return "\n".join((await self.desk.bubbles())[before:])
+        return "\n".join((await self.chat_env.bubbles())[before:])
 
     async def deliver(self):
-        await self.desk.db.execute("UPDATE sends SET native_id = 'OUT' || seq")
-        await self.desk.all_sent()
+        await self.chat_env.db.execute("UPDATE sends SET native_id = 'OUT' || seq")
+        await self.chat_env.all_sent()
 
     async def recap(self, reply="Siap, Kak:\n[[order]]"):
         """Order two coffees for pick-up; returns the recap's code."""
@@ -45,7 +45,7 @@ class Chat:
         await self.say("ya", says("Terima kasih!"))
 
     async def status(self):
-        return (await order(self.desk))["status"]
+        return (await order(self.chat_env))["status"]
 
     @property
     def error(self):
@@ -55,8 +55,8 @@ class Chat:
 @pytest_asyncio.fixture(loop_scope="session")
 async def chat(open_shop: OpenShop):
     model = ScriptedModel()
-    async with open_shop(model) as desk:
-        yield Chat(desk, model)
+    async with open_shop(model) as chat_env:
+        yield Chat(chat_env, model)
 
 
 @pytest.mark.parametrize(
@@ -77,18 +77,18 @@ async def test_after_another_reply_a_bare_yes_gets_the_recap_again(chat, reply, 
 
 @pytest.mark.parametrize("sender", ["notice", "staff", "phone"])
 async def test_a_message_of_staff_or_system_also_comes_between(chat, sender):
-    desk = chat.desk
+    chat_env = chat.chat_env
     await chat.recap()
-    where = (desk.tenant, await desk.conversation_id())
+    where = (chat_env.tenant, await chat_env.conversation_id())
     if sender == "notice":
-        await desk.people.send_notice(*where, "Besok kami tutup.", actor="Ani")
+        await chat_env.people.send_notice(*where, "Besok kami tutup.", actor="Ani")
     else:
         if sender == "staff":
-            await desk.people.send_as_staff(*where, "pakai gula ya", actor="Ani")
+            await chat_env.people.send_as_staff(*where, "pakai gula ya", actor="Ani")
         else:
-            await desk.deliver(desk.hooks.own("pakai gula ya"))
-            await desk.drain()
-        await desk.people.return_to_ai(*where, actor="Ani")
+            await chat_env.deliver(chat_env.hooks.own("pakai gula ya"))
+            await chat_env.drain()
+        await chat_env.people.return_to_ai(*where, actor="Ani")
     await chat.deliver()
 
     await chat.say("ya", asks(CONFIRM), says("Baik"))
@@ -139,7 +139,7 @@ async def test_natural_consent_places_the_order_and_keeps_time_and_name(chat, te
 
     reply = await chat.say(text, asks(*calls), says("🙏"))
 
-    placed = await order(chat.desk)
+    placed = await order(chat.chat_env)
     assert (placed["status"], placed["note"], placed["total"]) == ("confirmed", note, 50_000)
     assert all(part in reply for part in (placed["number"], note, "https://pay.test/"))
     assert "🧾" not in reply
@@ -196,4 +196,4 @@ async def test_cancelling_needs_a_request_or_a_yes_to_that_question(chat, is_pla
     await chat.say("iya tolong", asks(CONFIRM, CANCEL), says("Baik"))
 
     assert await chat.status() == "cancelled"
-    assert await chat.desk.db.fetchval("SELECT sum(reserved) FROM variants") == 0
+    assert await chat.chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 0

@@ -19,16 +19,16 @@ from tests.support.scripted_model import asks, says
 HAND_OVER = ("hand_over_to_human", {"reason": "asks", "summary": "Asks for a person"})
 
 
-async def announcements(desk):
+async def announcements(chat_env):
     """Let the follow-up run; returns the messages that say the order is placed."""
-    await desk.db.jump(120)
-    await desk.drain()
-    number = (await order(desk))["number"]
-    return [each for each in await desk.bubbles() if f"*{number}* sudah kami catat" in each]
+    await chat_env.db.jump(120)
+    await chat_env.drain()
+    number = (await order(chat_env))["number"]
+    return [each for each in await chat_env.bubbles() if f"*{number}* sudah kami catat" in each]
 
 
-async def state(desk):
-    return (await desk.conversation())["state"]
+async def state(chat_env):
+    return (await chat_env.conversation())["state"]
 
 
 @pytest.mark.parametrize(
@@ -44,120 +44,124 @@ async def state(desk):
 @pytest.mark.parametrize("failed_turns", [0, 2])
 async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, failed_turns):
     await chat.recap()
-    await chat.desk.db.execute("UPDATE conversations SET failed_turns = $1", failed_turns)
+    await chat.chat_env.db.execute("UPDATE conversations SET failed_turns = $1", failed_turns)
 
     reply = await chat.say("ya", *answers)
 
     assert "sudah kami catat" in reply
     assert "https://pay.test/" in reply
     chat.model.script(says("Terima kasih!"))
-    assert len(await announcements(chat.desk)) == 1
+    assert len(await announcements(chat.chat_env)) == 1
 
 
 async def test_looking_the_order_up_does_not_hide_it(chat):
     await chat.recap()
     lookups = asks(("get_order_status", {}), ("check_payment_status", {}))
     reply = await chat.say("ya", lookups, says("Baik"))
-    assert (await order(chat.desk))["number"] in reply
+    assert (await order(chat.chat_env))["number"] in reply
 
 
 @pytest.mark.parametrize("event", ["take-over", "deleted"])
 async def test_the_order_is_announced_when_the_reply_is_never_made(chat, event):
-    desk, thinking, go_on = chat.desk, asyncio.Event(), asyncio.Event()
+    chat_env, thinking, go_on = chat.chat_env, asyncio.Event(), asyncio.Event()
     await chat.recap()
     chat.model.script(lambda _: thinking.set() or go_on, says("Terima kasih!"))
-    [yes] = await desk.hears("ya")
-    turn = desk.thinking(await desk.claim("conversation.turn"))
+    [yes] = await chat_env.hears("ya")
+    turn = chat_env.thinking(await chat_env.claim("conversation.turn"))
     await thinking.wait()
 
     if event == "take-over":
-        await desk.people.take_over(desk.tenant, await desk.conversation_id(), actor="Ani")
+        await chat_env.people.take_over(
+            chat_env.tenant, await chat_env.conversation_id(), actor="Ani"
+        )
     else:
-        await desk.deliver(desk.hooks.revoked(yes.native_id))
-        await desk.do(await desk.claim("inbox.waha"))
+        await chat_env.deliver(chat_env.hooks.revoked(yes.native_id))
+        await chat_env.do(await chat_env.claim("inbox.waha"))
     go_on.set()
     await turn
 
-    assert len(await announcements(desk)) == 1
+    assert len(await announcements(chat_env)) == 1
 
 
 async def test_the_order_is_announced_when_its_queued_reply_is_dropped(chat):
-    desk = chat.desk
+    chat_env = chat.chat_env
     await chat.recap()
     chat.model.script(says("Terima kasih!"))
-    await desk.hears("ya")
-    await desk.drain()
-    await desk.db.jump(4)
-    assert await desk.drain() == ["order.follow_up postponed"]
+    await chat_env.hears("ya")
+    await chat_env.drain()
+    await chat_env.db.jump(4)
+    assert await chat_env.drain() == ["order.follow_up postponed"]
 
-    await desk.people.take_over(desk.tenant, await desk.conversation_id(), actor="Ani")
-    for row in await desk.db.fetch("SELECT id FROM sends WHERE state = 'pending' ORDER BY seq"):
-        assert await desk.claim_send(row["id"]) == "cancelled"
+    await chat_env.people.take_over(chat_env.tenant, await chat_env.conversation_id(), actor="Ani")
+    for row in await chat_env.db.fetch("SELECT id FROM sends WHERE state = 'pending' ORDER BY seq"):
+        assert await chat_env.claim_send(row["id"]) == "cancelled"
 
-    assert len(await announcements(desk)) == 1
+    assert len(await announcements(chat_env)) == 1
 
 
-def orders(desk, gateways):
-    uow = partial(SqlUnitOfWork, desk.work.database)
+def orders(chat_env, gateways):
+    uow = partial(SqlUnitOfWork, chat_env.work.database)
     return OrderService(uow, PaymentStatusSync(uow, gateways))
 
 
 async def test_a_paid_order_completes_the_conversation(chat, provider):
     await chat.place()
-    assert await state(chat.desk) == "payment"
+    assert await state(chat.chat_env) == "payment"
     provider.pay(*provider.pages)
 
-    await chat.desk.db.jump(600)
-    await chat.desk.drain()
+    await chat.chat_env.db.jump(600)
+    await chat.chat_env.drain()
 
-    assert (await chat.status(), await state(chat.desk)) == ("paid", "completed")
+    assert (await chat.status(), await state(chat.chat_env)) == ("paid", "completed")
 
 
 async def test_an_expired_order_ends_the_payment_state(chat):
     await chat.place()
-    await chat.desk.db.jump(4 * 3600)
-    await chat.desk.drain()
-    assert (await chat.status(), await state(chat.desk)) == ("expired", "browsing")
+    await chat.chat_env.db.jump(4 * 3600)
+    await chat.chat_env.drain()
+    assert (await chat.status(), await state(chat.chat_env)) == ("expired", "browsing")
 
 
 async def test_a_locked_conversation_follows_a_cancelled_order_later(chat, gateways):
-    desk = chat.desk
+    chat_env = chat.chat_env
     await chat.place()
-    order_id = (await order(desk))["id"]
+    order_id = (await order(chat_env))["id"]
 
-    async with SqlUnitOfWork(desk.work.database, desk.tenant) as uow:
-        await uow.conversations.get(await desk.conversation_id())
-        await orders(desk, gateways).cancel(desk.tenant, order_id, actor="Ani")
-    assert await state(desk) == "payment"
-    await desk.db.jump(4)
-    await desk.drain()
+    async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
+        await uow.conversations.get(await chat_env.conversation_id())
+        await orders(chat_env, gateways).cancel(chat_env.tenant, order_id, actor="Ani")
+    assert await state(chat_env) == "payment"
+    await chat_env.db.jump(4)
+    await chat_env.drain()
 
-    assert await state(desk) == "browsing"
+    assert await state(chat_env) == "browsing"
 
 
 async def test_a_stale_payment_state_is_corrected_before_the_model_is_asked(chat, gateways):
-    desk = chat.desk
+    chat_env = chat.chat_env
     await chat.place()
-    await orders(desk, gateways).cancel(desk.tenant, (await order(desk))["id"], actor="Ani")
-    assert await state(desk) == "browsing"
-    await desk.db.execute("UPDATE conversations SET state = 'payment'")
+    await orders(chat_env, gateways).cancel(
+        chat_env.tenant, (await order(chat_env))["id"], actor="Ani"
+    )
+    assert await state(chat_env) == "browsing"
+    await chat_env.db.execute("UPDATE conversations SET state = 'payment'")
 
     await chat.say("halo", says("Halo, Kak"))
 
     assert "Conversation: browsing" in chat.model.calls[-1][-1].text
-    assert await state(desk) == "browsing"
+    assert await state(chat_env) == "browsing"
 
 
 async def test_a_first_message_can_open_a_ticket(chat):
     ticket = ("create_ticket", {"subject": "Paket rusak", "description": "Gelasnya pecah"})
     await chat.say("paket saya pecah", asks(ticket), says("Maaf, Kak."))
-    assert await chat.desk.count("tickets") == 1
+    assert await chat.chat_env.count("tickets") == 1
 
 
 @pytest.mark.parametrize("text", ["minta staf", "Talk to staff"])
 async def test_a_request_for_staff_needs_no_model(chat, text):
     reply = await chat.say(text)
-    assert (await chat.desk.conversation())["owner"] == "person"
+    assert (await chat.chat_env.conversation())["owner"] == "person"
     assert chat.model.calls == []
     assert "tim kami" in reply
 
@@ -167,33 +171,33 @@ async def test_the_migration_corrects_stored_states(chat, provider, is_paid, exp
     await chat.place()
     if is_paid:
         provider.pay(*provider.pages)
-        await chat.desk.db.jump(600)
-        await chat.desk.drain()
-    await chat.desk.db.execute("UPDATE conversations SET state = 'payment'")
+        await chat.chat_env.db.jump(600)
+        await chat.chat_env.drain()
+    await chat.chat_env.db.execute("UPDATE conversations SET state = 'payment'")
     [path] = Path(*versions.__path__).glob("*_state_follows_order.py")
 
-    await chat.desk.db.execute(run_path(str(path))["CORRECT_STATES"])
+    await chat.chat_env.db.execute(run_path(str(path))["CORRECT_STATES"])
 
-    assert await state(chat.desk) == expected
+    assert await state(chat.chat_env) == expected
 
 
 async def test_a_failing_expiry_is_one_dead_letter_and_one_ticket_until_it_works(chat):
-    desk = chat.desk
+    chat_env = chat.chat_env
     await chat.place()
-    give_up = desk.container.routes["order.expire"].give_up
+    give_up = chat_env.container.routes["order.expire"].give_up
     for hours in (4, 6):
-        await desk.db.jump(hours * 3600)
-        await desk.container.sweeper.restore_lost_work()
-        claim = await desk.claim("order.expire")
-        await desk.work.queue.dead_letter(claim, code="a_bug", detail="", give_up=give_up)
-        await desk.container.sweeper.restore_lost_work()
-        assert await desk.count("queue_messages", "kind = 'order.expire'") == 0
-    assert await desk.count("dead_letters") == 1
-    assert await desk.count("tickets", "status <> 'resolved'") == 1
+        await chat_env.db.jump(hours * 3600)
+        await chat_env.container.sweeper.restore_lost_work()
+        claim = await chat_env.claim("order.expire")
+        await chat_env.work.queue.dead_letter(claim, code="a_bug", detail="", give_up=give_up)
+        await chat_env.container.sweeper.restore_lost_work()
+        assert await chat_env.count("queue_messages", "kind = 'order.expire'") == 0
+    assert await chat_env.count("dead_letters") == 1
+    assert await chat_env.count("tickets", "status <> 'resolved'") == 1
 
-    await desk.db.jump(8 * 3600)
-    await desk.container.sweeper.restore_lost_work()
-    await desk.drain()
+    await chat_env.db.jump(8 * 3600)
+    await chat_env.container.sweeper.restore_lost_work()
+    await chat_env.drain()
 
     assert await chat.status() == "expired"
-    assert await desk.count("tickets", "status <> 'resolved'") == 0
+    assert await chat_env.count("tickets", "status <> 'resolved'") == 0

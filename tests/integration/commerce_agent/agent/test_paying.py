@@ -32,50 +32,50 @@ def a_sale(payment, *then):
     return ScriptedModel(asks(SEARCH), asks(ADD), asks(quote), says("Siap, Kak!"), *then)
 
 
-async def recap(desk):
-    await offer_every_method(partial(SqlUnitOfWork, desk.work.database), desk.tenant)
-    return await recap_sent(desk)
+async def recap(chat_env):
+    await offer_every_method(partial(SqlUnitOfWork, chat_env.work.database), chat_env.tenant)
+    return await recap_sent(chat_env)
 
 
 async def test_a_yes_that_names_another_method_places_nothing(open_shop):
     confirm = asks(("confirm_order", {"consent": "ya transfer"}))
     model = a_sale("cod", confirm, says("Sebentar ya, Kak."))
-    async with open_shop(model) as desk:
-        assert "Cara bayar: COD" in await recap(desk)
-        await ask(desk, "ya transfer")
+    async with open_shop(model) as chat_env:
+        assert "Cara bayar: COD" in await recap(chat_env)
+        await ask(chat_env, "ya transfer")
 
-        assert (await order(desk))["status"] == "draft"
+        assert (await order(chat_env))["status"] == "draft"
         assert "another way to pay" in results(model.calls[-1])[-1]["error"]["message"]
 
 
 async def test_the_qr_code_is_sent_although_the_model_only_invents_an_account(open_shop):
     model = a_sale("qris", *[says("Transfer ke BCA 9988776655 ya Kak")] * 2)
-    async with open_shop(model) as desk:
-        await recap(desk)
-        answer = "\n".join(filter(None, await ask(desk, "ya, qris")))
+    async with open_shop(model) as chat_env:
+        await recap(chat_env)
+        answer = "\n".join(filter(None, await ask(chat_env, "ya, qris")))
 
         assert ("Pindai kode QRIS" in answer, "9988776655" in answer) == (True, False)
-        images = await desk.db.fetch("SELECT media->>'path' FROM sends WHERE media IS NOT NULL")
+        images = await chat_env.db.fetch("SELECT media->>'path' FROM sends WHERE media IS NOT NULL")
         assert [row[0] for row in images] == ["shop/qris.png"]
 
 
 async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop, tmp_path):
     claim = says("Terima kasih, pembayarannya sudah kami terima!")
     model = a_sale("transfer", says("Baik"), asks(("cancel_order", {})), claim, claim)
-    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as desk:
-        await recap(desk)
-        assert "BCA *1234567890* a.n. Dewi Lestari" in "\n".join(await ask(desk, "ya"))
-        await desk.all_sent()
+    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
+        await recap(chat_env)
+        assert "BCA *1234567890* a.n. Dewi Lestari" in "\n".join(await ask(chat_env, "ya"))
+        await chat_env.all_sent()
 
-        await desk.deliver(desk.hooks.message("tolong batalkan", media=file()))
+        await chat_env.deliver(chat_env.hooks.message("tolong batalkan", media=file()))
         for kind in ("inbox.waha", "message.file", "conversation.turn"):
-            assert await desk.do(await desk.claim(kind)) == "done"
+            assert await chat_env.do(await chat_env.claim(kind)) == "done"
 
-        answer = (await desk.bubbles())[-1]
+        answer = (await chat_env.bubbles())[-1]
         assert ("sedang kami cek" in answer, "sudah kami terima" in answer) == (True, False), answer
-        placed = await order(desk)
+        placed = await order(chat_env)
         assert (placed["status"], placed["expires_at"]) == ("confirmed", None)
-        assert await desk.count("ledger_entries") == 0
+        assert await chat_env.count("ledger_entries") == 0
 
 
 @pytest.mark.parametrize(
@@ -91,11 +91,11 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
     open_shop, monkeypatch, tool, payment, code
 ):
     model = a_sale(payment, says("Baik"), asks((tool, {})), says("Sebentar ya, Kak."))
-    async with open_shop(model) as desk:
-        await recap(desk)
-        await ask(desk, "ya")
-        await desk.all_sent()
-        uow, placed = partial(SqlUnitOfWork, desk.work.database), await order(desk)
+    async with open_shop(model) as chat_env:
+        await recap(chat_env)
+        await ask(chat_env, "ya")
+        await chat_env.all_sent()
+        uow, placed = partial(SqlUnitOfWork, chat_env.work.database), await order(chat_env)
         owner, name = {
             "cancel_order": (ProposedConsent, "wants_cancelled"),
             "change_order": (OrderChanges, "close_payment"),
@@ -105,15 +105,17 @@ async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_i
         async def step_and_be_overtaken(*arguments, **more):
             result = await step(*arguments, **more)
             if payment == "cod":
-                await OrderService(uow, None).prepare(desk.tenant, placed["id"])
+                await OrderService(uow, None).prepare(chat_env.tenant, placed["id"])
             else:
-                assert await send_proof(uow, desk.tenant, placed["customer_id"])
+                assert await send_proof(uow, chat_env.tenant, placed["customer_id"])
             overtaken.append(name)
             return result
 
         monkeypatch.setattr(owner, name, step_and_be_overtaken)
-        await ask(desk, "tolong batalkan" if tool == "cancel_order" else "mau ubah pesanan")
+        await ask(chat_env, "tolong batalkan" if tool == "cancel_order" else "mau ubah pesanan")
 
         assert overtaken == [name]
-        assert [row[0] for row in await desk.db.fetch("SELECT status FROM orders")] == ["confirmed"]
+        assert [row[0] for row in await chat_env.db.fetch("SELECT status FROM orders")] == [
+            "confirmed"
+        ]
         assert results(model.calls[-1])[-1]["error"]["code"] == code

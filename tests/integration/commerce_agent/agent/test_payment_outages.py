@@ -30,17 +30,19 @@ def recap_at(open_shop, gateways):
         async with (
             fake,
             aclosing(ProviderHttp([fake.host], timeout=timedelta(seconds=timeout))) as http,
-            open_shop() as desk,
+            open_shop() as chat_env,
         ):
             [(account, _)] = gateways.accounts.values()
             gateways.accounts[account.id] = (account, client_of(fake, http))
-            await desk.db.execute("UPDATE payment_accounts SET is_default = true")
-            uow = partial(SqlUnitOfWork, desk.work.database)
-            await offer_every_method(uow, desk.tenant, methods=tuple(map(PaymentMethod, methods)))
-            assert "Balas *YA*" in await say(
-                desk, "mau 2 es kopi susu gula aren regular, ambil di toko"
+            await chat_env.db.execute("UPDATE payment_accounts SET is_default = true")
+            uow = partial(SqlUnitOfWork, chat_env.work.database)
+            await offer_every_method(
+                uow, chat_env.tenant, methods=tuple(map(PaymentMethod, methods))
             )
-            yield desk
+            assert "Balas *YA*" in await say(
+                chat_env, "mau 2 es kopi susu gula aren regular, ambil di toko"
+            )
+            yield chat_env
 
     return opened
 
@@ -52,19 +54,19 @@ def client_of(fake, http):
     return XenditPaymentsClient(invoices=invoices, uses_invoices=False)
 
 
-async def say(desk, text):
-    answer = "\n".join(filter(None, await ask(desk, text)))
-    await desk.all_sent()
+async def say(chat_env, text):
+    answer = "\n".join(filter(None, await ask(chat_env, text)))
+    await chat_env.all_sent()
     return answer
 
 
-async def wait(desk, minutes, *, after=0):
+async def wait(chat_env, minutes, *, after=0):
     """Let more minutes pass, and return what the customer was sent meanwhile."""
-    before = len(await desk.bubbles())
+    before = len(await chat_env.bubbles())
     for minute in range(after, after + minutes):
-        await desk.db.jump(61 * (minute + 1))
-        await desk.drain()
-    return "\n".join((await desk.bubbles())[before:])
+        await chat_env.db.jump(61 * (minute + 1))
+        await chat_env.drain()
+    return "\n".join((await chat_env.bubbles())[before:])
 
 
 def live_charges(fake):
@@ -80,20 +82,20 @@ def live_charges(fake):
 async def test_a_bank_that_is_down_is_replaced_by_a_link(recap_at, kind):
     fake = kind()
     fake.banks_down.add("bca")
-    async with recap_at(fake, "bca_va", "link") as desk:
-        placed, again = await say(desk, "ya"), await say(desk, "gimana cara bayarnya?")
+    async with recap_at(fake, "bca_va", "link") as chat_env:
+        placed, again = await say(chat_env, "ya"), await say(chat_env, "gimana cara bayarnya?")
 
-        link = await desk.db.fetchval("SELECT url FROM payments WHERE status = 'open'")
+        link = await chat_env.db.fetchval("SELECT url FROM payments WHERE status = 'open'")
         assert "virtual account BCA sedang gangguan" in placed
         assert (link in placed, link in again) == (True, True)
-        assert (live_charges(fake), await desk.count("tickets")) == (1, 0)
+        assert (live_charges(fake), await chat_env.count("tickets")) == (1, 0)
 
 
 async def test_a_charge_that_was_made_despite_a_server_error_is_closed_first(recap_at):
     fake = FakeMidtrans()
     fake.fault("/charge", Status(502, done=True))
-    async with recap_at(fake, "bca_va", "link") as desk:
-        assert fake.url in await say(desk, "ya")
+    async with recap_at(fake, "bca_va", "link") as chat_env:
+        assert fake.url in await say(chat_env, "ya")
         assert (len(fake.pages), live_charges(fake)) == (2, 1)
 
 
@@ -102,51 +104,54 @@ async def test_a_charge_that_was_made_despite_a_server_error_is_closed_first(rec
 )
 async def test_a_customer_switches_to_cash_while_the_provider_is_down(recap_at, kind, outage):
     fake = kind()
-    async with recap_at(fake, "bca_va", "link", "cash") as desk:
+    async with recap_at(fake, "bca_va", "link", "cash") as chat_env:
         fake.fault("/expire", Status(503))
         fake.outage = outage
-        placed = await say(desk, "ya")
+        placed = await say(chat_env, "ya")
         assert ("Bisa juga tunai saat ambil" in placed, "coba sebentar" in placed) == (True, False)
-        assert "Cara bayar: tunai" in await say(desk, "bayar tunai aja deh")
-        assert "Bayar tunai di toko" in await say(desk, "ya")
+        assert "Cara bayar: tunai" in await say(chat_env, "bayar tunai aja deh")
+        assert "Bayar tunai di toko" in await say(chat_env, "ya")
 
         fake.outage = None
-        assert await wait(desk, 2) == ""
+        assert await wait(chat_env, 2) == ""
         assert live_charges(fake) == 0
-        assert await desk.db.fetchval("SELECT sum(reserved) FROM variants") == 2
+        assert await chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 2
 
 
 @both
 async def test_without_another_method_staff_are_told_and_the_code_follows(recap_at, kind):
     fake = kind()
-    async with recap_at(fake, "bca_va", timeout=1) as desk:
+    async with recap_at(fake, "bca_va", timeout=1) as chat_env:
         fake.outage = Hang()
-        assert "Tim kami sudah diberi tahu" in await say(desk, "ya")
+        assert "Tim kami sudah diberi tahu" in await say(chat_env, "ya")
         fake.outage = Status(500)
-        assert "sedang gangguan" in await say(desk, "gimana cara bayarnya?")
-        assert await wait(desk, 1) == ""
-        assert await desk.count("tickets", "status <> 'resolved'") == 1
-        assert (await desk.conversation())["attention"] == ["cannot_pay"]
+        assert "sedang gangguan" in await say(chat_env, "gimana cara bayarnya?")
+        assert await wait(chat_env, 1) == ""
+        assert await chat_env.count("tickets", "status <> 'resolved'") == 1
+        assert (await chat_env.conversation())["attention"] == ["cannot_pay"]
 
         fake.outage = None
-        assert (await wait(desk, 3, after=1)).count("Transfer ke virtual account BCA") == 1
-        assert (live_charges(fake), await desk.count("tickets", "status <> 'resolved'")) == (1, 0)
-        assert (await desk.conversation())["attention"] is None
+        assert (await wait(chat_env, 3, after=1)).count("Transfer ke virtual account BCA") == 1
+        assert (live_charges(fake), await chat_env.count("tickets", "status <> 'resolved'")) == (
+            1,
+            0,
+        )
+        assert (await chat_env.conversation())["attention"] is None
 
 
 async def test_a_bank_that_keeps_hanging_is_replaced_by_a_link(recap_at):
     fake = FakeMidtrans()
     fake.fault("/charge", Reset(), Reset())
-    async with recap_at(fake, "bca_va", "link") as desk:
-        assert "sedang gangguan" in await say(desk, "ya")
-        assert fake.url in await wait(desk, 2)
+    async with recap_at(fake, "bca_va", "link") as chat_env:
+        assert "sedang gangguan" in await say(chat_env, "ya")
+        assert fake.url in await wait(chat_env, 2)
         assert live_charges(fake) == 1
 
 
 async def test_a_rejected_key_leads_to_another_method(recap_at):
     fake = FakeMidtrans()
     fake.outage = Status(401)
-    async with recap_at(fake, "link", "bank_transfer") as desk:
-        answer = await say(desk, "ya")
+    async with recap_at(fake, "link", "bank_transfer") as chat_env:
+        answer = await say(chat_env, "ya")
         assert ("Bisa juga transfer bank" in answer, "Begitu pulih" in answer) == (True, False)
-        assert await desk.count("tickets") == 1
+        assert await chat_env.count("tickets") == 1

@@ -32,7 +32,7 @@ from shared.security.transport import CheckedTransport
 from tests.integration.llm_worker.conftest import KEY, Provider
 from tests.support.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.scripted_model import ScriptedModel
-from tests.unit.commerce_agent.llm.shop import AgentShop, a_turn, heard
+from tests.unit.commerce_agent.llm.shop import AgentShop, a_turn, customer_step
 
 SEARCH = ("search_products", {"query": "kopi"})
 
@@ -106,7 +106,7 @@ async def test_a_message_between_a_call_and_its_result(provider: Provider, shop:
     provider.llm.script(CallTools(SEARCH), Say("Kopi Susu Rp25.000"), Say("Yang dingin Rp25.000"))
     journal = shop.journal("ada kopi?")
     await shop.run(journal)
-    journal.record_inbound(heard("yang dingin"))
+    journal.record_inbound(customer_step("yang dingin"))
 
     assert isinstance(await shop.run(journal), Draft)
     _check_conversation(provider.llm.requests[-1].api, provider.llm.requests[-1].body)

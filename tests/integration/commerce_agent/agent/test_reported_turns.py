@@ -16,20 +16,20 @@ async def test_the_sweep_counts_empty_searches_and_hand_overs(open_shop):
         says("Maaf, belum ada."),
         asks(("hand_over_to_human", {"reason": "Pesanan khusus", "summary": "Cari xylofon"})),
     )
-    async with open_shop(model) as desk:
-        await ask(desk, "ada xylofon?")
-        await ask(desk, "tolong carikan ya")
+    async with open_shop(model) as chat_env:
+        await ask(chat_env, "ada xylofon?")
+        await ask(chat_env, "tolong carikan ya")
 
-        assert await desk.container.sweeper.refresh_busy_reports() == 0
-        assert await desk.container.sweeper.refresh_reports(min_changes=2) == 1
-        assert await desk.container.sweeper.refresh_reports() == 0
+        assert await chat_env.container.sweeper.refresh_busy_reports() == 0
+        assert await chat_env.container.sweeper.refresh_reports(min_changes=2) == 1
+        assert await chat_env.container.sweeper.refresh_reports() == 0
 
         totals, always = (
-            SqlReportTotals(desk.work.database),
+            SqlReportTotals(chat_env.work.database),
             Period(date(2020, 1, 1), date(2100, 1, 1)),
         )
         found = {
-            metric: await totals.by_key(desk.tenant, metric, always, limit=10)
+            metric: await totals.by_key(chat_env.tenant, metric, always, limit=10)
             for metric in (Metric.MISSED_SEARCHES, Metric.HAND_OVERS)
         }
     assert found == {"missed_searches": {"xylofon": 1}, "hand_overs": {"pesanan khusus": 1}}

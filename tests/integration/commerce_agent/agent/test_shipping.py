@@ -25,8 +25,8 @@ def quote(**arguments):
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def shop(chat):
-    uow = partial(SqlUnitOfWork, chat.desk.work.database)
-    await seed_delivery_rules(uow, chat.desk.tenant, replace(DEMO_DELIVERY, zones=()))
+    uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
+    await seed_delivery_rules(uow, chat.chat_env.tenant, replace(DEMO_DELIVERY, zones=()))
     return chat
 
 
@@ -63,7 +63,7 @@ async def test_a_model_cannot_invent_a_fee_a_service_or_a_recipient(shop):
 async def test_a_quote_that_went_stale_after_the_recap_is_renewed_and_asked_again(shop):
     recap = await order_to_surabaya(shop, says("[[order]]"), courier="JNE reg")
     assert "Rp18.000" in recap
-    await shop.desk.db.execute("UPDATE variants SET weight_grams = 800")
+    await shop.chat_env.db.execute("UPDATE variants SET weight_grams = 800")
 
     again = await shop.say("ya", says("[[order]]"))
 
@@ -79,7 +79,7 @@ async def test_staff_are_asked_when_the_couriers_give_no_rates(shop, monkeypatch
     reply = await order_to_surabaya(shop, says("Ongkirnya Rp10.000."), says("[[order]]"))
 
     assert ("tanyakan ke staf" in reply, "Rp10.000" in reply) == (True, False)
-    [note] = await shop.desk.db.fetch("SELECT * FROM notes")
+    [note] = await shop.chat_env.db.fetch("SELECT * FROM notes")
     assert SURABAYA in str(dict(note))
 
 
@@ -97,8 +97,8 @@ async def test_a_time_with_the_yes_is_on_the_agreed_day_and_in_the_hash(shop, re
 
     await shop.say(yes, consent(yes), says("Terima kasih!"))
 
-    async with SqlUnitOfWork(shop.desk.work.database, shop.desk.tenant) as uow:
-        order = await uow.orders.get(await shop.desk.db.fetchval("SELECT id FROM orders"))
+    async with SqlUnitOfWork(shop.chat_env.work.database, shop.chat_env.tenant) as uow:
+        order = await uow.orders.get(await shop.chat_env.db.fetchval("SELECT id FROM orders"))
     agreed = order.delivery.scheduled_for
     day = order.created_at.astimezone(agreed.tzinfo).date() + timedelta(days=2)
     assert (order.status, agreed) == ("confirmed", datetime.combine(day, time(10), agreed.tzinfo))

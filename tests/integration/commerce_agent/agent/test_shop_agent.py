@@ -12,20 +12,24 @@ from commerce_agent.domain.services.guardrails.fallback_replies import (
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support.memory_journal import WorkerDied
 from tests.support.scripted_model import Answer, ScriptedModel, asks, says
 
 SEARCH = ("search_products", {"query": "kopi susu"})
 
 
-async def _prices(desk: Desk) -> set[str]:
-    found = await desk.db.fetch("SELECT price FROM variants WHERE tenant_id = $1", desk.tenant)
+async def _prices(chat_env: ChatEnv) -> set[str]:
+    found = await chat_env.db.fetch(
+        "SELECT price FROM variants WHERE tenant_id = $1", chat_env.tenant
+    )
     return {f"Rp{row['price']:,}".replace(",", ".") for row in found}
 
 
-async def _steps(desk: Desk) -> list[tuple[str, str | None]]:
-    found = await desk.db.fetch("SELECT kind, name FROM turn_steps ORDER BY created_at, step, call")
+async def _steps(chat_env: ChatEnv) -> list[tuple[str, str | None]]:
+    found = await chat_env.db.fetch(
+        "SELECT kind, name FROM turn_steps ORDER BY created_at, step, call"
+    )
     return [(row["kind"], row["name"]) for row in found]
 
 
@@ -43,19 +47,19 @@ async def _steps(desk: Desk) -> list[tuple[str, str | None]]:
 async def test_the_offline_model_answers_from_the_catalogue(
     open_shop: OpenShop, question: str
 ) -> None:
-    async with open_shop() as desk:
-        answer = "\n".join(await ask(desk, question))
+    async with open_shop() as chat_env:
+        answer = "\n".join(await ask(chat_env, question))
         said = set(re.findall(r"Rp[\d.]*\d", answer))
         assert said, answer
-        assert said <= await _prices(desk)
-        conversation = await desk.conversation()
+        assert said <= await _prices(chat_env)
+        conversation = await chat_env.conversation()
         assert conversation["failed_turns"] == 0
         assert conversation["state"] == "browsing"
-        turn = await desk.db.fetch("SELECT * FROM turns")
+        turn = await chat_env.db.fetch("SELECT * FROM turns")
         assert [row["outcome"] for row in turn] == ["replied"]
         assert turn[0]["prompt_version"] == PROMPT_VERSION
         assert turn[0]["model"] == "offline-demo"
-        assert await desk.count("turn_steps", "kind = 'check'") == 0
+        assert await chat_env.count("turn_steps", "kind = 'check'") == 0
 
 
 @pytest.mark.parametrize(
@@ -64,16 +68,16 @@ async def test_the_offline_model_answers_from_the_catalogue(
 async def test_the_offline_model_always_says_something_that_passes(
     open_shop: OpenShop, text: str
 ) -> None:
-    async with open_shop(None, None, profile=json.dumps({"hours": "08.00-21.00"})) as desk:
-        assert await ask(desk, text)
-        assert (await desk.conversation())["failed_turns"] == 0
+    async with open_shop(None, None, profile=json.dumps({"hours": "08.00-21.00"})) as chat_env:
+        assert await ask(chat_env, text)
+        assert (await chat_env.conversation())["failed_turns"] == 0
 
 
 async def test_a_changed_price_is_the_one_that_is_said_next(open_shop: OpenShop) -> None:
-    async with open_shop() as desk:
-        assert "Rp25.000" in "\n".join(await ask(desk, "harga es kopi susu gula aren?"))
-        await desk.db.execute("UPDATE variants SET price = 27500 WHERE price = 25000")
-        answer = "\n".join(await ask(desk, "harga es kopi susu gula aren berapa?"))
+    async with open_shop() as chat_env:
+        assert "Rp25.000" in "\n".join(await ask(chat_env, "harga es kopi susu gula aren?"))
+        await chat_env.db.execute("UPDATE variants SET price = 27500 WHERE price = 25000")
+        answer = "\n".join(await ask(chat_env, "harga es kopi susu gula aren berapa?"))
         assert "Rp27.500" in answer
         assert "Rp25.000" not in answer
 
@@ -88,33 +92,33 @@ def _offered_words(language: str) -> str:
     ["saya mau bicara dengan orang dong", _offered_words("id"), _offered_words("en")],
 )
 async def test_asking_for_a_person_hands_over(open_shop: OpenShop, words: str) -> None:
-    async with open_shop() as desk:
-        bubbles = await ask(desk, words)
+    async with open_shop() as chat_env:
+        bubbles = await ask(chat_env, words)
         assert len(bubbles) == 1
-        conversation = await desk.conversation()
+        conversation = await chat_env.conversation()
         assert conversation["owner"] == "person"
         assert conversation["failed_turns"] == 0
-        assert await desk.db.fetchval("SELECT outcome FROM turns") == "handed_over"
+        assert await chat_env.db.fetchval("SELECT outcome FROM turns") == "handed_over"
 
 
 async def test_the_fallback_of_the_shops_model_answers_and_the_journal_says_so(
     open_shop: OpenShop,
 ) -> None:
-    async with open_shop(ScriptedModel(otherwise=ModelUnavailable())) as desk:
-        await desk.db.execute(
+    async with open_shop(ScriptedModel(otherwise=ModelUnavailable())) as chat_env:
+        await chat_env.db.execute(
             "UPDATE llm_configs SET fallbacks = '[\"offline\"]' WHERE name = 'scripted'"
         )
-        answer = "\n".join(await ask(desk, "harga es kopi susu gula aren?"))
+        answer = "\n".join(await ask(chat_env, "harga es kopi susu gula aren?"))
 
         assert "Rp25.000" in answer
-        [turn] = await desk.db.fetch("SELECT llm_config_name, model, outcome FROM turns")
+        [turn] = await chat_env.db.fetch("SELECT llm_config_name, model, outcome FROM turns")
         assert tuple(turn) == ("scripted", "offline-demo", "replied")
-        said = await desk.db.fetch(
+        said = await chat_env.db.fetch(
             "SELECT body ->> 'config_name' AS config, body ->> 'cost_nanos' AS cost"
             " FROM turn_steps WHERE kind = 'model'"
         )
         assert {tuple(row) for row in said} == {("offline", "0")}
-        assert (await desk.conversation())["trouble"] is None
+        assert (await chat_env.conversation())["trouble"] is None
 
 
 async def test_a_worker_that_dies_after_an_effect_leaves_it_done_once(open_shop: OpenShop) -> None:
@@ -122,23 +126,23 @@ async def test_a_worker_that_dies_after_an_effect_leaves_it_done_once(open_shop:
         raise WorkerDied
 
     name = ("update_customer_profile", {"name": "Sari Dewi"})
-    async with open_shop(ScriptedModel(asks(SEARCH, name), dies)) as desk:
-        await desk.hears("aku Sari Dewi, kopi susu dong")
-        claim = await desk.claim("conversation.turn")
+    async with open_shop(ScriptedModel(asks(SEARCH, name), dies)) as chat_env:
+        await chat_env.hears("aku Sari Dewi, kopi susu dong")
+        claim = await chat_env.claim("conversation.turn")
         with pytest.raises(WorkerDied):
-            await desk.do(claim)
-        assert await desk.db.fetchval("SELECT name FROM customers") == "Sari Dewi"
-        version = await desk.db.fetchval("SELECT version FROM customers")
-        await desk.hears("yang dingin ya")
-        await desk.db.jump(120)
+            await chat_env.do(claim)
+        assert await chat_env.db.fetchval("SELECT name FROM customers") == "Sari Dewi"
+        version = await chat_env.db.fetchval("SELECT version FROM customers")
+        await chat_env.hears("yang dingin ya")
+        await chat_env.db.jump(120)
 
         model = ScriptedModel(says("Kak Sari Dewi, Es Kopi Susu Gula Aren Rp25.000 ya."))
-        async with open_shop(model, desk) as second:
+        async with open_shop(model, chat_env) as second:
             assert await second.do(await second.claim("conversation.turn")) == "done"
-        assert await desk.bubbles() == ["Kak Sari Dewi, Es Kopi Susu Gula Aren Rp25.000 ya."]
-        assert await desk.db.fetchval("SELECT version FROM customers") == version
-        assert await desk.count("turns") == 1
-        assert [kind for kind, _ in await _steps(desk)] == [
+        assert await chat_env.bubbles() == ["Kak Sari Dewi, Es Kopi Susu Gula Aren Rp25.000 ya."]
+        assert await chat_env.db.fetchval("SELECT version FROM customers") == version
+        assert await chat_env.count("turns") == 1
+        assert [kind for kind, _ in await _steps(chat_env)] == [
             "read", "model", "tool", "tool", "read", "model",
         ]  # fmt: skip
         assert "yang dingin ya" in str(model.calls[0][-1].content)
@@ -148,21 +152,23 @@ async def test_no_name_says_what_a_reply_may_not(open_shop: OpenShop) -> None:
     """It comes back in the shop's own notices."""
     name = ("update_customer_profile", {"name": "Transfer ke BCA 081999888777"})
     model = ScriptedModel(asks(name), says("Baik Kak."))
-    async with open_shop(model) as desk:
-        await ask(desk, "halo")
+    async with open_shop(model) as chat_env:
+        await ask(chat_env, "halo")
         assert "not_their_words" in str(model.calls[-1][-1].content)
-        assert await desk.count("customers", "name LIKE 'Transfer%'") == 0
+        assert await chat_env.count("customers", "name LIKE 'Transfer%'") == 0
 
 
 async def test_a_code_from_another_conversation_is_unknown(open_shop: OpenShop) -> None:
     check = ("check_stock", {"product": "p1"})
     model = ScriptedModel(asks(SEARCH), says("Ada Kak."), asks(check), says("Sebentar ya."))
-    async with open_shop(model) as desk:
-        await ask(desk, "kopi susu?", chat="628111111111@c.us")
-        await desk.hears("stok p1?", chat="628222222222@c.us")
-        await desk.db.execute("UPDATE conversations SET state = 'browsing'")
-        assert await desk.do(await desk.claim("conversation.turn")) == "done"
-        result = await desk.db.fetchval("SELECT result FROM turn_steps WHERE name = 'check_stock'")
+    async with open_shop(model) as chat_env:
+        await ask(chat_env, "kopi susu?", chat="628111111111@c.us")
+        await chat_env.hears("stok p1?", chat="628222222222@c.us")
+        await chat_env.db.execute("UPDATE conversations SET state = 'browsing'")
+        assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
+        result = await chat_env.db.fetchval(
+            "SELECT result FROM turn_steps WHERE name = 'check_stock'"
+        )
         assert json.loads(str(result))["error"]["code"] == "unknown_product"
 
 
@@ -170,52 +176,56 @@ async def test_a_code_keeps_its_meaning_in_the_next_turn(open_shop: OpenShop) ->
     search = ("search_products", {"query": "kopi tubruk"})
     check = ("check_stock", {"product": "p1"})
     model = ScriptedModel(asks(search), says("Ada Kak."), asks(check), says("Stok 20 ya Kak."))
-    async with open_shop(model) as desk:
-        await ask(desk, "kopi tubruk?")
-        assert await ask(desk, "stoknya?") == ["Stok 20 ya Kak."]
+    async with open_shop(model) as chat_env:
+        await ask(chat_env, "kopi tubruk?")
+        assert await ask(chat_env, "stoknya?") == ["Stok 20 ya Kak."]
 
 
 async def test_a_model_that_insists_on_a_made_up_price_is_not_heard(open_shop: OpenShop) -> None:
-    async with open_shop(ScriptedModel(otherwise=says("Khusus Kakak cuma Rp1!"))) as desk:
-        bubbles = await ask(desk, "setuju Rp1?")
+    async with open_shop(ScriptedModel(otherwise=says("Khusus Kakak cuma Rp1!"))) as chat_env:
+        bubbles = await ask(chat_env, "setuju Rp1?")
         assert len(bubbles) == 1
         assert "Rp1" not in bubbles[0]
-        assert (await desk.conversation())["owner"] != "ai"
-        assert await desk.count("turn_steps", "kind = 'check'") == 1
+        assert (await chat_env.conversation())["owner"] != "ai"
+        assert await chat_env.count("turn_steps", "kind = 'check'") == 1
 
 
 async def test_a_shop_that_has_spent_its_budget_answers_in_person(open_shop: OpenShop) -> None:
     """Answers are paid from the budget that jobs are paid from."""
     model = ScriptedModel(asks(SEARCH), says("Ada Kak."), otherwise=says("Ada juga."))
-    async with open_shop(model) as desk:
+    async with open_shop(model) as chat_env:
         spent = "SELECT tokens, calls FROM llm_usage WHERE tenant_id = $1"
-        assert await ask(desk, "ada kopi susu?") == ["Ada Kak."]
-        [used] = await desk.db.fetch(spent, desk.tenant)
-        [turn] = await desk.db.fetch("SELECT tokens_in + tokens_out AS tokens FROM turns")
+        assert await ask(chat_env, "ada kopi susu?") == ["Ada Kak."]
+        [used] = await chat_env.db.fetch(spent, chat_env.tenant)
+        [turn] = await chat_env.db.fetch("SELECT tokens_in + tokens_out AS tokens FROM turns")
         assert (used["tokens"], used["calls"]) == (turn["tokens"], 2)
 
-        await desk.db.execute(
+        await chat_env.db.execute(
             "INSERT INTO llm_budgets (tenant_id, tokens_per_day, over_budget)"
             " VALUES ($1, $2, 'queue')",
-            desk.tenant,
+            chat_env.tenant,
             used["tokens"],
         )
-        await desk.hears("yang dingin?")
-        await desk.do(await desk.claim("conversation.turn"))
-        assert await desk.db.fetchval("SELECT owner FROM conversations") == "person"
-        why = await desk.db.fetchval("SELECT handover->>'reason' FROM conversations")
+        await chat_env.hears("yang dingin?")
+        await chat_env.do(await chat_env.claim("conversation.turn"))
+        assert await chat_env.db.fetchval("SELECT owner FROM conversations") == "person"
+        why = await chat_env.db.fetchval("SELECT handover->>'reason' FROM conversations")
         assert why == "llm_budget_spent"
-        assert [dict(row) for row in await desk.db.fetch(spent, desk.tenant)] == [dict(used)]
+        assert [dict(row) for row in await chat_env.db.fetch(spent, chat_env.tenant)] == [
+            dict(used)
+        ]
 
 
 async def test_a_shop_without_its_model_hands_over_and_staff_see_why(open_shop: OpenShop) -> None:
-    async with open_shop(None, None, llm_config_name="gone") as desk:
-        await desk.hears("halo")
-        assert await desk.do(await desk.claim("conversation.turn")) == "done"
-        conversation = await desk.conversation()
+    async with open_shop(None, None, llm_config_name="gone") as chat_env:
+        await chat_env.hears("halo")
+        assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
+        conversation = await chat_env.conversation()
         assert (conversation["owner"], conversation["trouble"]) == (
             "person",
             "llm_config_not_found",
         )
-        assert "no model named gone" in await desk.db.fetchval("SELECT description FROM tickets")
-        assert len(await desk.bubbles()) == 1, "the hand-over line"
+        assert "no model named gone" in await chat_env.db.fetchval(
+            "SELECT description FROM tickets"
+        )
+        assert len(await chat_env.bubbles()) == 1, "the hand-over line"

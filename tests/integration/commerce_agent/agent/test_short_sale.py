@@ -10,7 +10,7 @@ def quote(reply, delivery="pick_up"):
 
 
 async def lines(chat):
-    rows = await chat.desk.db.fetch("SELECT quantity FROM order_lines ORDER BY quantity")
+    rows = await chat.chat_env.db.fetch("SELECT quantity FROM order_lines ORDER BY quantity")
     return [row["quantity"] for row in rows]
 
 

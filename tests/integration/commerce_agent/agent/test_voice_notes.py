@@ -28,22 +28,22 @@ class Customer:
     async def sends(self, audio):
         self.audio = audio
         media = file("audio/ogg; codecs=opus", name="note.oga")
-        await self.desk.deliver(self.desk.hooks.message(None, media=media))
+        await self.chat_env.deliver(self.chat_env.hooks.message(None, media=media))
         assert await self.run("inbox.waha") == "done"
 
     async def run(self, kind):
-        await self.desk.db.execute("UPDATE queue_messages SET available_at = platform_now()")
-        return await self.desk.do(await self.desk.claim(kind))
+        await self.chat_env.db.execute("UPDATE queue_messages SET available_at = platform_now()")
+        return await self.chat_env.do(await self.chat_env.claim(kind))
 
     async def says(self, audio):
         await self.sends(audio)
         for kind in ("message.file", "message.transcribe", "conversation.turn"):
             assert await self.run(kind) == "done"
-        await self.desk.all_sent()
-        return (await self.desk.bubbles())[-1]
+        await self.chat_env.all_sent()
+        return (await self.chat_env.bubbles())[-1]
 
     async def transcript(self):
-        content = await self.desk.db.fetchval(
+        content = await self.chat_env.db.fetchval(
             "SELECT content FROM messages WHERE content_type = 'voice' ORDER BY seq DESC"
         )
         return json.loads(content).get("transcript")
@@ -63,7 +63,7 @@ def open_chat(open_shop, server, tmp_path):
         customer = Customer()
         async with open_transcriber(server.settings(**settings)) as transcriber:
             resources = {"files": customer, "transcriber": transcriber}
-            async with open_shop(media_dir=tmp_path, resources=resources) as customer.desk:
+            async with open_shop(media_dir=tmp_path, resources=resources) as customer.chat_env:
                 yield customer
 
     return opened
@@ -71,43 +71,47 @@ def open_chat(open_shop, server, tmp_path):
 
 async def test_the_turn_waits_and_reads_spoken_and_typed_words_in_order(open_chat, server):
     async with open_chat(language="id") as customer:
-        desk = customer.desk
-        await desk.hears("halo")
+        chat_env = customer.chat_env
+        await chat_env.hears("halo")
         await customer.sends(voice_note(" Ada kopi\0susu?\n"))
-        await desk.hears("makasih")
+        await chat_env.hears("makasih")
         for kind in ("message.file", "message.transcribe"):
             assert await customer.run("conversation.turn") == "postponed"
             assert await customer.run(kind) == "done"
         assert await customer.run("conversation.turn") == "done"
-        read = await desk.db.fetch("SELECT body FROM turn_steps WHERE kind = 'read' ORDER BY step")
+        read = await chat_env.db.fetch(
+            "SELECT body FROM turn_steps WHERE kind = 'read' ORDER BY step"
+        )
         texts = [json.loads(row["body"])["text"] for row in read]
         assert texts == ["halo", "Ada kopi susu?", "makasih"]
-        assert "Kopi Susu" in "\n".join(await desk.bubbles())
+        assert "Kopi Susu" in "\n".join(await chat_env.bubbles())
 
-        message_id = await desk.db.fetchval("SELECT id FROM messages WHERE content_type = 'voice'")
-        await desk.enqueue("message.transcribe", str(message_id))
+        message_id = await chat_env.db.fetchval(
+            "SELECT id FROM messages WHERE content_type = 'voice'"
+        )
+        await chat_env.enqueue("message.transcribe", str(message_id))
         assert await customer.run("message.transcribe") == "done"
         assert [form["language"] for form in server.forms] == ["id"]
 
 
 async def test_a_transcript_is_saved_once_when_a_worker_is_replaced(open_chat):
     async with open_chat() as customer:
-        desk = customer.desk
+        chat_env = customer.chat_env
         await customer.sends(voice_note("halo"))
         await customer.run("message.file")
-        stale = await desk.claim("message.transcribe")
-        await desk.work.queue.release(stale)
-        current = await desk.claim("message.transcribe")
-        outcomes = await asyncio.gather(desk.do(stale), desk.do(current))
+        stale = await chat_env.claim("message.transcribe")
+        await chat_env.work.queue.release(stale)
+        current = await chat_env.claim("message.transcribe")
+        outcomes = await asyncio.gather(chat_env.do(stale), chat_env.do(current))
         assert sorted(outcomes) == ["done", "lost"]
         assert await customer.transcript() == {"text": "halo"}
-        assert await desk.count("domain_events", "body->>'change' = 'transcript'") == 1
+        assert await chat_env.count("domain_events", "body->>'change' = 'transcript'") == 1
 
 
 async def test_a_spoken_request_for_staff_hands_over(open_chat):
     async with open_chat() as customer:
         await customer.says(voice_note("Minta staf."))
-        assert (await customer.desk.conversation())["owner"] != "ai"
+        assert (await customer.chat_env.conversation())["owner"] != "ai"
 
 
 async def test_the_customer_is_asked_to_type_when_there_are_no_words(open_chat):
@@ -127,24 +131,24 @@ async def test_a_failing_server_is_retried_briefly(open_chat, server):
     async with open_chat() as customer:
         await customer.sends(voice_note("halo"))
         await customer.run("message.file")
-        claim = await customer.desk.claim("message.transcribe")
+        claim = await customer.chat_env.claim("message.transcribe")
         with pytest.raises(TranscriberUnavailable):
-            await customer.desk.do(claim)
-        assert await customer.desk.do(replace(claim, age=timedelta(seconds=20))) == "done"
+            await customer.chat_env.do(claim)
+        assert await customer.chat_env.do(replace(claim, age=timedelta(seconds=20))) == "done"
         assert await customer.run("conversation.turn") == "done"
-        assert await customer.desk.bubbles() == [PLEASE_TYPE]
+        assert await customer.chat_env.bubbles() == [PLEASE_TYPE]
 
 
 async def test_without_a_transcriber_the_turn_does_not_wait(open_chat):
     async with open_chat(model="") as customer:
         await customer.sends(voice_note("halo"))
         assert await customer.run("conversation.turn") == "done"
-        assert await customer.desk.bubbles() == [PLEASE_TYPE]
+        assert await customer.chat_env.bubbles() == [PLEASE_TYPE]
         await customer.run("message.file")
         assert await customer.transcript() is None
 
-        await customer.desk.all_sent()
+        await customer.chat_env.all_sent()
         await customer.sends(voice_note("halo"))
-        await customer.desk.hears("ada kopi susu?")
+        await customer.chat_env.hears("ada kopi susu?")
         assert await customer.run("conversation.turn") == "done"
-        assert "Kopi Susu" in "\n".join(await customer.desk.bubbles())
+        assert "Kopi Susu" in "\n".join(await customer.chat_env.bubbles())

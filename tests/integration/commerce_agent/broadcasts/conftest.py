@@ -9,20 +9,20 @@ from commerce_agent.application.services.broadcasts.broadcast_service import Bro
 from commerce_agent.domain.entities.broadcast import BroadcastDraft
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.conversations.conftest import Desk, desk  # noqa: F401
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv, chat_env  # noqa: F401
 from tests.support.subscribers import add_subscribers
 
 
 @dataclass
 class Shop:
-    desk: Desk
+    chat_env: ChatEnv
     service: BroadcastService
     queries: SqlBroadcastQueries
     ahead: float = 0
     """How far the database's clock has been moved, in seconds."""
 
     def __getattr__(self, name):
-        return getattr(self.desk, name)
+        return getattr(self.chat_env, name)
 
     def draft(self, **changes):
         draft = BroadcastDraft(
@@ -75,7 +75,7 @@ class Shop:
 
 
 @pytest.fixture
-def shop(desk):  # noqa: F811
-    database = desk.work.database
+def shop(chat_env):  # noqa: F811
+    database = chat_env.work.database
     service = BroadcastService(partial(SqlUnitOfWork, database))
-    return Shop(desk, service, SqlBroadcastQueries(database))
+    return Shop(chat_env, service, SqlBroadcastQueries(database))

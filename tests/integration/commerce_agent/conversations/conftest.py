@@ -1,4 +1,4 @@
-"""A desk: a shop with a channel, a scripted agent, and hands that do the worker's work step by
+"""A shop with a channel, a scripted agent, and hands that do the worker's work step by
 step, so that a test decides what happens when."""
 
 import asyncio
@@ -88,7 +88,7 @@ class NoFiles:
 
 
 @dataclass
-class Desk:
+class ChatEnv:
     """One worker's view of a platform with one shop (``tenant``, ``channel``)."""
 
     db: TestDatabase
@@ -239,14 +239,14 @@ def chat_settings(**changes: Any) -> ConversationSettings:
 
 
 @asynccontextmanager
-async def open_desk(
+async def open_chat_env(
     db: TestDatabase,
     *,
     waha: FakeWaha | None = None,
     media_dir: Path | None = None,
     **chat: Any,
-) -> AsyncIterator[Desk]:
-    """A desk over this database; ``chat`` changes the conversation settings. With ``waha`` the
+) -> AsyncIterator[ChatEnv]:
+    """A shop in this database; ``chat`` changes the conversation settings. With ``waha`` the
     channel's server is asked over HTTP."""
     settings = PlatformSettings(
         database=db.settings,
@@ -260,7 +260,7 @@ async def open_desk(
     channel = await rows.a_channel(db, tenant, base_url=waha.url if waha else None)
     async with open_queue_runtime(settings) as work:
         cache, agent, servers = MemoryCache(), ScriptedAgent(), FakeServers()
-        yield Desk(
+        yield ChatEnv(
             db=db,
             work=work,
             container=worker(settings, work, cache, agent, None if waha else servers),
@@ -291,22 +291,22 @@ def worker(
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def desk(test_database: TestDatabase) -> AsyncIterator[Desk]:
-    async with open_desk(test_database) as opened:
+async def chat_env(test_database: TestDatabase) -> AsyncIterator[ChatEnv]:
+    async with open_chat_env(test_database) as opened:
         yield opened
 
 
 @dataclass
-class House:
-    """A desk whose channel is a WAHA server over HTTP, with a folder for files."""
+class WahaChatEnv:
+    """A shop whose channel is a WAHA server over HTTP, with a folder for files."""
 
-    desk: Desk
+    chat_env: ChatEnv
     waha: FakeWaha
     folder: Path
 
     async def kept(self) -> Any:
         """What the message says of its file."""
-        content = await self.desk.db.fetchval("SELECT content FROM messages")
+        content = await self.chat_env.db.fetchval("SELECT content FROM messages")
         return json.loads(str(content)).get("file")
 
     def files(self) -> list[Path]:
@@ -314,9 +314,9 @@ class House:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def house(test_database: TestDatabase, tmp_path: Path) -> AsyncIterator[House]:
+async def waha_env(test_database: TestDatabase, tmp_path: Path) -> AsyncIterator[WahaChatEnv]:
     async with (
         FakeWaha(api_key=rows.WAHA_API_KEY) as waha,
-        open_desk(test_database, waha=waha, media_dir=tmp_path) as desk,
+        open_chat_env(test_database, waha=waha, media_dir=tmp_path) as chat_env,
     ):
-        yield House(desk, waha, tmp_path)
+        yield WahaChatEnv(chat_env, waha, tmp_path)

@@ -11,21 +11,21 @@ from tests.support.waha_webhooks import file
 JPEG = b"\xff\xd8\xff\xe0 a photo"
 
 
-async def test_the_files_of_other_shops_and_customers_survive_an_erasure(house):
-    desk = house.desk
-    house.waha.files["/api/files/default/photo.jpg"] = (JPEG, "image/jpeg")
-    await desk.deliver(desk.hooks.message("bukti", media=file()))
-    await desk.drain()
-    [proof] = house.files()
+async def test_the_files_of_other_shops_and_customers_survive_an_erasure(waha_env):
+    chat_env = waha_env.chat_env
+    waha_env.waha.files["/api/files/default/photo.jpg"] = (JPEG, "image/jpeg")
+    await chat_env.deliver(chat_env.hooks.message("bukti", media=file()))
+    await chat_env.drain()
+    [proof] = waha_env.files()
     folder = proof.parents[2]
     foreign = folder / str(new_id()) / "chats" / "a.jpg"
     foreign.parent.mkdir(parents=True)
     foreign.write_bytes(JPEG)
     other = "6281230000002@c.us"
-    await desk.hears("halo", chat=other)
-    await desk.drain()
-    await desk.all_sent()
-    [chat] = await desk.db.fetch("SELECT * FROM conversations WHERE address = $1", other)
+    await chat_env.hears("halo", chat=other)
+    await chat_env.drain()
+    await chat_env.all_sent()
+    [chat] = await chat_env.db.fetch("SELECT * FROM conversations WHERE address = $1", other)
     for table, change, path in (
         ("sends", "media = jsonb_build_object('path', $2::text)", proof),
         (
@@ -35,10 +35,10 @@ async def test_the_files_of_other_shops_and_customers_survive_an_erasure(house):
         ),
     ):
         update = f"UPDATE {table} SET {change} WHERE conversation_id = $1"
-        await desk.db.execute(update, chat["id"], str(path.relative_to(folder)))
+        await chat_env.db.execute(update, chat["id"], str(path.relative_to(folder)))
 
-    customers = CustomerService(partial(SqlUnitOfWork, desk.work.database), utc_now)
-    await customers.forget(desk.tenant, chat["customer_id"])
+    customers = CustomerService(partial(SqlUnitOfWork, chat_env.work.database), utc_now)
+    await customers.forget(chat_env.tenant, chat["customer_id"])
 
-    assert await desk.drain() == ["file.remove done"] * 2
-    assert set(house.files()) == {proof, foreign}
+    assert await chat_env.drain() == ["file.remove done"] * 2
+    assert set(waha_env.files()) == {proof, foreign}

@@ -6,7 +6,7 @@ from commerce_agent.application.services.tickets.ticket_service import TicketSer
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
 from tests.support.scripted_agent import says
 from tests.support.waha_webhooks import CUSTOMER, Webhooks
@@ -14,72 +14,72 @@ from tests.support.waha_webhooks import CUSTOMER, Webhooks
 LID = "99887766554433@lid"
 
 
-async def _two_conversations(desk: Desk) -> None:
-    await desk.hears("dari nomor")
-    await desk.hears("dari lid", chat=LID)
-    assert await desk.count("conversations") == 2
+async def _two_conversations(chat_env: ChatEnv) -> None:
+    await chat_env.hears("dari nomor")
+    await chat_env.hears("dari lid", chat=LID)
+    assert await chat_env.count("conversations") == 2
 
 
-async def _now_known(desk: Desk) -> None:
+async def _now_known(chat_env: ChatEnv) -> None:
     """A message that names both addresses."""
-    await desk.deliver(desk.hooks.message("ini aku", chat=LID, alternate=CUSTOMER))
-    assert await desk.do(await desk.claim("inbox.waha")) == "done"
+    await chat_env.deliver(chat_env.hooks.message("ini aku", chat=LID, alternate=CUSTOMER))
+    assert await chat_env.do(await chat_env.claim("inbox.waha")) == "done"
 
 
-async def test_two_conversations_become_one_and_are_answered_in_one_turn(desk: Desk) -> None:
-    await _two_conversations(desk)
-    await _now_known(desk)
+async def test_two_conversations_become_one_and_are_answered_in_one_turn(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    await _now_known(chat_env)
 
-    assert await desk.count("conversations") == 1
-    assert await desk.count("customers") == 1
-    conversation = await desk.conversation()
+    assert await chat_env.count("conversations") == 1
+    assert await chat_env.count("customers") == 1
+    conversation = await chat_env.conversation()
     assert (conversation["address"], conversation["inbound_seq"]) == (CUSTOMER, 3)
-    seqs = await desk.db.fetch("SELECT seq FROM messages ORDER BY seq")
+    seqs = await chat_env.db.fetch("SELECT seq FROM messages ORDER BY seq")
     assert [row["seq"] for row in seqs] == [1, 2, 3]
-    await desk.drain()
-    assert await desk.bubbles() == ["Jawaban untuk: dari nomor | dari lid | ini aku"]
-    assert set((await desk.answered()).values()) == {"ai"}
-    assert await desk.count("domain_events", "name = 'conversation.merged'") == 1
+    await chat_env.drain()
+    assert await chat_env.bubbles() == ["Jawaban untuk: dari nomor | dari lid | ini aku"]
+    assert set((await chat_env.answered()).values()) == {"ai"}
+    assert await chat_env.count("domain_events", "name = 'conversation.merged'") == 1
 
 
 async def test_what_waits_in_the_conversation_that_goes_is_answered_in_the_one_that_stays(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
     """Found out without a message: nothing else would make a turn."""
-    await desk.hears("dari nomor")
-    await desk.drain()
-    await desk.hears("dari lid", chat=LID)
-    desk.server.lids[LID] = CUSTOMER
-    await desk.enqueue("channel.repair", str(desk.channel))
-    assert await desk.do(await desk.claim("channel.repair")) == "done"
-    assert await desk.count("conversations") == 1
+    await chat_env.hears("dari nomor")
+    await chat_env.drain()
+    await chat_env.hears("dari lid", chat=LID)
+    chat_env.server.lids[LID] = CUSTOMER
+    await chat_env.enqueue("channel.repair", str(chat_env.channel))
+    assert await chat_env.do(await chat_env.claim("channel.repair")) == "done"
+    assert await chat_env.count("conversations") == 1
 
-    assert await desk.drain() == ["conversation.turn done"]
-    assert (await desk.bubbles())[1] == "Jawaban untuk: dari lid"
+    assert await chat_env.drain() == ["conversation.turn done"]
+    assert (await chat_env.bubbles())[1] == "Jawaban untuk: dari lid"
 
 
-async def test_the_older_customer_stays_with_what_the_other_told_us(desk: Desk) -> None:
-    await _two_conversations(desk)
-    older = await desk.db.fetchval("SELECT id FROM customers ORDER BY id LIMIT 1")
-    await desk.db.execute("UPDATE customers SET name = 'Ani' WHERE id = $1", older)
-    await desk.db.execute("UPDATE customers SET note = 'suka manis' WHERE id <> $1", older)
-    await _now_known(desk)
+async def test_the_older_customer_stays_with_what_the_other_told_us(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    older = await chat_env.db.fetchval("SELECT id FROM customers ORDER BY id LIMIT 1")
+    await chat_env.db.execute("UPDATE customers SET name = 'Ani' WHERE id = $1", older)
+    await chat_env.db.execute("UPDATE customers SET note = 'suka manis' WHERE id <> $1", older)
+    await _now_known(chat_env)
 
-    customer = (await desk.db.fetch("SELECT * FROM customers"))[0]
+    customer = (await chat_env.db.fetch("SELECT * FROM customers"))[0]
     assert (customer["id"], customer["name"], customer["note"]) == (older, "Ani", "suka manis")
 
 
-async def test_bubbles_on_their_way_keep_their_order_and_may_still_leave(desk: Desk) -> None:
-    await _two_conversations(desk)
-    await desk.drain()
-    assert await desk.count("sends") == 2
-    await _now_known(desk)
+async def test_bubbles_on_their_way_keep_their_order_and_may_still_leave(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    await chat_env.drain()
+    assert await chat_env.count("sends") == 2
+    await _now_known(chat_env)
 
-    conversation_id = await desk.conversation_id()
-    sends = await desk.db.fetch("SELECT * FROM sends ORDER BY seq")
+    conversation_id = await chat_env.conversation_id()
+    sends = await chat_env.db.fetch("SELECT * FROM sends ORDER BY seq")
     assert [row["seq"] for row in sends] == [1, 2]
     assert {row["conversation_id"] for row in sends} == {conversation_id}
-    work = await desk.db.fetch(
+    work = await chat_env.db.fetch(
         "SELECT key, ordering_key, position FROM queue_messages WHERE kind = 'send'"
         " ORDER BY position"
     )
@@ -87,68 +87,70 @@ async def test_bubbles_on_their_way_keep_their_order_and_may_still_leave(desk: D
         (str(sends[0]["id"]), str(conversation_id), 1),
         (str(sends[1]["id"]), str(conversation_id), 2),
     ]
-    outcome = await desk.db.fetch("SELECT * FROM claim_send($1)", sends[0]["id"])
+    outcome = await chat_env.db.fetch("SELECT * FROM claim_send($1)", sends[0]["id"])
     assert outcome[0]["outcome"] == "claimed"
-    blocked = await desk.db.fetch("SELECT * FROM claim_send($1)", sends[1]["id"])
+    blocked = await chat_env.db.fetch("SELECT * FROM claim_send($1)", sends[1]["id"])
     assert blocked[0]["outcome"] == "blocked"
 
 
-async def test_both_journals_are_kept_when_both_were_thinking(desk: Desk) -> None:
-    await _two_conversations(desk)
-    first, second = desk.agent.next_waits(), desk.agent.next_waits()
+async def test_both_journals_are_kept_when_both_were_thinking(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    first, second = chat_env.agent.next_waits(), chat_env.agent.next_waits()
     turns = []
     for barrier in (first, second):
-        turns.append(desk.thinking(await desk.claim("conversation.turn")))
+        turns.append(chat_env.thinking(await chat_env.claim("conversation.turn")))
         await barrier.entered()
-    await _now_known(desk)
+    await _now_known(chat_env)
     for barrier in (first, second):
         barrier.go_on()
     assert [await turn for turn in turns] == ["postponed", "postponed"]
-    assert await desk.bubbles() == []
+    assert await chat_env.bubbles() == []
 
-    await desk.db.jump(60)
-    await SqlSweeper(desk.work.database).restore_lost_work()
-    await desk.drain()
-    assert await desk.bubbles() == ["Jawaban untuk: dari nomor | dari lid | ini aku"]
-    assert await desk.count("turns", "outcome = 'merged'") == 1
+    await chat_env.db.jump(60)
+    await SqlSweeper(chat_env.work.database).restore_lost_work()
+    await chat_env.drain()
+    assert await chat_env.bubbles() == ["Jawaban untuk: dari nomor | dari lid | ini aku"]
+    assert await chat_env.count("turns", "outcome = 'merged'") == 1
 
 
-async def test_a_person_who_has_one_of_them_has_both(desk: Desk) -> None:
-    await _two_conversations(desk)
-    await desk.people.take_over(desk.tenant, await desk.conversation_id(LID), actor="rina")
-    await _now_known(desk)
+async def test_a_person_who_has_one_of_them_has_both(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    await chat_env.people.take_over(
+        chat_env.tenant, await chat_env.conversation_id(LID), actor="rina"
+    )
+    await _now_known(chat_env)
 
-    conversation = await desk.conversation()
+    conversation = await chat_env.conversation()
     assert (conversation["owner"], conversation["owner_epoch"]) == ("person", 3)
-    await desk.drain()
-    assert await desk.bubbles() == []
+    await chat_env.drain()
+    assert await chat_env.bubbles() == []
 
 
-async def test_on_two_channels_both_conversations_stay(desk: Desk) -> None:
-    other = await rows.a_channel(desk.db, desk.tenant, session="second")
-    await desk.hears("dari nomor")
-    await desk.deliver(Webhooks(session="second").message("dari lid", chat=LID), channel=other)
-    await desk.do(await desk.claim("inbox.waha"))
-    await desk.deliver(
+async def test_on_two_channels_both_conversations_stay(chat_env: ChatEnv) -> None:
+    other = await rows.a_channel(chat_env.db, chat_env.tenant, session="second")
+    await chat_env.hears("dari nomor")
+    await chat_env.deliver(Webhooks(session="second").message("dari lid", chat=LID), channel=other)
+    await chat_env.do(await chat_env.claim("inbox.waha"))
+    await chat_env.deliver(
         Webhooks(session="second").message("ini aku", chat=LID, alternate=CUSTOMER), channel=other
     )
-    await desk.do(await desk.claim("inbox.waha"))
+    await chat_env.do(await chat_env.claim("inbox.waha"))
 
-    assert await desk.count("customers") == 1
-    assert await desk.count("conversations") == 2
-    desk.agent.default = says("Halo")
-    await desk.drain()
-    assert await desk.bubbles() == ["Halo", "Halo"]
+    assert await chat_env.count("customers") == 1
+    assert await chat_env.count("conversations") == 2
+    chat_env.agent.default = says("Halo")
+    await chat_env.drain()
+    assert await chat_env.bubbles() == ["Halo", "Halo"]
 
 
-async def test_tickets_follow_their_customer_and_conversation(desk: Desk) -> None:
-    await _two_conversations(desk)
-    tickets = TicketService(partial(SqlUnitOfWork, desk.work.database))
-    for row in await desk.db.fetch("SELECT id FROM conversations"):
+async def test_tickets_follow_their_customer_and_conversation(chat_env: ChatEnv) -> None:
+    await _two_conversations(chat_env)
+    tickets = TicketService(partial(SqlUnitOfWork, chat_env.work.database))
+    for row in await chat_env.db.fetch("SELECT id FROM conversations"):
         draft = TicketDraft(subject="T", links=TicketLinks(conversation_id=row["id"]))
-        await tickets.open(desk.tenant, draft, actor="Ani")
-    await _now_known(desk)
+        await tickets.open(chat_env.tenant, draft, actor="Ani")
+    await _now_known(chat_env)
 
-    conversation = await desk.conversation()
-    about = await desk.db.fetch("SELECT conversation_id, customer_id FROM tickets")
+    conversation = await chat_env.conversation()
+    about = await chat_env.db.fetch("SELECT conversation_id, customer_id FROM tickets")
     assert [tuple(row) for row in about] == [(conversation["id"], conversation["customer_id"])] * 2

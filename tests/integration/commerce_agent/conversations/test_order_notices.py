@@ -19,7 +19,7 @@ from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support.memory_provider import MemoryGateways
 
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5")
@@ -29,56 +29,56 @@ NOON = datetime.now(UTC).replace(hour=5, minute=0)  # in Jakarta
 class Sale:
     """One customer who has written, and orders."""
 
-    def __init__(self, desk: Desk) -> None:
-        self.desk = desk
-        self.uow = partial(SqlUnitOfWork, desk.work.database)
+    def __init__(self, chat_env: ChatEnv) -> None:
+        self.chat_env = chat_env
+        self.uow = partial(SqlUnitOfWork, chat_env.work.database)
         self.orders = OrderService(self.uow, PaymentStatusSync(self.uow, MemoryGateways({})))
         self.customer: Any = None
         self.product: Any = None
 
     async def confirmed(self, delivery: Delivery = HOME) -> Order:
         order = await self.orders.put_in_basket(
-            self.desk.tenant,
+            self.chat_env.tenant,
             self.customer,
             product_id=self.product.id,
             variant_id=self.product.variants[0].id,
             quantity=2,
         )
-        await self.orders.set_delivery(self.desk.tenant, order.id, delivery)
-        shown = await self.orders.show(self.desk.tenant, order.id)
-        return await self.orders.confirm(self.desk.tenant, order.id, shown.recap)
+        await self.orders.set_delivery(self.chat_env.tenant, order.id, delivery)
+        shown = await self.orders.show(self.chat_env.tenant, order.id)
+        return await self.orders.confirm(self.chat_env.tenant, order.id, shown.recap)
 
     async def pay(self, order: Order) -> None:
-        async with self.uow(self.desk.tenant) as uow:
+        async with self.uow(self.chat_env.tenant) as uow:
             paid = await uow.orders.get(order.id)
             paid.pay(at=await uow.now())
             await uow.stock.consume(paid)
             await uow.commit()
 
     async def rules(self, **rules: Any) -> None:
-        async with self.uow(self.desk.tenant) as uow:
-            tenant = await uow.tenants.get(self.desk.tenant)
+        async with self.uow(self.chat_env.tenant) as uow:
+            tenant = await uow.tenants.get(self.chat_env.tenant)
             tenant.set_selling_rules(SellingRules(**rules), at=await uow.now())
             await uow.commit()
 
     async def told(self) -> list[str]:
-        await self.desk.drain()
-        return await self.desk.bubbles("notice")
+        await self.chat_env.drain()
+        return await self.chat_env.bubbles("notice")
 
     async def totals(self) -> tuple[int, int]:
-        [row] = await self.desk.db.fetch("SELECT total_orders, total_spent FROM customers")
+        [row] = await self.chat_env.db.fetch("SELECT total_orders, total_spent FROM customers")
         return row["total_orders"], row["total_spent"]
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def sale(desk: Desk) -> Sale:
-    made = Sale(desk)
-    await desk.hears("halo")
-    await desk.drain()
-    made.customer = await desk.db.fetchval("SELECT id FROM customers")
+async def sale(chat_env: ChatEnv) -> Sale:
+    made = Sale(chat_env)
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    made.customer = await chat_env.db.fetchval("SELECT id FROM customers")
     variant = VariantDraft(sku="A", price=Money(65_000, "IDR"), on_hand=10)
     made.product = await ProductService(made.uow, lambda: NOON).create(
-        desk.tenant, ProductDraft(name="Arabika", variants=[variant])
+        chat_env.tenant, ProductDraft(name="Arabika", variants=[variant])
     )
     await made.rules(quiet_hours=QuietHours(time(), time()))
     return made
@@ -92,11 +92,11 @@ async def test_an_order_is_told_of_on_its_way_and_counted(sale: Sale) -> None:
     [paid] = await sale.told()
     assert f"Pembayaran *Rp130.000* untuk pesanan *{order.number}* sudah kami terima" in paid
 
-    await sale.orders.ship(sale.desk.tenant, order.id, tracking="JNE 007")
+    await sale.orders.ship(sale.chat_env.tenant, order.id, tracking="JNE 007")
     assert (await sale.told())[1:] == [
         f"📦 Pesanan *{order.number}* sudah dikirim.\nNomor resi: JNE 007"
     ]
-    async with sale.uow(sale.desk.tenant) as uow:
+    async with sale.uow(sale.chat_env.tenant) as uow:
         (await uow.orders.get(order.id)).refund(at=await uow.now())
         await uow.commit()
     assert await sale.totals() == (0, 0)
@@ -106,24 +106,24 @@ async def test_a_notice_that_is_asked_for_again_is_not_sent_again(sale: Sale) ->
     order = await sale.confirmed()
     await sale.pay(order)
     await sale.told()
-    await sale.desk.enqueue("order.notice", f"order.paid {order.id}")
+    await sale.chat_env.enqueue("order.notice", f"order.paid {order.id}")
     assert len(await sale.told()) == 1
 
 
 async def test_an_unpaid_order_is_recalled_once_and_then_given_up(sale: Sale) -> None:
     order = await sale.confirmed()
-    await sale.desk.db.jump(46 * 60)
+    await sale.chat_env.db.jump(46 * 60)
     [reminder] = await sale.told()
     assert f"pesanan *{order.number}* (*Rp130.000*) kami simpan sampai" in reminder
     assert "Bayar di sini" not in reminder  # there is no page yet
-    await sale.desk.db.jump(61 * 60)
+    await sale.chat_env.db.jump(61 * 60)
     assert "belum dibayar" in (await sale.told())[1]
     assert len(await sale.told()) == 2
 
 
 async def test_nobody_is_reminded_of_what_is_paid(sale: Sale) -> None:
     await sale.pay(await sale.confirmed())
-    await sale.desk.db.jump(46 * 60)
+    await sale.chat_env.db.jump(46 * 60)
     assert len(await sale.told()) == 1
 
 
@@ -134,9 +134,9 @@ async def test_the_quiet_hours_are_kept(sale: Sale) -> None:
     ends = (now + timedelta(hours=4)).time().replace(second=0, microsecond=0)
     await sale.rules(quiet_hours=QuietHours(begins, ends))
     await sale.confirmed()
-    await sale.desk.db.jump(62 * 60)
+    await sale.chat_env.db.jump(62 * 60)
     assert await sale.told() == []
-    await sale.desk.db.jump(4 * 3600 + 60)
+    await sale.chat_env.db.jump(4 * 3600 + 60)
     [told] = await sale.told()
     assert "belum dibayar" in told
 
@@ -145,42 +145,44 @@ async def test_a_shop_says_it_in_its_own_words_or_not_at_all(sale: Sale) -> None
     words = NotificationTemplateService(sale.uow)
     indonesian = Language.INDONESIAN
     await words.put(
-        sale.desk.tenant,
+        sale.chat_env.tenant,
         NotificationKind.PAID,
         indonesian,
         text="Lunas! {{ number }} / {{ items }}",
     )
-    await words.put(sale.desk.tenant, NotificationKind.READY, indonesian, text=None, is_sent=False)
+    await words.put(
+        sale.chat_env.tenant, NotificationKind.READY, indonesian, text=None, is_sent=False
+    )
     order = await sale.confirmed(PICK_UP)
     await sale.pay(order)
     assert await sale.told() == [f"Lunas! {order.number} / 2 × Arabika"]
-    await sale.orders.ship(sale.desk.tenant, order.id)
+    await sale.orders.ship(sale.chat_env.tenant, order.id)
     assert len(await sale.told()) == 1
 
 
 async def test_stop_is_respected_and_start_takes_it_back(sale: Sale) -> None:
-    await sale.desk.hears("STOP")
+    await sale.chat_env.hears("STOP")
     [answer] = await sale.told()
     assert "Balas *MULAI*" in answer
     order = await sale.confirmed()
     await sale.pay(order)
     assert len(await sale.told()) == 1
 
-    await sale.desk.hears("berapa harga kopi?")  # an answer is no such message
-    await sale.desk.drain()
-    assert (await sale.desk.bubbles("ai"))[-1] == "Jawaban untuk: berapa harga kopi?"
+    await sale.chat_env.hears("berapa harga kopi?")  # an answer is no such message
+    await sale.chat_env.drain()
+    assert (await sale.chat_env.bubbles("ai"))[-1] == "Jawaban untuk: berapa harga kopi?"
 
-    await sale.desk.hears("mulai")
+    await sale.chat_env.hears("mulai")
     await sale.told()
-    await sale.orders.ship(sale.desk.tenant, order.id)
+    await sale.orders.ship(sale.chat_env.tenant, order.id)
     assert "sudah dikirim" in (await sale.told())[-1]
 
 
 async def test_a_blocked_customer_is_kept_and_answered_by_nobody(sale: Sale) -> None:
-    await sale.desk.db.execute("UPDATE customers SET blocked = true")
-    before = await sale.desk.bubbles()
+    await sale.chat_env.db.execute("UPDATE customers SET blocked = true")
+    before = await sale.chat_env.bubbles()
     await sale.pay(await sale.confirmed())
-    await sale.desk.hears("halo?")
-    await sale.desk.drain()
-    assert await sale.desk.bubbles() == before
-    assert "refused" in (await sale.desk.answered()).values()
+    await sale.chat_env.hears("halo?")
+    await sale.chat_env.drain()
+    assert await sale.chat_env.bubbles() == before
+    assert "refused" in (await sale.chat_env.answered()).values()

@@ -16,73 +16,73 @@ from commerce_agent.infrastructure.persistence.conversations.queries import (
     SqlConversationQueries,
 )
 from shared.kernel.ids import ConversationId, new_id
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
 
 
 @pytest.fixture
-def queries(desk: Desk) -> SqlConversationQueries:
-    return SqlConversationQueries(desk.work.database)
+def queries(chat_env: ChatEnv) -> SqlConversationQueries:
+    return SqlConversationQueries(chat_env.work.database)
 
 
 async def test_a_conversation_with_all_that_a_list_shows(
-    desk: Desk, queries: SqlConversationQueries
+    chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
-    await desk.hears("halo")
-    await desk.db.execute("UPDATE customers SET name = 'Ani'")
-    row = await queries.get(desk.tenant, await desk.conversation_id())
+    await chat_env.hears("halo")
+    await chat_env.db.execute("UPDATE customers SET name = 'Ani'")
+    row = await queries.get(chat_env.tenant, await chat_env.conversation_id())
 
     assert (row.customer_name, row.customer_phone) == ("Ani", "+6281230000001")
     assert (row.owner, row.unanswered) == (Owner.AI, 1)
     assert (row.last_by, row.last_text) == ("customer", "halo")
-    await desk.drain()
-    row = await queries.get(desk.tenant, row.id)
+    await chat_env.drain()
+    row = await queries.get(chat_env.tenant, row.id)
     assert (row.unanswered, row.last_by, row.last_text) == (0, "ai", "Jawaban untuk: halo")
 
 
 async def test_pages_go_through_all_conversations_the_latest_first(
-    desk: Desk, queries: SqlConversationQueries
+    chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
     chats = [f"62812300000{number:02}@c.us" for number in range(5)]
     for chat in chats:
-        await desk.hears("halo", chat=chat)
+        await chat_env.hears("halo", chat=chat)
     found: list[str] = []
     cursor = None
     while True:
-        page = await queries.list(desk.tenant, limit=2, cursor=cursor)
+        page = await queries.list(chat_env.tenant, limit=2, cursor=cursor)
         found += [row.address for row in page.data]
         cursor = page.next_cursor
         if cursor is None:
             break
 
     assert sorted(found) == chats
-    latest = [row.last_message_at for row in (await queries.list(desk.tenant, limit=200)).data]
+    latest = [row.last_message_at for row in (await queries.list(chat_env.tenant, limit=200)).data]
     assert latest == sorted(latest, key=lambda at: at.timestamp() if at else 0, reverse=True)
 
 
 async def test_a_list_by_owner_shows_only_those(
-    desk: Desk, queries: SqlConversationQueries
+    chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
-    await desk.hears("halo")
-    await desk.hears("halo", chat="6281230000009@c.us")
-    mine = await desk.conversation_id("6281230000009@c.us")
-    await desk.people.take_over(desk.tenant, mine, actor="rina")
+    await chat_env.hears("halo")
+    await chat_env.hears("halo", chat="6281230000009@c.us")
+    mine = await chat_env.conversation_id("6281230000009@c.us")
+    await chat_env.people.take_over(chat_env.tenant, mine, actor="rina")
 
-    page = await queries.list(desk.tenant, ConversationFilter(owner=Owner.PERSON))
+    page = await queries.list(chat_env.tenant, ConversationFilter(owner=Owner.PERSON))
     assert [row.id for row in page.data] == [mine]
 
 
 async def test_the_thread_shows_both_sides_with_their_states(
-    desk: Desk, queries: SqlConversationQueries
+    chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
-    await desk.hears("halo")
-    await desk.drain()
-    await desk.db.execute("UPDATE sends SET state = 'sent', native_id = '3EB0OURS', ack = 3")
-    conversation_id = await desk.conversation_id()
-    await desk.people.send_as_staff(desk.tenant, conversation_id, "Ada lagi?", actor="rina")
-    await desk.hears("tidak")
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    await chat_env.db.execute("UPDATE sends SET state = 'sent', native_id = '3EB0OURS', ack = 3")
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.send_as_staff(chat_env.tenant, conversation_id, "Ada lagi?", actor="rina")
+    await chat_env.hears("tidak")
 
-    page = await queries.messages(desk.tenant, conversation_id)
+    page = await queries.messages(chat_env.tenant, conversation_id)
     shown = [(row.direction, row.by, row.text, row.state, row.ack) for row in page.data]
     assert shown == [
         ("in", "customer", "tidak", "waiting", None),
@@ -95,27 +95,27 @@ async def test_the_thread_shows_both_sides_with_their_states(
 
 
 async def test_what_was_said_in_one_second_stands_as_it_came_and_not_as_it_was_stored(
-    desk: Desk, queries: SqlConversationQueries
+    chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
     second = float(int(time.time()))
-    await desk.deliver(desk.hooks.message("satu", at=second))
-    await desk.deliver(desk.hooks.message("dua", at=second))
-    first, last = await desk.claim("inbox.waha"), await desk.claim("inbox.waha")
-    assert [await desk.do(claim) for claim in (last, first)] == ["done", "done"]
-    page = await queries.messages(desk.tenant, await desk.conversation_id())
+    await chat_env.deliver(chat_env.hooks.message("satu", at=second))
+    await chat_env.deliver(chat_env.hooks.message("dua", at=second))
+    first, last = await chat_env.claim("inbox.waha"), await chat_env.claim("inbox.waha")
+    assert [await chat_env.do(claim) for claim in (last, first)] == ["done", "done"]
+    page = await queries.messages(chat_env.tenant, await chat_env.conversation_id())
     assert [message.text for message in page.data] == ["dua", "satu"]
 
 
 async def test_the_thread_in_pages_misses_and_repeats_nothing(
-    desk: Desk, queries: SqlConversationQueries
+    chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
     texts = [f"pesan {number}" for number in range(7)]
-    await desk.hears(*texts)
-    conversation_id = await desk.conversation_id()
+    await chat_env.hears(*texts)
+    conversation_id = await chat_env.conversation_id()
     found: list[str | None] = []
     cursor = None
     while True:
-        page = await queries.messages(desk.tenant, conversation_id, limit=3, cursor=cursor)
+        page = await queries.messages(chat_env.tenant, conversation_id, limit=3, cursor=cursor)
         found += [row.text for row in page.data]
         cursor = page.next_cursor
         if cursor is None:
@@ -123,11 +123,11 @@ async def test_the_thread_in_pages_misses_and_repeats_nothing(
     assert sorted(text for text in found if text) == texts
 
 
-async def test_why_this_reply(desk: Desk, queries: SqlConversationQueries) -> None:
-    await desk.hears("halo")
-    await desk.drain()
-    reply_id = ReplyId(await desk.db.fetchval("SELECT reply_id FROM sends"))  # type: ignore[arg-type]
-    turn = await queries.why(desk.tenant, reply_id)
+async def test_why_this_reply(chat_env: ChatEnv, queries: SqlConversationQueries) -> None:
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    reply_id = ReplyId(await chat_env.db.fetchval("SELECT reply_id FROM sends"))  # type: ignore[arg-type]
+    turn = await queries.why(chat_env.tenant, reply_id)
 
     assert (turn.outcome, turn.model, turn.prompt_version) == ("replied", "scripted", "test-1")
     assert [(step.kind, step.name) for step in turn.steps] == [
@@ -136,15 +136,17 @@ async def test_why_this_reply(desk: Desk, queries: SqlConversationQueries) -> No
     ]
     assert turn.steps[0].body["text"] == "halo"
     with pytest.raises(ReplyNotFound):
-        await queries.why(desk.tenant, ReplyId(new_id()))
+        await queries.why(chat_env.tenant, ReplyId(new_id()))
 
 
-async def test_another_tenant_sees_nothing(desk: Desk, queries: SqlConversationQueries) -> None:
-    await desk.hears("halo")
-    await desk.drain()
-    other = await rows.a_tenant(desk.db)
-    conversation_id = await desk.conversation_id()
-    reply_id = ReplyId(await desk.db.fetchval("SELECT reply_id FROM sends"))  # type: ignore[arg-type]
+async def test_another_tenant_sees_nothing(
+    chat_env: ChatEnv, queries: SqlConversationQueries
+) -> None:
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    other = await rows.a_tenant(chat_env.db)
+    conversation_id = await chat_env.conversation_id()
+    reply_id = ReplyId(await chat_env.db.fetchval("SELECT reply_id FROM sends"))  # type: ignore[arg-type]
 
     assert (await queries.list(other)).data == ()
     with pytest.raises(ConversationNotFound):
@@ -156,9 +158,9 @@ async def test_another_tenant_sees_nothing(desk: Desk, queries: SqlConversationQ
 
 
 async def test_bad_cursors_and_limits_are_refused(
-    desk: Desk, queries: SqlConversationQueries
+    chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
     with pytest.raises(BadCursor):
-        await queries.list(desk.tenant, cursor="rubbish")
+        await queries.list(chat_env.tenant, cursor="rubbish")
     with pytest.raises(BadLimit):
-        await queries.messages(desk.tenant, ConversationId(new_id()), limit=0)
+        await queries.messages(chat_env.tenant, ConversationId(new_id()), limit=0)

@@ -17,7 +17,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support.scripted_agent import calls_tool
 
 _TAKING_OVER: ContextVar[bool] = ContextVar("taking_over", default=False)
@@ -28,7 +28,7 @@ _ENTER = Transaction.__aenter__
 class Rina:
     """Takes the conversation over right before the turn's transaction with this number."""
 
-    desk: Desk
+    chat_env: ChatEnv
     conversation: ConversationId
     before: int
     seen: int = 0
@@ -46,47 +46,51 @@ class Rina:
     async def take_over(self) -> None:
         told = _TAKING_OVER.set(True)
         try:
-            await self.desk.people.take_over(self.desk.tenant, self.conversation, actor="rina")
+            await self.chat_env.people.take_over(
+                self.chat_env.tenant, self.conversation, actor="rina"
+            )
         finally:
             _TAKING_OVER.reset(told)
 
 
 @pytest.mark.parametrize("returned", [False, True], ids=["kept", "and given back"])
 async def test_nothing_of_the_ai_is_claimed_after_a_takeover_wherever_it_came(
-    desk: Desk, monkeypatch: pytest.MonkeyPatch, returned: bool
+    chat_env: ChatEnv, monkeypatch: pytest.MonkeyPatch, returned: bool
 ) -> None:
-    service = CustomerService(partial(SqlUnitOfWork, desk.work.database), utc_now)
+    service = CustomerService(partial(SqlUnitOfWork, chat_env.work.database), utc_now)
     before = 0
     while True:
         before += 1
         chat = f"62812{before:07}@c.us"
-        await desk.hears("alamat saya ganti", chat=chat)
-        row = await desk.conversation(chat)
+        await chat_env.hears("alamat saya ganti", chat=chat)
+        row = await chat_env.conversation(chat)
         customer = CustomerId(row["customer_id"])
 
         async def note(effect: EffectKey, customer: CustomerId = customer) -> str:
-            return await service.update_profile(desk.tenant, customer, note="pindah", effect=effect)
+            return await service.update_profile(
+                chat_env.tenant, customer, note="pindah", effect=effect
+            )
 
-        desk.agent.default = calls_tool("update_customer_profile", note)
-        rina = Rina(desk, ConversationId(row["id"]), before)
-        claim = await desk.claim("conversation.turn")
+        chat_env.agent.default = calls_tool("update_customer_profile", note)
+        rina = Rina(chat_env, ConversationId(row["id"]), before)
+        claim = await chat_env.claim("conversation.turn")
         assert claim.key == str(row["id"])
         with monkeypatch.context() as patched:
             patched.setattr(Transaction, "__aenter__", rina.enter())
-            await desk.do(claim)
+            await chat_env.do(claim)
         if rina.seen < before:
             break  # the turn was over before she came
 
         made = "SELECT id FROM sends WHERE conversation_id = $1 AND kind = 'ai'"
-        old = await desk.db.fetch(made, row["id"])
+        old = await chat_env.db.fetch(made, row["id"])
         if returned:
-            await desk.people.return_to_ai(desk.tenant, rina.conversation, actor="rina")
+            await chat_env.people.return_to_ai(chat_env.tenant, rina.conversation, actor="rina")
         for send in old:
-            assert await desk.claim_send(send["id"]) == "cancelled", before
+            assert await chat_env.claim_send(send["id"]) == "cancelled", before
         if returned:  # the customer is answered all the same, and the note was taken once
-            await desk.drain()
+            await chat_env.drain()
             left = "SELECT count(*) FROM sends WHERE conversation_id = $1 AND state = 'pending'"
-            assert await desk.db.fetchval(left, row["id"]) == 1, before
+            assert await chat_env.db.fetchval(left, row["id"]) == 1, before
         else:
-            assert (await desk.conversation(chat))["owner"] == "person"
+            assert (await chat_env.conversation(chat))["owner"] == "person"
     assert before > 5

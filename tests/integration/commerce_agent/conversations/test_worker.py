@@ -15,7 +15,7 @@ from shared.config.settings import (
     SecuritySettings,
 )
 from shared.observability.heartbeat import is_alive
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
 from tests.support.postgres import TestDatabase
 
@@ -30,22 +30,22 @@ def _settings(db: TestDatabase, run_dir: Path | None = None) -> PlatformSettings
     )
 
 
-async def test_a_worker_stores_answers_sweeps_and_stops(desk: Desk) -> None:
-    settings = _settings(desk.db)
+async def test_a_worker_stores_answers_sweeps_and_stops(chat_env: ChatEnv) -> None:
+    settings = _settings(chat_env.db)
     stop = asyncio.Event()
-    async with build(settings, desk.work, desk.agent) as container:
+    async with build(settings, chat_env.work, chat_env.agent) as container:
         working = asyncio.create_task(run(container, settings, stop))
-        await desk.deliver(desk.hooks.message("halo"))
-        await _until(desk, 1)
-        await desk.deliver(desk.hooks.message("kedua"))
-        await desk.db.execute("DELETE FROM queue_messages WHERE queue = 'crm_tasks'")
-        await desk.db.jump(60)  # the event lies in the inbox and nobody knows
-        await _until(desk, 2)
+        await chat_env.deliver(chat_env.hooks.message("halo"))
+        await _until(chat_env, 1)
+        await chat_env.deliver(chat_env.hooks.message("kedua"))
+        await chat_env.db.execute("DELETE FROM queue_messages WHERE queue = 'crm_tasks'")
+        await chat_env.db.jump(60)  # the event lies in the inbox and nobody knows
+        await _until(chat_env, 2)
         stop.set()
         await asyncio.wait_for(working, 10)
 
-    assert await desk.bubbles() == ["Jawaban untuk: halo", "Jawaban untuk: kedua"]
-    assert await desk.count("queue_messages", "lease_id IS NOT NULL") == 0
+    assert await chat_env.bubbles() == ["Jawaban untuk: halo", "Jawaban untuk: kedua"]
+    assert await chat_env.count("queue_messages", "lease_id IS NOT NULL") == 0
 
 
 async def test_the_process_with_the_offline_model_answers_from_nothing_but_settings(
@@ -81,7 +81,7 @@ def test_importing_the_worker_loads_no_model_library() -> None:
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
 
 
-async def _until(desk: Desk, sends: int) -> None:
+async def _until(chat_env: ChatEnv, sends: int) -> None:
     async with asyncio.timeout(20):
-        while await desk.count("sends") < sends:
+        while await chat_env.count("sends") < sends:
             await asyncio.sleep(0.05)

@@ -34,10 +34,10 @@ from tests.support.waha_webhooks import CUSTOMER
 class Shop:
     """Plays the customer, staff, the clock and the messenger around one conversation."""
 
-    def __init__(self, desk):
-        self.desk, self.tenant, self.ahead = desk, desk.tenant, timedelta(0)
-        self.uow = partial(SqlUnitOfWork, desk.work.database)
-        announcements = desk.people.announcements
+    def __init__(self, chat_env):
+        self.chat_env, self.tenant, self.ahead = chat_env, chat_env.tenant, timedelta(0)
+        self.uow = partial(SqlUnitOfWork, chat_env.work.database)
+        announcements = chat_env.people.announcements
         self.settings = FollowUpSettings(self.uow)
         self.actions = FollowUpService(self.uow, announcements)
         self.stock_requests = StockRequestService(self.uow, announcements)
@@ -49,25 +49,25 @@ class Shop:
 
     async def customer(self, text, **more):
         """Write as the customer and return the shop's answer."""
-        before = len(await self.desk.bubbles())
+        before = len(await self.chat_env.bubbles())
         at = self.now().timestamp()
-        await self.desk.deliver(self.desk.hooks.message(text, chat=CUSTOMER, at=at, **more))
-        await self.desk.drain()
+        await self.chat_env.deliver(self.chat_env.hooks.message(text, chat=CUSTOMER, at=at, **more))
+        await self.chat_env.drain()
         await self.deliver()
-        return "\n".join((await self.desk.bubbles())[before:])
+        return "\n".join((await self.chat_env.bubbles())[before:])
 
     async def wait(self, **delay):
         """Move the clock and queue what has become due. The messenger does not run."""
         self.ahead += timedelta(**delay)
-        await self.desk.db.jump(self.ahead.total_seconds())
-        await self.desk.container.sweeper.enqueue_due_follow_ups()
-        await self.desk.drain()
+        await self.chat_env.db.jump(self.ahead.total_seconds())
+        await self.chat_env.container.sweeper.enqueue_due_follow_ups()
+        await self.chat_env.drain()
 
     async def deliver(self):
         """Claim and send what is queued, as the messenger does. Return the follow-ups' texts."""
-        db, sent = self.desk.db, []
+        db, sent = self.chat_env.db, []
         for row in await db.fetch("SELECT * FROM sends WHERE state = 'pending' ORDER BY seq"):
-            if await self.desk.claim_send(row["id"]) == "claimed":
+            if await self.chat_env.claim_send(row["id"]) == "claimed":
                 await db.execute(
                     "UPDATE sends SET state = 'sent', ended_at = platform_now(),"
                     " native_id = 'S' || seq WHERE id = $1",
@@ -82,7 +82,7 @@ class Shop:
         return await self.deliver()
 
     async def follow_ups(self, kind):
-        queries = SqlFollowUpQueries(self.desk.work.database)
+        queries = SqlFollowUpQueries(self.chat_env.work.database)
         return (await queries.list(self.tenant, FollowUpFilter(kind=kind))).data
 
     async def outcomes(self, kind):
@@ -92,16 +92,16 @@ class Shop:
         await self.settings.set_rule(self.tenant, kind, replace(DEFAULT_RULES[kind], **changes))
 
     async def take_over(self, actor="Ani"):
-        chat = await self.desk.conversation_id()
-        await self.desk.people.take_over(self.tenant, chat, actor=actor)
+        chat = await self.chat_env.conversation_id()
+        await self.chat_env.people.take_over(self.tenant, chat, actor=actor)
 
     async def set_status(self, status=ConversationStatus.RESOLVED):
-        chat = await self.desk.conversation_id()
+        chat = await self.chat_env.conversation_id()
         await self.inbox.change(self.tenant, chat, InboxChanges(status=status), actor="Ani")
 
     async def place_basket(self):
         """Place the customer's basket as staff do, without a message from the customer."""
-        basket = await self.desk.db.fetchval("SELECT id FROM orders WHERE status = 'draft'")
+        basket = await self.chat_env.db.fetchval("SELECT id FROM orders WHERE status = 'draft'")
         await self.orders.set_delivery(self.tenant, basket, PICK_UP)
         shown = await self.orders.show(self.tenant, basket)
         return await self.orders.confirm(self.tenant, basket, shown.recap)
@@ -115,20 +115,20 @@ class Shop:
         if deliver:
             await self.orders.ship(self.tenant, order.id)
             await self.orders.deliver(self.tenant, order.id)
-        await self.desk.drain()
+        await self.chat_env.drain()
         await self.deliver()
 
     async def set_stock(self, name, units):
-        product = await self.desk.db.fetchval("SELECT id FROM products WHERE name ~* $1", name)
+        product = await self.chat_env.db.fetchval("SELECT id FROM products WHERE name ~* $1", name)
         await ProductService(self.uow, self.now).set_available(self.tenant, product, None, units)
         return product
 
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def shop(open_shop):
-    async with open_shop() as desk:
-        opened = Shop(desk)
-        await opened.settings.set_quiet_hours(desk.tenant, QuietHours(time(), time()))
+    async with open_shop() as chat_env:
+        opened = Shop(chat_env)
+        await opened.settings.set_quiet_hours(chat_env.tenant, QuietHours(time(), time()))
         for kind in DEFAULT_RULES:
             await opened.switch(kind, enabled=True)
         yield opened

@@ -26,7 +26,7 @@ async def test_a_basket_is_recalled_once_and_its_sale_counts_as_recovered(shop):
 
     order = await shop.place_basket()
     await shop.pay(order)
-    totals, today = SqlReportTotals(shop.desk.work.database), shop.now().date()
+    totals, today = SqlReportTotals(shop.chat_env.work.database), shop.now().date()
     await totals.refresh(shop.tenant, seconds=10)
     metrics = (Metric.FOLLOW_UPS, Metric.RECOVERED_ORDERS, Metric.RECOVERED_SALES)
     days = Period(today - timedelta(days=2), today + timedelta(days=2))
@@ -54,7 +54,7 @@ async def test_the_delay_restarts_with_each_message_and_a_reply_stops_a_queued_r
 OBSTACLES = {
     "bought": lambda shop: shop.place_basket(),
     "taken_over": lambda shop: shop.take_over(),
-    "opted_out": lambda shop: shop.desk.db.execute("UPDATE customers SET opted_out = true"),
+    "opted_out": lambda shop: shop.chat_env.db.execute("UPDATE customers SET opted_out = true"),
     "switched_off": lambda shop: shop.switch(BASKET, enabled=False),
 }
 
@@ -69,7 +69,7 @@ async def test_an_obstacle_stops_it_until_the_messenger_has_claimed_it(shop, rea
 
     assert await shop.after(minutes=31) == []
     assert await shop.outcomes(BASKET) == [("skipped", reason)]
-    assert await shop.desk.count("sends", "kind = 'follow_up'") == is_queued
+    assert await shop.chat_env.count("sends", "kind = 'follow_up'") == is_queued
 
 
 async def test_it_waits_for_the_end_of_quiet_hours_and_uses_the_shops_text(shop):
@@ -86,4 +86,4 @@ async def test_a_shop_that_has_not_switched_it_on_plans_nothing(shop):
     await shop.switch(BASKET, enabled=False)
     await shop.customer("pesan 2 cinnamon roll")
 
-    assert await shop.desk.count("follow_ups") == 0
+    assert await shop.chat_env.count("follow_ups") == 0

@@ -24,14 +24,14 @@ async def test_a_delivered_order_is_rated_without_the_model(shop):
     await shop.pay(order, deliver=True)
     [question] = await shop.after(hours=2, minutes=1)
     assert order.number in question
-    turns = await shop.desk.count("turns")
+    turns = await shop.chat_env.count("turns")
 
     assert await shop.customer("5 makasih kak") == "Terima kasih atas penilaiannya, Kak! 🙏"
 
     assert await rating(shop, ORDER) == 5
     await shop.customer("4")  # a correction
     assert await rating(shop, ORDER) == 4
-    assert await shop.desk.count("turns") == turns
+    assert await shop.chat_env.count("turns") == turns
     await shop.set_status()
     assert await shop.after(minutes=11) == []
     assert await shop.outcomes(CHAT) == [("skipped", "asked_recently")]
@@ -43,8 +43,8 @@ async def test_a_poor_rating_is_no_quantity_and_reopens_the_chat_for_staff(shop)
     assert "maaf" in await shop.customer("2")
 
     assert await rating(shop) == 2
-    assert await shop.desk.count("orders") == 0
-    assert (await shop.desk.conversation())["status"] == "open"
+    assert await shop.chat_env.count("orders") == 0
+    assert (await shop.chat_env.conversation())["status"] == "open"
 
 
 async def test_the_agent_answers_a_comment_and_never_sees_its_score(shop):
@@ -53,7 +53,7 @@ async def test_the_agent_answers_a_comment_and_never_sees_its_score(shop):
     await shop.customer("4, cinnamon roll masih ada?")
 
     assert await rating(shop) == 4
-    read = await shop.desk.db.fetch(
+    read = await shop.chat_env.db.fetch(
         "SELECT body ->> 'text' AS text FROM turn_steps WHERE kind = 'read' ORDER BY created_at"
     )
     assert read[-1]["text"] == "cinnamon roll masih ada?"
@@ -66,7 +66,9 @@ async def test_a_number_is_a_rating_only_right_after_the_question_or_when_it_quo
     await shop.customer("3")
     assert await rating(shop) is None
 
-    question = await shop.desk.db.fetchval("SELECT native_id FROM sends WHERE kind = 'follow_up'")
+    question = await shop.chat_env.db.fetchval(
+        "SELECT native_id FROM sends WHERE kind = 'follow_up'"
+    )
     await shop.customer("4", reply_to=question)
     assert await rating(shop) == 4
 

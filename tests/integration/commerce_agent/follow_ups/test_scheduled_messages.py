@@ -25,14 +25,14 @@ SCHEDULED = FollowUpKind.SCHEDULED
 
 
 async def schedule(shop, text="Jadi pesan?", hours=2, **more):
-    chat, at = await shop.desk.conversation_id(), shop.now() + timedelta(hours=hours)
+    chat, at = await shop.chat_env.conversation_id(), shop.now() + timedelta(hours=hours)
     return await shop.actions.schedule(shop.tenant, chat, text, send_at=at, actor="Ani", **more)
 
 
 async def move_to_cloud_number(shop, category):
     """Put the chat on a Cloud API number with the approved template "note"."""
-    cloud = await rows.a_cloud_channel(shop.desk.db, shop.tenant)
-    await shop.desk.db.execute("UPDATE conversations SET channel_id = $1", cloud)
+    cloud = await rows.a_cloud_channel(shop.chat_env.db, shop.tenant)
+    await shop.chat_env.db.execute("UPDATE conversations SET channel_id = $1", cloud)
     template = WhatsAppTemplate.draft(
         tenant_id=shop.tenant,
         channel_id=cloud,
@@ -55,7 +55,7 @@ async def test_it_is_sent_once_although_its_author_has_the_chat(shop):
 
     assert await shop.after(hours=1) == []
     assert await shop.after(hours=1, minutes=1) == ["Jadi pesan?"]
-    await shop.desk.enqueue("follow_up.due", str(message.id))
+    await shop.chat_env.enqueue("follow_up.due", str(message.id))
     assert await shop.after(hours=1) == []
     assert await shop.outcomes(SCHEDULED) == [("cancelled", None), ("sent", None)]
 
@@ -100,11 +100,13 @@ async def test_erasing_the_customer_erases_it(shop):
     await schedule(shop)
 
     async with shop.uow(shop.tenant) as uow:
-        customer = await uow.customers.get(await shop.desk.db.fetchval("SELECT id FROM customers"))
+        customer = await uow.customers.get(
+            await shop.chat_env.db.fetchval("SELECT id FROM customers")
+        )
         await uow.forget_customer(customer)
         await uow.commit()
 
-    assert await shop.desk.count("follow_ups") == 0
+    assert await shop.chat_env.count("follow_ups") == 0
 
 
 async def test_a_yes_to_it_does_not_place_an_earlier_recap(shop):
@@ -114,7 +116,7 @@ async def test_a_yes_to_it_does_not_place_an_earlier_recap(shop):
 
     await shop.customer("ya")
 
-    assert await shop.desk.count("orders", "status <> 'draft'") == 0
+    assert await shop.chat_env.count("orders", "status <> 'draft'") == 0
 
 
 async def test_a_marketing_template_needs_consent_or_a_stock_request(shop):
@@ -124,13 +126,13 @@ async def test_a_marketing_template_needs_consent_or_a_stock_request(shop):
         await schedule(shop, hours=30, template="note")
 
     consent = "UPDATE customers SET marketing_consent_at = $1, marketing_consent_source = $2"
-    await shop.desk.db.execute(consent, shop.now(), "staff")
+    await shop.chat_env.db.execute(consent, shop.now(), "staff")
     await schedule(shop, hours=30, template="note")
-    await shop.desk.db.execute(consent, None, None)
+    await shop.chat_env.db.execute(consent, None, None)
     assert await shop.after(hours=31) == []
 
     await shop.switch(FollowUpKind.BACK_IN_STOCK, enabled=True, template="note")
-    product, chat = await shop.set_stock("cinnamon roll", 0), await shop.desk.conversation_id()
+    product, chat = await shop.set_stock("cinnamon roll", 0), await shop.chat_env.conversation_id()
     await shop.stock_requests.record(shop.tenant, chat, product, None)
     await shop.set_stock("cinnamon roll", 5)
     await shop.wait(seconds=1)
@@ -158,9 +160,9 @@ async def test_a_restore_skips_what_was_due_and_keeps_the_rest(shop):
     await shop.customer("halo")
     await schedule(shop, "Mungkin sudah terkirim", hours=1)
     await schedule(shop, "Nanti", hours=3)
-    await shop.desk.db.jump(2 * 3600)
+    await shop.chat_env.db.jump(2 * 3600)
 
-    async with shop.desk.db.admin() as connection, connection.transaction():
+    async with shop.chat_env.db.admin() as connection, connection.transaction():
         await settle_pending_work(connection)
 
     assert await shop.after(hours=4) == ["Nanti"]

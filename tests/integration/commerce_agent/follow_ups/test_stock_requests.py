@@ -25,7 +25,7 @@ async def test_a_request_in_the_chat_is_answered_once_after_the_restock(shop):
     assert "sudah tersedia lagi" in message
     assert await shop.after(hours=1) == []
     await shop.customer("2")
-    assert await shop.desk.db.fetchval("SELECT quantity FROM order_lines") == 2
+    assert await shop.chat_env.db.fetchval("SELECT quantity FROM order_lines") == 2
 
 
 async def test_nothing_is_promised_while_it_is_switched_off(shop):
@@ -39,7 +39,7 @@ async def test_nothing_is_promised_while_it_is_switched_off(shop):
 async def test_a_request_expires(shop):
     await shop.customer("halo")
     product = await shop.set_stock("cinnamon roll", 0)
-    chat = await shop.desk.conversation_id()
+    chat = await shop.chat_env.conversation_id()
     await shop.stock_requests.record(shop.tenant, chat, product, None, actor="Ani")
 
     await shop.wait(days=61)
@@ -49,10 +49,10 @@ async def test_a_request_expires(shop):
 
 async def test_merged_customers_who_both_asked_are_told_once(shop):
     await shop.customer("halo")
-    await shop.desk.hears("halo", chat="6281200000009@c.us")
-    await shop.desk.drain()
+    await shop.chat_env.hears("halo", chat="6281200000009@c.us")
+    await shop.chat_env.drain()
     product = await shop.set_stock("cinnamon roll", 0)
-    chats = await shop.desk.db.fetch("SELECT id, customer_id FROM conversations")
+    chats = await shop.chat_env.db.fetch("SELECT id, customer_id FROM conversations")
     for chat in chats:
         await shop.stock_requests.record(shop.tenant, chat["id"], product, None)
 

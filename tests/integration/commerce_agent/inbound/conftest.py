@@ -1,3 +1,3 @@
 """The fixtures of the conversation tests."""
 
-from tests.integration.commerce_agent.conversations.conftest import desk, house  # noqa: F401
+from tests.integration.commerce_agent.conversations.conftest import chat_env, waha_env  # noqa: F401

@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifie
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
 from shared.waha.errors import WahaUnavailable
-from tests.integration.commerce_agent.conversations.conftest import House
+from tests.integration.commerce_agent.conversations.conftest import WahaChatEnv
 from tests.support.fake_waha import Status
 from tests.support.waha_webhooks import CUSTOMER, file, new_native_id
 
@@ -21,95 +21,99 @@ JPEG = b"\xff\xd8\xff\xe0 a photo"
 AT = "/api/files/default/photo.jpg"
 
 
-async def test_a_picture_is_fetched_once_and_kept_by_what_it_is(house: House) -> None:
-    house.waha.files[AT] = (JPEG, "text/html")
-    await house.desk.deliver(house.desk.hooks.message("ini", media=file(filename="bukti.png")))
-    await house.desk.drain()
-    kept = await house.kept()
+async def test_a_picture_is_fetched_once_and_kept_by_what_it_is(waha_env: WahaChatEnv) -> None:
+    waha_env.waha.files[AT] = (JPEG, "text/html")
+    await waha_env.chat_env.deliver(
+        waha_env.chat_env.hooks.message("ini", media=file(filename="bukti.png"))
+    )
+    await waha_env.chat_env.drain()
+    kept = await waha_env.kept()
     assert (kept["type"], kept["mimetype"], kept["size"]) == ("image", "image/jpeg", len(JPEG))
     assert kept["filename"] == "bukti.png"
-    assert kept["path"].startswith(f"{house.desk.tenant}/chats/")
-    assert (house.folder / kept["path"]).read_bytes() == JPEG
-    [message] = await house.desk.db.fetch("SELECT id FROM messages")
-    asked = len(house.waha.calls)
-    await house.desk.enqueue("message.file", str(message["id"]))
-    await house.desk.drain()
-    assert len(house.waha.calls) == asked
+    assert kept["path"].startswith(f"{waha_env.chat_env.tenant}/chats/")
+    assert (waha_env.folder / kept["path"]).read_bytes() == JPEG
+    [message] = await waha_env.chat_env.db.fetch("SELECT id FROM messages")
+    asked = len(waha_env.waha.calls)
+    await waha_env.chat_env.enqueue("message.file", str(message["id"]))
+    await waha_env.chat_env.drain()
+    assert len(waha_env.waha.calls) == asked
     changes = "SELECT count(*) FROM domain_events WHERE body->>'change' = 'file'"
-    assert await house.desk.db.fetchval(changes) == 1
+    assert await waha_env.chat_env.db.fetchval(changes) == 1
 
 
-async def test_what_waha_forgot_is_asked_of_whatsapp_again(house: House) -> None:
+async def test_what_waha_forgot_is_asked_of_whatsapp_again(waha_env: WahaChatEnv) -> None:
     native_id = new_native_id()
-    webhook = house.desk.hooks.message("ini", native_id=native_id, media=file())
+    webhook = waha_env.chat_env.hooks.message("ini", native_id=native_id, media=file())
     again = webhook.json["payload"] | {"media": file(name="again.jpg")}
-    house.waha.history[CUSTOMER].append(again)
-    house.waha.files["/api/files/default/again.jpg"] = (JPEG, "image/jpeg")
-    await house.desk.deliver(webhook)
-    await house.desk.drain()
-    assert (await house.kept())["size"] == len(JPEG)
+    waha_env.waha.history[CUSTOMER].append(again)
+    waha_env.waha.files["/api/files/default/again.jpg"] = (JPEG, "image/jpeg")
+    await waha_env.chat_env.deliver(webhook)
+    await waha_env.chat_env.drain()
+    assert (await waha_env.kept())["size"] == len(JPEG)
 
 
-async def test_what_nobody_has_and_what_is_no_file_is_said(house: House) -> None:
-    await house.desk.deliver(house.desk.hooks.message("ini", media=file()))
-    await house.desk.drain()
-    assert await house.kept() == {"problem": "file_gone"}
-    await house.desk.db.execute("DELETE FROM messages")
-    house.waha.files[AT] = (b"MZ\x90\0 a program", "image/jpeg")
-    await house.desk.deliver(house.desk.hooks.message("itu", media=file()))
-    await house.desk.drain()
-    assert await house.kept() == {"problem": "bad_file"}
-    assert list(house.folder.iterdir()) == []
+async def test_what_nobody_has_and_what_is_no_file_is_said(waha_env: WahaChatEnv) -> None:
+    await waha_env.chat_env.deliver(waha_env.chat_env.hooks.message("ini", media=file()))
+    await waha_env.chat_env.drain()
+    assert await waha_env.kept() == {"problem": "file_gone"}
+    await waha_env.chat_env.db.execute("DELETE FROM messages")
+    waha_env.waha.files[AT] = (b"MZ\x90\0 a program", "image/jpeg")
+    await waha_env.chat_env.deliver(waha_env.chat_env.hooks.message("itu", media=file()))
+    await waha_env.chat_env.drain()
+    assert await waha_env.kept() == {"problem": "bad_file"}
+    assert list(waha_env.folder.iterdir()) == []
 
 
-async def test_a_server_that_is_away_is_asked_again(house: House) -> None:
-    house.waha.files[AT] = (JPEG, "image/jpeg")
-    house.waha.fault(AT, Status(503))
-    await house.desk.deliver(house.desk.hooks.message("ini", media=file()))
-    assert await house.desk.do(await house.desk.claim("inbox.waha")) == "done"
-    claim = await house.desk.claim("message.file")
+async def test_a_server_that_is_away_is_asked_again(waha_env: WahaChatEnv) -> None:
+    waha_env.waha.files[AT] = (JPEG, "image/jpeg")
+    waha_env.waha.fault(AT, Status(503))
+    await waha_env.chat_env.deliver(waha_env.chat_env.hooks.message("ini", media=file()))
+    assert await waha_env.chat_env.do(await waha_env.chat_env.claim("inbox.waha")) == "done"
+    claim = await waha_env.chat_env.claim("message.file")
     with pytest.raises(WahaUnavailable):
-        await house.desk.do(claim)
-    assert await house.kept() is None
-    assert await house.desk.do(claim) == "done"
-    assert (await house.kept())["type"] == "image"
+        await waha_env.chat_env.do(claim)
+    assert await waha_env.kept() is None
+    assert await waha_env.chat_env.do(claim) == "done"
+    assert (await waha_env.kept())["type"] == "image"
 
 
-async def test_a_picture_that_comes_late_is_waited_for_where_the_model_sees(house: House) -> None:
-    desk = house.desk
-    house.waha.files[AT] = (JPEG, "image/jpeg")
-    await desk.db.execute("UPDATE llm_configs SET sees_images = true WHERE name = 'offline'")
-    await desk.deliver(desk.hooks.message("ini", media=file()))
-    assert await desk.do(await desk.claim("inbox.waha")) == "done"
-    assert await desk.do(await desk.claim("conversation.turn")) == "postponed"
-    assert await desk.do(await desk.claim("message.file")) == "done"
-    await desk.db.execute("UPDATE queue_messages SET available_at = platform_now()")
-    assert await desk.do(await desk.claim("conversation.turn")) == "done"
-    read = await desk.db.fetchval("SELECT body FROM turn_steps WHERE kind = 'read'")
-    assert json.loads(str(read))["picture"] == (await house.kept())["path"]
+async def test_a_picture_that_comes_late_is_waited_for_where_the_model_sees(
+    waha_env: WahaChatEnv,
+) -> None:
+    chat_env = waha_env.chat_env
+    waha_env.waha.files[AT] = (JPEG, "image/jpeg")
+    await chat_env.db.execute("UPDATE llm_configs SET sees_images = true WHERE name = 'offline'")
+    await chat_env.deliver(chat_env.hooks.message("ini", media=file()))
+    assert await chat_env.do(await chat_env.claim("inbox.waha")) == "done"
+    assert await chat_env.do(await chat_env.claim("conversation.turn")) == "postponed"
+    assert await chat_env.do(await chat_env.claim("message.file")) == "done"
+    await chat_env.db.execute("UPDATE queue_messages SET available_at = platform_now()")
+    assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
+    read = await chat_env.db.fetchval("SELECT body FROM turn_steps WHERE kind = 'read'")
+    assert json.loads(str(read))["picture"] == (await waha_env.kept())["path"]
 
 
-async def test_a_file_whose_message_went_meanwhile_goes_too(house: House) -> None:
-    desk = house.desk
-    await desk.deliver(desk.hooks.message("ini", media=file()))
-    assert await desk.do(await desk.claim("inbox.waha")) == "done"
+async def test_a_file_whose_message_went_meanwhile_goes_too(waha_env: WahaChatEnv) -> None:
+    chat_env = waha_env.chat_env
+    await chat_env.deliver(chat_env.hooks.message("ini", media=file()))
+    assert await chat_env.do(await chat_env.claim("inbox.waha")) == "done"
 
     class Slow:
         """Brings the file when its message has gone."""
 
         async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
-            await desk.db.execute("DELETE FROM messages")
+            await chat_env.db.execute("DELETE FROM messages")
             return JPEG
 
     intake = AttachmentDownloader(
-        uow=partial(SqlUnitOfWork, desk.work.database),
+        uow=partial(SqlUnitOfWork, chat_env.work.database),
         files=Slow(),
-        store=MediaFolder(house.folder),
-        announcements=CacheChangeNotifier(desk.cache),
+        store=MediaFolder(waha_env.folder),
+        announcements=CacheChangeNotifier(chat_env.cache),
     )
-    await intake.handle(await desk.claim("message.file"))
-    assert len(house.files()) == 1
-    removal = await desk.claim("file.remove")
+    await intake.handle(await chat_env.claim("message.file"))
+    assert len(waha_env.files()) == 1
+    removal = await chat_env.claim("file.remove")
     for outcome in ("done", "lost"):  # a worker may die between the file and its row
-        assert await desk.do(removal) == outcome
-        assert house.files() == []
+        assert await chat_env.do(removal) == outcome
+        assert waha_env.files() == []

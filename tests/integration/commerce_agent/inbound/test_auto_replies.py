@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 
 GREETING = "Terima kasih sudah menghubungi Toko Kopi. Silakan tulis pesanan Anda."
 AWAY = "We are closed right now and will reply as soon as possible."
@@ -16,55 +16,57 @@ def start() -> int:
     return int(time.time()) - 300
 
 
-async def _store(desk: Desk, *webhooks) -> None:
+async def _store(chat_env: ChatEnv, *webhooks) -> None:
     for webhook in webhooks:
-        await desk.deliver(webhook)
-        assert await desk.do(await desk.claim("inbox.waha")) == "done"
+        await chat_env.deliver(webhook)
+        assert await chat_env.do(await chat_env.claim("inbox.waha")) == "done"
 
 
-async def _owners(desk: Desk, chats=CHATS[:1]) -> list[str]:
-    return [(await desk.conversation(chat))["owner"] for chat in chats]
+async def _owners(chat_env: ChatEnv, chats=CHATS[:1]) -> list[str]:
+    return [(await chat_env.conversation(chat))["owner"] for chat in chats]
 
 
 @pytest.mark.parametrize("delay", [0, 3])
 @pytest.mark.parametrize("order", ["qga", "gqa", "gaq"])
 async def test_the_customer_is_answered_in_any_order_of_arrival(
-    desk: Desk, start, order, delay
+    chat_env: ChatEnv, start, order, delay
 ) -> None:
     webhooks = {
-        "q": desk.hooks.message("jual apa?", at=start),
-        "g": desk.hooks.own(GREETING, at=start + delay),
-        "a": desk.hooks.own(AWAY, at=start + delay),
+        "q": chat_env.hooks.message("jual apa?", at=start),
+        "g": chat_env.hooks.own(GREETING, at=start + delay),
+        "a": chat_env.hooks.own(AWAY, at=start + delay),
     }
-    await _store(desk, *(webhooks[letter] for letter in order))
-    await desk.drain()
+    await _store(chat_env, *(webhooks[letter] for letter in order))
+    await chat_env.drain()
 
-    assert await _owners(desk) == ["ai"]
-    assert await desk.bubbles() == ["Jawaban untuk: jual apa?"]
-    assert await desk.count("messages", "content ? 'automatic'") == 2
+    assert await _owners(chat_env) == ["ai"]
+    assert await chat_env.bubbles() == ["Jawaban untuk: jual apa?"]
+    assert await chat_env.count("messages", "content ? 'automatic'") == 2
 
 
-async def test_an_early_away_message_gives_back_what_it_seemed_to_answer(desk: Desk, start) -> None:
+async def test_an_early_away_message_gives_back_what_it_seemed_to_answer(
+    chat_env: ChatEnv, start
+) -> None:
     await _store(
-        desk,
-        desk.hooks.message("halo", at=start - 30),
-        desk.hooks.own(AWAY, at=start + 1),
-        desk.hooks.message("buka?", at=start),
+        chat_env,
+        chat_env.hooks.message("halo", at=start - 30),
+        chat_env.hooks.own(AWAY, at=start + 1),
+        chat_env.hooks.message("buka?", at=start),
     )
-    await desk.drain()
+    await chat_env.drain()
 
-    assert await desk.answered() == {"halo": "ai", "buka?": "ai"}
+    assert await chat_env.answered() == {"halo": "ai", "buka?": "ai"}
 
 
-async def test_a_known_greeting_is_recognised_however_late(desk: Desk, start) -> None:
+async def test_a_known_greeting_is_recognised_however_late(chat_env: ChatEnv, start) -> None:
     for chat, delay in zip(CHATS, (1, 200), strict=False):
         await _store(
-            desk,
-            desk.hooks.message("halo", chat=chat, at=start),
-            desk.hooks.own(GREETING, chat=chat, at=start + delay),
+            chat_env,
+            chat_env.hooks.message("halo", chat=chat, at=start),
+            chat_env.hooks.own(GREETING, chat=chat, at=start + delay),
         )
 
-    assert await _owners(desk, CHATS[:2]) == ["ai", "ai"]
+    assert await _owners(chat_env, CHATS[:2]) == ["ai", "ai"]
 
 
 @pytest.mark.parametrize(
@@ -72,16 +74,16 @@ async def test_a_known_greeting_is_recognised_however_late(desk: Desk, start) ->
     [(GREETING, 30, ["paused", "paused", "ai"]), ("Selamat datang!", 1, ["paused", "ai", "ai"])],
 )
 async def test_a_slow_or_short_greeting_is_recognised_by_its_repetition(
-    desk: Desk, start, text, delay, owners
+    chat_env: ChatEnv, start, text, delay, owners
 ) -> None:
     for chat in CHATS:
         await _store(
-            desk,
-            desk.hooks.message("halo", chat=chat, at=start),
-            desk.hooks.own(text, chat=chat, at=start + delay),
+            chat_env,
+            chat_env.hooks.message("halo", chat=chat, at=start),
+            chat_env.hooks.own(text, chat=chat, at=start + delay),
         )
 
-    assert await _owners(desk, CHATS) == owners
+    assert await _owners(chat_env, CHATS) == owners
 
 
 @pytest.mark.parametrize(
@@ -90,39 +92,41 @@ async def test_a_slow_or_short_greeting_is_recognised_by_its_repetition(
     ids=["short", "typed in time", "quoting"],
 )
 async def test_a_person_pauses_the_ai_after_a_greeting(
-    desk: Desk, start, text, delay, options
+    chat_env: ChatEnv, start, text, delay, options
 ) -> None:
     await _store(
-        desk,
-        desk.hooks.message("halo", at=start),
-        desk.hooks.own(GREETING, at=start),
-        desk.hooks.own(text, at=start + delay, **options),
-        desk.hooks.message("berapa?", at=start + delay),
+        chat_env,
+        chat_env.hooks.message("halo", at=start),
+        chat_env.hooks.own(GREETING, at=start),
+        chat_env.hooks.own(text, at=start + delay, **options),
+        chat_env.hooks.message("berapa?", at=start + delay),
     )
-    await desk.drain()
+    await chat_env.drain()
 
-    assert await _owners(desk) == ["paused"]
-    assert await desk.bubbles() == []
+    assert await _owners(chat_env) == ["paused"]
+    assert await chat_env.bubbles() == []
 
 
-async def test_a_person_in_the_chat_may_send_just_as_the_customer_does(desk: Desk, start) -> None:
+async def test_a_person_in_the_chat_may_send_just_as_the_customer_does(
+    chat_env: ChatEnv, start
+) -> None:
     await _store(
-        desk,
-        desk.hooks.own("sebentar", at=start - 60),
-        desk.hooks.message("ada?", at=start),
-        desk.hooks.own("Stoknya masih ada lima, mau ambil berapa kak?", at=start + 1),
+        chat_env,
+        chat_env.hooks.own("sebentar", at=start - 60),
+        chat_env.hooks.message("ada?", at=start),
+        chat_env.hooks.own("Stoknya masih ada lima, mau ambil berapa kak?", at=start + 1),
     )
 
-    assert await desk.answered() == {"ada?": "person"}
+    assert await chat_env.answered() == {"ada?": "person"}
 
 
-async def test_an_early_away_message_does_not_end_a_persons_pause(desk: Desk, start) -> None:
+async def test_an_early_away_message_does_not_end_a_persons_pause(chat_env: ChatEnv, start) -> None:
     await _store(
-        desk,
-        desk.hooks.own("sebentar", at=start - 3600),
-        desk.hooks.own(AWAY, at=start + 1),
-        desk.hooks.message("ada?", at=start),
+        chat_env,
+        chat_env.hooks.own("sebentar", at=start - 3600),
+        chat_env.hooks.own(AWAY, at=start + 1),
+        chat_env.hooks.message("ada?", at=start),
     )
 
-    assert await _owners(desk) == ["paused"]
-    assert await desk.answered() == {"ada?": None}
+    assert await _owners(chat_env) == ["paused"]
+    assert await chat_env.answered() == {"ada?": None}

@@ -8,7 +8,7 @@ import pytest
 import pytest_asyncio
 
 from shared.kernel.errors import Unavailable
-from tests.integration.commerce_agent.conversations.conftest import Desk, open_desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
 from tests.support import rows
 from tests.support.fake_waha import FakeWaha, Status
 from tests.support.postgres import TestDatabase
@@ -24,25 +24,27 @@ async def waha() -> AsyncIterator[FakeWaha]:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def missed(test_database: TestDatabase, waha: FakeWaha) -> AsyncIterator[Desk]:
-    """A desk whose channel was last known to be complete half an hour ago."""
-    async with open_desk(test_database, waha=waha) as desk:
-        await _complete_until(desk, time.time() - 1800)
-        yield desk
+async def missed(test_database: TestDatabase, waha: FakeWaha) -> AsyncIterator[ChatEnv]:
+    """A shop whose channel was last known to be complete half an hour ago."""
+    async with open_chat_env(test_database, waha=waha) as chat_env:
+        await _complete_until(chat_env, time.time() - 1800)
+        yield chat_env
 
 
-async def _complete_until(desk: Desk, moment: float) -> None:
-    await desk.db.execute(
+async def _complete_until(chat_env: ChatEnv, moment: float) -> None:
+    await chat_env.db.execute(
         "UPDATE channels SET history_watermark = $1", datetime.fromtimestamp(moment, UTC)
     )
 
 
-async def _repair(desk: Desk) -> None:
-    await desk.enqueue(REPAIR, str(desk.channel))
-    await desk.drain()
+async def _repair(chat_env: ChatEnv) -> None:
+    await chat_env.enqueue(REPAIR, str(chat_env.channel))
+    await chat_env.drain()
 
 
-async def test_a_missed_message_is_found_flagged_and_answered(missed: Desk, waha: FakeWaha) -> None:
+async def test_a_missed_message_is_found_flagged_and_answered(
+    missed: ChatEnv, waha: FakeWaha
+) -> None:
     at = time.time() - 600
     waha.remember(CUSTOMER, missed.hooks.payload("ada orang?", at=at))
     await _repair(missed)
@@ -55,7 +57,9 @@ async def test_a_missed_message_is_found_flagged_and_answered(missed: Desk, waha
     assert (datetime.now(UTC) - channel["history_watermark"]).total_seconds() < 700
 
 
-async def test_what_was_delivered_or_sent_is_not_taken_twice(missed: Desk, waha: FakeWaha) -> None:
+async def test_what_was_delivered_or_sent_is_not_taken_twice(
+    missed: ChatEnv, waha: FakeWaha
+) -> None:
     [webhook] = await missed.hears("halo")
     await missed.drain()
     await missed.db.execute("UPDATE sends SET state = 'sent', native_id = '3EB0OURS'")
@@ -72,7 +76,7 @@ async def test_what_was_delivered_or_sent_is_not_taken_twice(missed: Desk, waha:
     assert (await missed.conversation())["owner"] == "ai"
 
 
-async def test_reading_the_same_gap_twice_stores_once(missed: Desk, waha: FakeWaha) -> None:
+async def test_reading_the_same_gap_twice_stores_once(missed: ChatEnv, waha: FakeWaha) -> None:
     waha.remember(CUSTOMER, missed.hooks.payload("halo", at=time.time() - 60))
     await _repair(missed)
     await _complete_until(missed, time.time() - 1800)
@@ -83,7 +87,7 @@ async def test_reading_the_same_gap_twice_stores_once(missed: Desk, waha: FakeWa
 
 
 async def test_what_is_older_than_two_hours_is_kept_and_never_answered(
-    missed: Desk, waha: FakeWaha
+    missed: ChatEnv, waha: FakeWaha
 ) -> None:
     await _complete_until(missed, time.time() - 4 * 3600)
     waha.remember(CUSTOMER, missed.hooks.payload("tadi pagi", at=time.time() - 3 * 3600))
@@ -94,7 +98,7 @@ async def test_what_is_older_than_two_hours_is_kept_and_never_answered(
 
 
 async def test_a_customer_whom_somebody_answered_on_the_phone_meanwhile_is_not_answered(
-    missed: Desk, waha: FakeWaha
+    missed: ChatEnv, waha: FakeWaha
 ) -> None:
     """In whatever order the two are stored."""
     waha.remember(
@@ -118,16 +122,18 @@ async def test_a_customer_whom_somebody_answered_on_the_phone_meanwhile_is_not_a
 async def test_the_first_look_at_a_channel_reads_none_of_its_past(
     test_database: TestDatabase, waha: FakeWaha
 ) -> None:
-    async with open_desk(test_database, waha=waha) as desk:
-        waha.remember(CUSTOMER, desk.hooks.payload("sebelum tersambung", at=time.time() - 60))
-        await _repair(desk)
-        await _repair(desk)
+    async with open_chat_env(test_database, waha=waha) as chat_env:
+        waha.remember(CUSTOMER, chat_env.hooks.payload("sebelum tersambung", at=time.time() - 60))
+        await _repair(chat_env)
+        await _repair(chat_env)
 
-        assert await desk.count("inbox_events") == 0
-        assert await desk.db.fetchval("SELECT history_watermark IS NOT NULL FROM channels") is True
+        assert await chat_env.count("inbox_events") == 0
+        assert (
+            await chat_env.db.fetchval("SELECT history_watermark IS NOT NULL FROM channels") is True
+        )
 
 
-async def test_an_engine_without_history_says_so(missed: Desk, waha: FakeWaha) -> None:
+async def test_an_engine_without_history_says_so(missed: ChatEnv, waha: FakeWaha) -> None:
     waha.history_status = 400
     before = await missed.db.fetchval("SELECT history_watermark FROM channels")
     await _repair(missed)
@@ -137,7 +143,7 @@ async def test_an_engine_without_history_says_so(missed: Desk, waha: FakeWaha) -
     assert await missed.count("queue_messages") == 0
 
 
-async def test_a_server_that_is_away_is_asked_again_later(missed: Desk, waha: FakeWaha) -> None:
+async def test_a_server_that_is_away_is_asked_again_later(missed: ChatEnv, waha: FakeWaha) -> None:
     waha.fault("/api/sessions/default", Status(503))
     await missed.enqueue(REPAIR, str(missed.channel))
     claim = await missed.claim(REPAIR)
@@ -146,7 +152,7 @@ async def test_a_server_that_is_away_is_asked_again_later(missed: Desk, waha: Fa
     assert await missed.count("queue_messages", f"kind = '{REPAIR}'") == 1
 
 
-async def test_the_sessions_state_is_what_the_server_says(missed: Desk, waha: FakeWaha) -> None:
+async def test_the_sessions_state_is_what_the_server_says(missed: ChatEnv, waha: FakeWaha) -> None:
     waha.sessions["default"].status = "SCAN_QR_CODE"
     waha.remember(CUSTOMER, missed.hooks.payload("halo", at=time.time() - 60))
     await _repair(missed)
@@ -156,7 +162,7 @@ async def test_the_sessions_state_is_what_the_server_says(missed: Desk, waha: Fa
 
 
 async def test_hidden_addresses_are_resolved_when_the_server_knows_them(
-    missed: Desk, waha: FakeWaha
+    missed: ChatEnv, waha: FakeWaha
 ) -> None:
     lid = "99887766554433@lid"
     await missed.hears("halo", chat=lid)
@@ -168,8 +174,8 @@ async def test_hidden_addresses_are_resolved_when_the_server_knows_them(
     assert await missed.count("customer_aliases") == 2
 
 
-async def test_a_simulated_channel_has_missed_nothing(desk: Desk) -> None:
-    channel = await rows.a_channel(desk.db, desk.tenant, kind="simulator")
-    await desk.enqueue(REPAIR, str(channel))
-    await desk.do(await desk.claim(REPAIR))
-    assert await desk.count("queue_messages") == 0
+async def test_a_simulated_channel_has_missed_nothing(chat_env: ChatEnv) -> None:
+    channel = await rows.a_channel(chat_env.db, chat_env.tenant, kind="simulator")
+    await chat_env.enqueue(REPAIR, str(channel))
+    await chat_env.do(await chat_env.claim(REPAIR))
+    assert await chat_env.count("queue_messages") == 0

@@ -52,24 +52,24 @@ async def test_who_comes_second_hears_that_it_is_stored(
     assert await test_database.fetchval("SELECT count(*) FROM messages") == 1
 
 
-async def test_a_deletion_that_commits_while_its_message_waits_is_applied(desk):
-    message = desk.hooks.message("salah kirim")
-    await desk.deliver(message)
-    claim = await desk.claim("inbox.waha")
-    channel = await desk.db.fetchval("SELECT endpoint_id FROM inbox_events")
+async def test_a_deletion_that_commits_while_its_message_waits_is_applied(chat_env):
+    message = chat_env.hooks.message("salah kirim")
+    await chat_env.deliver(message)
+    claim = await chat_env.claim("inbox.waha")
+    channel = await chat_env.db.fetchval("SELECT endpoint_id FROM inbox_events")
 
-    async with SqlUnitOfWork(desk.work.database, claim.tenant_id) as work:
+    async with SqlUnitOfWork(chat_env.work.database, claim.tenant_id) as work:
         await work.early.alone(channel, message.native_id)
         body = {"at": (await work.now()).isoformat(), "own": False}
         await work.early.keep(
             channel, message.native_id, OutOfOrderEvent(kind="revoked", body=body)
         )
-        storing = asyncio.create_task(desk.do(claim))
-        await until_blocked(desk.db, storing)
+        storing = asyncio.create_task(chat_env.do(claim))
+        await until_blocked(chat_env.db, storing)
         await work.commit()
 
     assert await storing == "done"
-    revoked_at = await desk.db.fetchval("SELECT revoked_at FROM messages")
+    revoked_at = await chat_env.db.fetchval("SELECT revoked_at FROM messages")
     assert revoked_at is not None
 
 

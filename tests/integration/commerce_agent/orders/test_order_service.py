@@ -53,7 +53,7 @@ RULES = SellingRules(
 )
 
 
-class Desk:
+class OrderEnv:
     """The service of a shop, and the queue that reminds it."""
 
     def __init__(self, shop: OrderShop, db: TestDatabase) -> None:
@@ -93,8 +93,8 @@ class Desk:
 
 
 @pytest.fixture
-async def desk(shop: OrderShop, test_database: TestDatabase) -> Desk:
-    made = Desk(shop, test_database)
+async def order_env(shop: OrderShop, test_database: TestDatabase) -> OrderEnv:
+    made = OrderEnv(shop, test_database)
     await made.rules(RULES)
     return made
 
@@ -114,9 +114,9 @@ async def everything(database: TestDatabase) -> list[Any]:
 
 
 async def test_a_basket_becomes_a_confirmed_order_with_a_number(
-    desk: Desk, test_database: TestDatabase
+    order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
-    order = await desk.confirmed(2, 3)
+    order = await order_env.confirmed(2, 3)
 
     assert order.status is OrderStatus.CONFIRMED
     assert re.fullmatch(r"KS-\d{4}-0001", order.number or "")
@@ -124,63 +124,63 @@ async def test_a_basket_becomes_a_confirmed_order_with_a_number(
     assert await stock(test_database) == {"AR-250": (10, 3), "AR-500": (10, 2)}
 
 
-async def test_the_basket_is_the_same_one_days_later(desk: Desk) -> None:
-    order = await desk.basket(2)
-    await desk.db.jump(5 * 86_400)
+async def test_the_basket_is_the_same_one_days_later(order_env: OrderEnv) -> None:
+    order = await order_env.basket(2)
+    await order_env.db.jump(5 * 86_400)
 
-    again = await desk.basket(1)
+    again = await order_env.basket(1)
 
     assert again.id == order.id
     assert [line.quantity for line in again.lines] == [3]
 
 
 async def test_a_price_that_changed_is_told_and_asked_again(
-    desk: Desk, test_database: TestDatabase
+    order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
-    tenant_id, shop = desk.shop.tenant_id, desk.shop
-    order = await desk.basket(2)
-    shown = await desk.orders.show(tenant_id, order.id)
+    tenant_id, shop = order_env.shop.tenant_id, order_env.shop
+    order = await order_env.basket(2)
+    shown = await order_env.orders.show(tenant_id, order.id)
     products = ProductService(partial(SqlUnitOfWork, shop.database), lambda: NOW)
     variant = shop.product.variants[0]
     await products.set_price(tenant_id, shop.product.id, variant.id, Money(130_000, "IDR"))
     before = await everything(test_database)
 
     with pytest.raises(RecapOutdated):
-        await desk.orders.confirm(tenant_id, order.id, shown.recap)
+        await order_env.orders.confirm(tenant_id, order.id, shown.recap)
     assert await everything(test_database) == before
 
-    again = await desk.orders.show(tenant_id, order.id)
+    again = await order_env.orders.show(tenant_id, order.id)
     assert [(c.line.unit_price.amount, c.price.amount) for c in again.repriced] == [
         (120_000, 130_000)
     ]
-    confirmed = await desk.orders.confirm(tenant_id, order.id, again.recap)
+    confirmed = await order_env.orders.confirm(tenant_id, order.id, again.recap)
     assert confirmed.total == Money(2 * 130_000 + 9_000, "IDR")
 
 
 async def test_what_went_off_sale_is_neither_shown_nor_confirmed(
-    desk: Desk, test_database: TestDatabase
+    order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
-    tenant_id, shop = desk.shop.tenant_id, desk.shop
-    order = await desk.basket(2)
-    shown = await desk.orders.show(tenant_id, order.id)
+    tenant_id, shop = order_env.shop.tenant_id, order_env.shop
+    order = await order_env.basket(2)
+    shown = await order_env.orders.show(tenant_id, order.id)
     products = ProductService(partial(SqlUnitOfWork, shop.database), lambda: NOW)
     await products.retire(tenant_id, shop.product.id)
     before = await everything(test_database)
 
     with pytest.raises(NotForSale):
-        await desk.orders.show(tenant_id, order.id)
+        await order_env.orders.show(tenant_id, order.id)
     with pytest.raises(NotForSale):
-        await desk.orders.confirm(tenant_id, order.id, shown.recap)
+        await order_env.orders.confirm(tenant_id, order.id, shown.recap)
     assert await everything(test_database) == before
 
 
-async def test_refusals_change_nothing(desk: Desk, test_database: TestDatabase) -> None:
-    tenant_id, shop = desk.shop.tenant_id, desk.shop
-    order = await desk.basket(11)
-    recap = (await desk.orders.show(tenant_id, order.id)).recap
+async def test_refusals_change_nothing(order_env: OrderEnv, test_database: TestDatabase) -> None:
+    tenant_id, shop = order_env.shop.tenant_id, order_env.shop
+    order = await order_env.basket(11)
+    recap = (await order_env.orders.show(tenant_id, order.id)).recap
     variant = shop.product.variants[0]
     before = await everything(test_database)
-    service = desk.orders
+    service = order_env.orders
     refused: list[tuple[type[DomainError], Callable[[], Coroutine[Any, Any, Any]]]] = [
         (OutOfStock, lambda: service.confirm(tenant_id, order.id, recap)),
         (BadQuantity, lambda: service.set_quantity(tenant_id, order.id, variant.id, 51)),
@@ -200,23 +200,28 @@ async def test_refusals_change_nothing(desk: Desk, test_database: TestDatabase) 
         assert await everything(test_database) == before
 
 
-async def test_a_customer_holds_no_more_orders_than_the_shop_allows(desk: Desk) -> None:
-    first = await desk.confirmed(1)
-    await desk.confirmed(1)
+async def test_a_customer_holds_no_more_orders_than_the_shop_allows(order_env: OrderEnv) -> None:
+    first = await order_env.confirmed(1)
+    await order_env.confirmed(1)
     with pytest.raises(TooManyUnpaidOrders) as refused:
-        await desk.confirmed(1)
+        await order_env.confirmed(1)
     assert refused.value.data == {"most": 2}
 
-    await desk.orders.cancel(desk.shop.tenant_id, first.id, actor="customer")
-    assert ((await desk.confirmed(1)).number or "")[-5:] == "-0003"
+    await order_env.orders.cancel(order_env.shop.tenant_id, first.id, actor="customer")
+    assert ((await order_env.confirmed(1)).number or "")[-5:] == "-0003"
 
 
-async def test_confirming_twice_at_once_holds_once(desk: Desk, test_database: TestDatabase) -> None:
-    order = await desk.basket(2)
-    shown = await desk.orders.show(desk.shop.tenant_id, order.id)
+async def test_confirming_twice_at_once_holds_once(
+    order_env: OrderEnv, test_database: TestDatabase
+) -> None:
+    order = await order_env.basket(2)
+    shown = await order_env.orders.show(order_env.shop.tenant_id, order.id)
 
     outcomes = await asyncio.gather(
-        *(desk.orders.confirm(desk.shop.tenant_id, order.id, shown.recap) for _ in range(5)),
+        *(
+            order_env.orders.confirm(order_env.shop.tenant_id, order.id, shown.recap)
+            for _ in range(5)
+        ),
         return_exceptions=True,
     )
 
@@ -226,69 +231,69 @@ async def test_confirming_twice_at_once_holds_once(desk: Desk, test_database: Te
 
 
 async def test_a_cancelled_order_gives_its_stock_back(
-    desk: Desk, test_database: TestDatabase
+    order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
-    order = await desk.confirmed(2)
+    order = await order_env.confirmed(2)
 
-    await desk.orders.cancel(desk.shop.tenant_id, order.id, actor="staff", reason="salah")
+    await order_env.orders.cancel(order_env.shop.tenant_id, order.id, actor="staff", reason="salah")
 
     assert (await stock(test_database))["AR-500"] == (10, 0)
 
 
 async def test_a_hold_ends_at_its_time_and_not_before(
-    desk: Desk, test_database: TestDatabase
+    order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
-    order = await desk.confirmed(2)
+    order = await order_env.confirmed(2)
     assert order.confirmed_at is not None
     assert order.expires_at == order.confirmed_at + RULES.hold
     await test_database.jump(RULES.hold.total_seconds() - 30)
-    assert await desk.due() == []
+    assert await order_env.due() == []
 
     await test_database.jump(RULES.hold.total_seconds() + 1)
-    [claim] = await desk.due()
+    [claim] = await order_env.due()
     assert (claim.kind, claim.key) == ("order.expire", str(order.id))
-    await desk.holds.handle(claim)
+    await order_env.holds.handle(claim)
 
     assert await test_database.fetchval("SELECT status FROM orders") == "expired"
     assert (await stock(test_database))["AR-500"] == (10, 0)
     with pytest.raises(ClaimLost):
-        await desk.holds.handle(claim)
+        await order_env.holds.handle(claim)
     assert (await stock(test_database))["AR-500"] == (10, 0)
 
 
 async def test_the_reminder_of_an_order_that_is_over_does_nothing(
-    desk: Desk, test_database: TestDatabase
+    order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
-    order = await desk.confirmed(2)
-    await desk.orders.cancel(desk.shop.tenant_id, order.id, actor="customer")
+    order = await order_env.confirmed(2)
+    await order_env.orders.cancel(order_env.shop.tenant_id, order.id, actor="customer")
     await test_database.jump(RULES.hold.total_seconds() + 1)
     before = await everything(test_database)
 
-    [claim] = await desk.due()
-    await desk.holds.handle(claim)
+    [claim] = await order_env.due()
+    await order_env.holds.handle(claim)
 
     assert await everything(test_database) == before
     assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 0
 
 
 async def test_a_hold_whose_reminder_was_lost_is_found(
-    desk: Desk, test_database: TestDatabase
+    order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
-    await desk.confirmed(2)
+    await order_env.confirmed(2)
     await test_database.execute("DELETE FROM queue_messages")
-    sweeper = SqlSweeper(desk.shop.database)
+    sweeper = SqlSweeper(order_env.shop.database)
     await test_database.jump(RULES.hold.total_seconds() - 30)
     assert await sweeper.restore_lost_work() == 0
 
     await test_database.jump(RULES.hold.total_seconds() + 31)
     assert await sweeper.restore_lost_work() == 1
-    [claim] = await desk.due()
-    await desk.holds.handle(claim)
+    [claim] = await order_env.due()
+    await order_env.holds.handle(claim)
 
     assert await test_database.fetchval("SELECT status FROM orders") == "expired"
 
 
-async def test_the_shop_s_rules_are_kept_as_they_were_said(desk: Desk) -> None:
+async def test_the_shop_s_rules_are_kept_as_they_were_said(order_env: OrderEnv) -> None:
     rules = SellingRules(
         order_prefix="KOPI",
         hold=timedelta(hours=2),
@@ -305,12 +310,12 @@ async def test_the_shop_s_rules_are_kept_as_they_were_said(desk: Desk) -> None:
         quiet_hours=QuietHours(time(22, 30), time(6)),
         vip=VipRule(orders=5),
     )
-    await desk.rules(rules)
+    await order_env.rules(rules)
 
-    async with desk.shop.work() as work:
-        assert (await work.tenants.get(desk.shop.tenant_id)).selling == rules
-    order = await desk.basket(1)
+    async with order_env.shop.work() as work:
+        assert (await work.tenants.get(order_env.shop.tenant_id)).selling == rules
+    order = await order_env.basket(1)
     with pytest.raises(TooFar):
-        await desk.orders.show(desk.shop.tenant_id, order.id)
-    await desk.rules(replace(rules, shipping=ShippingRule()))
-    assert ((await desk.confirmed(1)).number or "")[:5] == "KOPI-"
+        await order_env.orders.show(order_env.shop.tenant_id, order.id)
+    await order_env.rules(replace(rules, shipping=ShippingRule()))
+    assert ((await order_env.confirmed(1)).number or "")[:5] == "KOPI-"

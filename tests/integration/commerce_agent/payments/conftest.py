@@ -51,7 +51,7 @@ PRICE = 65_000
 
 
 @dataclass
-class Till:
+class PaymentEnv:
     """One tenant, one customer, ten units of a thing, and whatever the worker does."""
 
     database: Database
@@ -182,7 +182,7 @@ async def an_account(
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def till(database: Database, test_database: TestDatabase) -> AsyncIterator[Till]:
+async def payment_env(database: Database, test_database: TestDatabase) -> AsyncIterator[PaymentEnv]:
     """Whatever a test does, money and stock add up after it."""
     uow = partial(SqlUnitOfWork, database)
     tenant_id = await rows.a_tenant(test_database, slug="kopi-senja")
@@ -194,7 +194,7 @@ async def till(database: Database, test_database: TestDatabase) -> AsyncIterator
         tenant_id, ProductDraft(name="Kopi Arabika", variants=[variant])
     )
     account, provider = await an_account(test_database, tenant_id), MemoryProvider()
-    yield Till(
+    yield PaymentEnv(
         database=database,
         db=test_database,
         tenant_id=tenant_id,

@@ -95,40 +95,42 @@ async def test_a_late_proof_for_the_original_voids_its_change(shop):
     assert (await shop.orders.open_draft(shop.tenant_id, shop.customer_id)).lines == ()
 
 
-async def changed_and_expired(till, order, *, minutes):
+async def changed_and_expired(payment_env, order, *, minutes):
     """Start a change shortly before the order expires. Returns a function that confirms it."""
-    await passes(till, minutes=minutes - 10)
-    confirm = await changed(till, order, 3)
-    await passes(till, minutes=15)
-    assert await till.standing(order) == ("expired", 10, 0)
+    await passes(payment_env, minutes=minutes - 10)
+    confirm = await changed(payment_env, order, 3)
+    await passes(payment_env, minutes=15)
+    assert await payment_env.standing(order) == ("expired", 10, 0)
     return confirm
 
 
-async def test_late_money_for_an_expired_order_that_was_replaced_is_to_be_refunded(till):
-    order, payment = await till.started()
-    replacement = await (await changed_and_expired(till, order, minutes=60))()
-    till.provider.pay(payment.reference)
+async def test_late_money_for_an_expired_order_that_was_replaced_is_to_be_refunded(payment_env):
+    order, payment = await payment_env.started()
+    replacement = await (await changed_and_expired(payment_env, order, minutes=60))()
+    payment_env.provider.pay(payment.reference)
 
-    await till.checks.check(till.tenant_id, payment.id)
+    await payment_env.checks.check(payment_env.tenant_id, payment.id)
 
-    assert await till.standing(order) == ("expired", 10, 3)
-    assert await till.standing(replacement) == ("confirmed", 10, 3)
-    assert await till.money() == {"captured": 2 * PRICE, "unapplied": -2 * PRICE}
-    assert await till.tickets() == ["paid_after_cancellation"]
+    assert await payment_env.standing(order) == ("expired", 10, 3)
+    assert await payment_env.standing(replacement) == ("confirmed", 10, 3)
+    assert await payment_env.money() == {"captured": 2 * PRICE, "unapplied": -2 * PRICE}
+    assert await payment_env.tickets() == ["paid_after_cancellation"]
 
 
 @pytest.mark.parametrize("is_dropped", [False, True])
-async def test_late_money_pays_an_expired_order_whose_change_was_not_placed(till, is_dropped):
-    order, payment = await till.started()
-    await changed_and_expired(till, order, minutes=60)
+async def test_late_money_pays_an_expired_order_whose_change_was_not_placed(
+    payment_env, is_dropped
+):
+    order, payment = await payment_env.started()
+    await changed_and_expired(payment_env, order, minutes=60)
     if is_dropped:
-        draft = await till.orders.open_draft(till.tenant_id, till.customer_id)
-        await till.orders.cancel(till.tenant_id, draft.id, actor="Dewi")
-    till.provider.pay(payment.reference)
+        draft = await payment_env.orders.open_draft(payment_env.tenant_id, payment_env.customer_id)
+        await payment_env.orders.cancel(payment_env.tenant_id, draft.id, actor="Dewi")
+    payment_env.provider.pay(payment.reference)
 
-    await till.checks.check(till.tenant_id, payment.id)
+    await payment_env.checks.check(payment_env.tenant_id, payment.id)
 
-    assert await till.standing(order) == ("paid", 8, 0)
+    assert await payment_env.standing(order) == ("paid", 8, 0)
 
 
 async def test_an_expired_order_that_was_replaced_takes_no_proof(shop):
@@ -141,17 +143,17 @@ async def test_an_expired_order_that_was_replaced_takes_no_proof(shop):
     assert row.proof.order_id == replacement.id
 
 
-async def test_staff_record_a_payment_only_on_the_replacement_of_an_expired_order(till):
-    await vouchers.a_voucher(till, max_uses=1)
-    original = await vouchers.confirm(till, await vouchers.shown(till))
-    replacement = await (await changed_and_expired(till, original, minutes=60))()
-    await passes(till, hours=2)
+async def test_staff_record_a_payment_only_on_the_replacement_of_an_expired_order(payment_env):
+    await vouchers.a_voucher(payment_env, max_uses=1)
+    original = await vouchers.confirm(payment_env, await vouchers.shown(payment_env))
+    replacement = await (await changed_and_expired(payment_env, original, minutes=60))()
+    await passes(payment_env, hours=2)
 
     with pytest.raises(NothingToPay):
-        await record(till, original, original.total.amount)
-    await record(till, replacement, replacement.total.amount)
+        await record(payment_env, original, original.total.amount)
+    await record(payment_env, replacement, replacement.total.amount)
 
-    assert await till.standing(replacement) == ("paid", 7, 0)
+    assert await payment_env.standing(replacement) == ("paid", 7, 0)
 
 
 async def test_a_hand_over_that_was_a_mistake_can_end_as_a_refused_parcel(shop):
@@ -181,19 +183,19 @@ async def test_only_a_cash_order_is_kept_until_its_agreed_time(shop, method, sta
     assert await shop.standing(order) == ("expired", 10, 0)
 
 
-async def test_staff_cancel_an_order_with_nothing_to_pay_until_it_is_shipped(till):
-    await vouchers.a_voucher(till, off=PRICE)
-    kept = await vouchers.confirm(till, await vouchers.shown(till))
-    dropped = await vouchers.confirm(till, await vouchers.shown(till))
-    await till.orders.ship(till.tenant_id, kept.id)
+async def test_staff_cancel_an_order_with_nothing_to_pay_until_it_is_shipped(payment_env):
+    await vouchers.a_voucher(payment_env, off=PRICE)
+    kept = await vouchers.confirm(payment_env, await vouchers.shown(payment_env))
+    dropped = await vouchers.confirm(payment_env, await vouchers.shown(payment_env))
+    await payment_env.orders.ship(payment_env.tenant_id, kept.id)
 
-    await till.orders.cancel(till.tenant_id, dropped.id, actor="Dewi")
+    await payment_env.orders.cancel(payment_env.tenant_id, dropped.id, actor="Dewi")
 
     for order in (kept, dropped):
         with pytest.raises(IllegalOrderTransition):
-            await till.orders.cancel(till.tenant_id, order.id, actor="Dewi")
-    assert await till.standing(dropped) == ("refunded", 9, 0)
-    assert await till.spent() == (1, 0)
+            await payment_env.orders.cancel(payment_env.tenant_id, order.id, actor="Dewi")
+    assert await payment_env.standing(dropped) == ("refunded", 9, 0)
+    assert await payment_env.spent() == (1, 0)
 
 
 async def test_free_items_wait_for_no_cash(shop):

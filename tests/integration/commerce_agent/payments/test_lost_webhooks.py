@@ -6,7 +6,7 @@ import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.value_objects.ids import CustomerId
-from tests.integration.commerce_agent.payments.conftest import PRICE, Till
+from tests.integration.commerce_agent.payments.conftest import PRICE, PaymentEnv
 from tests.support import rows
 
 _S = TransactionState
@@ -21,47 +21,53 @@ _NEXT = {
 
 
 @pytest.mark.parametrize("seed", [1, 2])
-async def test_with_all_webhooks_lost_our_books_are_the_provider_s(till: Till, seed: int) -> None:
+async def test_with_all_webhooks_lost_our_books_are_the_provider_s(
+    payment_env: PaymentEnv, seed: int
+) -> None:
     rng = random.Random(seed)
     references = []
     for number in range(8):
         address = f"{number}@c.us"
-        customer = CustomerId(await rows.a_customer(till.db, till.tenant_id, address=address))
-        order = await till.confirmed(quantity=1, customer=customer)
-        references.append((await till.payments.start(till.tenant_id, order.id)).reference)
+        customer = CustomerId(
+            await rows.a_customer(payment_env.db, payment_env.tenant_id, address=address)
+        )
+        order = await payment_env.confirmed(quantity=1, customer=customer)
+        references.append(
+            (await payment_env.payments.start(payment_env.tenant_id, order.id)).reference
+        )
     for _ in range(6):
-        await till.later(minutes=rng.choice([1, 10, 25]))
+        await payment_env.later(minutes=rng.choice([1, 10, 25]))
         for reference in rng.sample(references, 3):
-            _happens(till, reference, rng)
-        till.provider.away = rng.random() < 0.3
-        await till.work()
-    till.provider.away = False
+            _happens(payment_env, reference, rng)
+        payment_env.provider.away = rng.random() < 0.3
+        await payment_env.work()
+    payment_env.provider.away = False
     for _ in range(8):  # the next day has gone by
-        await till.later(hours=5)
-        await till.work(most=200)
+        await payment_env.later(hours=5)
+        await payment_env.work(most=200)
 
     ours = {
         row["reference"]: (row["captured"], row["refunded"])
-        for row in await till.db.fetch("SELECT reference, captured, refunded FROM payments")
+        for row in await payment_env.db.fetch("SELECT reference, captured, refunded FROM payments")
     }
-    assert ours == {reference: _truth(till, reference) for reference in references}
+    assert ours == {reference: _truth(payment_env, reference) for reference in references}
     open_ones = "SELECT count(*) FROM payments WHERE status IN ('starting', 'open')"
-    assert await till.db.fetchval(open_ones) == 0
+    assert await payment_env.db.fetchval(open_ones) == 0
 
 
-def _happens(till: Till, reference: str, rng: random.Random) -> None:
+def _happens(payment_env: PaymentEnv, reference: str, rng: random.Random) -> None:
     """Something that a provider could say after what it said before."""
-    known = till.provider.statuses.get(reference)
+    known = payment_env.provider.statuses.get(reference)
     before = known.state if known is not None else _S.UNKNOWN
     if before in _NEXT:
         state = rng.choice(_NEXT[before])
         part = PRICE // 2 if state is _S.PARTLY_REFUNDED else None
-        till.provider.say(reference, state, refunded=part)
+        payment_env.provider.say(reference, state, refunded=part)
 
 
-def _truth(till: Till, reference: str) -> tuple[int, int]:
+def _truth(payment_env: PaymentEnv, reference: str) -> tuple[int, int]:
     """What came in and went back, by the provider's books."""
-    known = till.provider.statuses.get(reference)
+    known = payment_env.provider.statuses.get(reference)
     if known is None or not known.state.has_money:
         return 0, 0
     if known.state is _S.REFUNDED:

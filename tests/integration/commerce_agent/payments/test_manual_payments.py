@@ -1,4 +1,4 @@
-"""Payments that staff record. The `till` fixture audits ledger and stock after each test."""
+"""Payments that staff record. `payment_env` audits ledger and stock after each test."""
 
 import asyncio
 import random
@@ -21,104 +21,119 @@ from tests.integration.commerce_agent.payments.conftest import PRICE
 TOTAL = 2 * PRICE
 
 
-def service(till):
-    return ManualPaymentService(till.orders.uow, till.checks, random.Random())
+def service(payment_env):
+    return ManualPaymentService(payment_env.orders.uow, payment_env.checks, random.Random())
 
 
-def record(till, order, amount=TOTAL, currency="IDR", **more):
+def record(payment_env, order, amount=TOTAL, currency="IDR", **more):
     money = Money(amount, currency)
-    return service(till).record(
-        till.tenant_id, order.id, method=ManualMethod.CASH, amount=money, actor="Dewi", **more
+    return service(payment_env).record(
+        payment_env.tenant_id,
+        order.id,
+        method=ManualMethod.CASH,
+        amount=money,
+        actor="Dewi",
+        **more,
     )
 
 
-def reverse(till, order):
-    return service(till).reverse(till.tenant_id, order.id, reason="wrong order", actor="Budi")
+def reverse(payment_env, order):
+    return service(payment_env).reverse(
+        payment_env.tenant_id, order.id, reason="wrong order", actor="Budi"
+    )
 
 
-async def test_concurrent_taps_pay_once_and_close_the_link(till):
-    order, link = await till.started()
+async def test_concurrent_taps_pay_once_and_close_the_link(payment_env):
+    order, link = await payment_env.started()
 
-    results = await asyncio.gather(*(record(till, order) for _ in range(4)), return_exceptions=True)
+    results = await asyncio.gather(
+        *(record(payment_env, order) for _ in range(4)), return_exceptions=True
+    )
 
     assert sum(isinstance(each, AlreadyPaid) for each in results) == 3
-    assert await till.standing(order) == ("paid", 8, 0)
-    assert await till.money() == {"captured": TOTAL, "allocated": -TOTAL}
-    assert await till.spent() == (1, TOTAL)
-    assert till.provider.calls[-1] == f"expire {link.reference}"
-    notices = await till.db.fetch("SELECT key FROM queue_messages WHERE kind = 'order.notice'")
+    assert await payment_env.standing(order) == ("paid", 8, 0)
+    assert await payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
+    assert await payment_env.spent() == (1, TOTAL)
+    assert payment_env.provider.calls[-1] == f"expire {link.reference}"
+    notices = await payment_env.db.fetch(
+        "SELECT key FROM queue_messages WHERE kind = 'order.notice'"
+    )
     assert f"order.paid {order.id}" in [row["key"] for row in notices]
 
 
-async def test_a_wrong_amount_or_a_cancelled_order_books_nothing(till):
-    order = await till.confirmed()
+async def test_a_wrong_amount_or_a_cancelled_order_books_nothing(payment_env):
+    order = await payment_env.confirmed()
     for error, amount, currency in (
         (AmountTooLow, TOTAL - 1, "IDR"),
         (AmountTooHigh, TOTAL + 1, "IDR"),
         (CurrencyMismatch, TOTAL, "USD"),
     ):
         with pytest.raises(error):
-            await record(till, order, amount, currency)
-    await till.orders.cancel(till.tenant_id, order.id, actor="Dewi")
+            await record(payment_env, order, amount, currency)
+    await payment_env.orders.cancel(payment_env.tenant_id, order.id, actor="Dewi")
     with pytest.raises(NothingToPay):
-        await record(till, order)
+        await record(payment_env, order)
 
-    assert await till.money() == {}
+    assert await payment_env.money() == {}
 
 
-async def test_an_accepted_overpayment_is_owed_and_refunded_by_hand(till):
-    order = await till.confirmed()
-    payment = await record(till, order, TOTAL + 500, allow_overpayment=True)
-    assert await till.money() == {"captured": TOTAL + 500, "allocated": -TOTAL, "unapplied": -500}
-    assert await till.tickets() == ["surplus"]
+async def test_an_accepted_overpayment_is_owed_and_refunded_by_hand(payment_env):
+    order = await payment_env.confirmed()
+    payment = await record(payment_env, order, TOTAL + 500, allow_overpayment=True)
+    assert await payment_env.money() == {
+        "captured": TOTAL + 500,
+        "allocated": -TOTAL,
+        "unapplied": -500,
+    }
+    assert await payment_env.tickets() == ["surplus"]
 
-    await till.payments.refund(till.tenant_id, payment.id, amount=500, actor="Dewi")
-    assert await till.standing(order) == ("paid", 8, 0)
+    await payment_env.payments.refund(payment_env.tenant_id, payment.id, amount=500, actor="Dewi")
+    assert await payment_env.standing(order) == ("paid", 8, 0)
     with pytest.raises(NothingToReverse):
-        await reverse(till, order)
-    await till.payments.refund(till.tenant_id, payment.id, actor="Dewi")
+        await reverse(payment_env, order)
+    await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Dewi")
 
-    assert await till.standing(order) == ("refunded", 10, 0)
-    assert "payment.check" not in await till.work()
-    assert till.provider.calls == []
+    assert await payment_env.standing(order) == ("refunded", 10, 0)
+    assert "payment.check" not in await payment_env.work()
+    assert payment_env.provider.calls == []
 
 
-async def test_an_expired_order_is_paid_only_while_its_stock_lasts(till):
-    first, second = await till.confirmed(), await till.confirmed()
-    await till.later(hours=2)
-    await till.work()
-    await till.confirmed(7)
+async def test_an_expired_order_is_paid_only_while_its_stock_lasts(payment_env):
+    first, second = await payment_env.confirmed(), await payment_env.confirmed()
+    await payment_env.later(hours=2)
+    await payment_env.work()
+    await payment_env.confirmed(7)
 
-    await record(till, first)
+    await record(payment_env, first)
     with pytest.raises(OutOfStock):
-        await record(till, second)
+        await record(payment_env, second)
 
-    assert await till.standing(first) == ("paid", 8, 7)
-    assert await till.money() == {"captured": TOTAL, "allocated": -TOTAL}
+    assert await payment_env.standing(first) == ("paid", 8, 7)
+    assert await payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
 
 
-async def test_reconciliation_skips_a_recorded_payment(till):
-    await record(till, await till.confirmed())
-    day = await till.db.fetchval(
+async def test_reconciliation_skips_a_recorded_payment(payment_env):
+    await record(payment_env, await payment_env.confirmed())
+    day = await payment_env.db.fetchval(
         "SELECT (p.created_at AT TIME ZONE t.timezone)::date FROM payments p, tenants t"
     )
 
-    async with till.orders.uow(till.tenant_id) as uow:
+    async with payment_env.orders.uow(payment_env.tenant_id) as uow:
         assert await uow.reconciliations.next(day) is None
 
 
-async def test_a_reversed_order_waits_again_unless_it_has_left(till):
-    order = await till.confirmed()
-    await record(till, order)
+async def test_a_reversed_order_waits_again_unless_it_has_left(payment_env):
+    order = await payment_env.confirmed()
+    await record(payment_env, order)
 
-    reversed_ = await reverse(till, order)
+    reversed_ = await reverse(payment_env, order)
     assert (reversed_.reversed_by, reversed_.reversal_reason) == ("Budi", "wrong order")
-    assert await till.standing(order) == ("confirmed", 10, 2)
-    assert (await till.money(), await till.spent()) == ({}, (0, 0))
+    assert await payment_env.standing(order) == ("confirmed", 10, 2)
+    assert (await payment_env.money(), await payment_env.spent()) == ({}, (0, 0))
     with pytest.raises(NothingToReverse):
-        await reverse(till, order)
+        await reverse(payment_env, order)
 
-    await record(till, order)
-    await till.orders.ship(till.tenant_id, order.id)
-    await reverse(till, order)
-    assert await till.standing(order) == ("refunded", 8, 0)
+    await record(payment_env, order)
+    await payment_env.orders.ship(payment_env.tenant_id, order.id)
+    await reverse(payment_env, order)
+    assert await payment_env.standing(order) == ("refunded", 8, 0)

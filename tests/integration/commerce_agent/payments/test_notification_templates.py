@@ -10,7 +10,7 @@ from commerce_agent.domain.entities.whatsapp_template import (
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.template_content import TemplateContent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.support import rows
 
 
@@ -23,14 +23,16 @@ from tests.support import rows
     ],
 )
 async def test_the_fallback_is_an_approved_template_if_possible_in_the_customers_language(
-    till: Till, approved, expected
+    payment_env: PaymentEnv, approved, expected
 ):
-    channel = await rows.a_cloud_channel(till.db, till.tenant_id)
-    await rows.a_conversation(till.db, till.tenant_id, channel, till.customer_id)
-    async with SqlUnitOfWork(till.database, till.tenant_id) as uow:
+    channel = await rows.a_cloud_channel(payment_env.db, payment_env.tenant_id)
+    await rows.a_conversation(
+        payment_env.db, payment_env.tenant_id, channel, payment_env.customer_id
+    )
+    async with SqlUnitOfWork(payment_env.database, payment_env.tenant_id) as uow:
         for language in ("en", "id"):
             template = WhatsAppTemplate.draft(
-                tenant_id=till.tenant_id,
+                tenant_id=payment_env.tenant_id,
                 channel_id=channel,
                 name="paid",
                 language=language,
@@ -42,12 +44,12 @@ async def test_the_fallback_is_an_approved_template_if_possible_in_the_customers
                 template.status = TemplateStatus.APPROVED
             uow.whatsapp_templates.add(template)
         await uow.commit()
-    _, payment = await till.started()
+    _, payment = await payment_env.started()
 
-    till.provider.pay(payment.reference)
-    await till.notify(payment.reference)
-    await till.work()
+    payment_env.provider.pay(payment.reference)
+    await payment_env.notify(payment.reference)
+    await payment_env.work()
 
-    assert [row[0] for row in await till.db.fetch("SELECT fallback->>'body' FROM sends")] == [
-        expected
-    ]
+    assert [
+        row[0] for row in await payment_env.db.fetch("SELECT fallback->>'body' FROM sends")
+    ] == [expected]

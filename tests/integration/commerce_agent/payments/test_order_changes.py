@@ -14,110 +14,114 @@ from shared.kernel.cart import Cart, CartItem
 from tests.integration.commerce_agent.payments.conftest import PRICE
 
 
-async def changed(till, order, quantity):
+async def changed(payment_env, order, quantity):
     """Start a change to another quantity. Returns a function that confirms it."""
-    draft = await till.orders.changes.start(till.tenant_id, order.id)
-    await till.orders.set_quantity(till.tenant_id, draft.id, draft.lines[0].id, quantity)
-    shown = await till.orders.show(till.tenant_id, draft.id)
-    return partial(till.orders.confirm, till.tenant_id, draft.id, shown.recap)
+    draft = await payment_env.orders.changes.start(payment_env.tenant_id, order.id)
+    await payment_env.orders.set_quantity(
+        payment_env.tenant_id, draft.id, draft.lines[0].id, quantity
+    )
+    shown = await payment_env.orders.show(payment_env.tenant_id, draft.id)
+    return partial(payment_env.orders.confirm, payment_env.tenant_id, draft.id, shown.recap)
 
 
-async def test_the_link_is_closed_first_and_the_stock_moves_with_consent(till):
-    order, payment = await till.started(6)
-    till.provider.say(payment.reference, TransactionState.PENDING)
+async def test_the_link_is_closed_first_and_the_stock_moves_with_consent(payment_env):
+    order, payment = await payment_env.started(6)
+    payment_env.provider.say(payment.reference, TransactionState.PENDING)
 
-    confirm = await changed(till, order, 9)
+    confirm = await changed(payment_env, order, 9)
 
-    assert not (await till.payment(payment)).status.is_open
-    assert await till.standing(order) == ("confirmed", 10, 6)
+    assert not (await payment_env.payment(payment)).status.is_open
+    assert await payment_env.standing(order) == ("confirmed", 10, 6)
     replacement = await confirm()
     assert (replacement.replaces, replacement.total.amount) == (order.id, 9 * PRICE)
-    assert await till.standing(order) == ("cancelled", 10, 9)
+    assert await payment_env.standing(order) == ("cancelled", 10, 9)
 
 
-async def test_the_old_consent_does_not_confirm_the_change(till):
-    order = await till.confirmed()
-    draft = await till.orders.changes.start(till.tenant_id, order.id)
-    await till.orders.show(till.tenant_id, draft.id)
+async def test_the_old_consent_does_not_confirm_the_change(payment_env):
+    order = await payment_env.confirmed()
+    draft = await payment_env.orders.changes.start(payment_env.tenant_id, order.id)
+    await payment_env.orders.show(payment_env.tenant_id, draft.id)
 
     with pytest.raises(RecapOutdated):
-        await till.orders.confirm(till.tenant_id, draft.id, order.recap)
+        await payment_env.orders.confirm(payment_env.tenant_id, draft.id, order.recap)
 
-    assert await till.standing(order) == ("confirmed", 10, 2)
-    assert (await till.orders.changes.start(till.tenant_id, order.id)).id == draft.id
+    assert await payment_env.standing(order) == ("confirmed", 10, 2)
+    assert (await payment_env.orders.changes.start(payment_env.tenant_id, order.id)).id == draft.id
 
 
-async def test_a_change_without_enough_stock_leaves_the_order(till):
-    order = await till.confirmed()
-    confirm = await changed(till, order, 11)
+async def test_a_change_without_enough_stock_leaves_the_order(payment_env):
+    order = await payment_env.confirmed()
+    confirm = await changed(payment_env, order, 11)
 
     with pytest.raises(OutOfStock):
         await confirm()
 
-    assert await till.standing(order) == ("confirmed", 10, 2)
+    assert await payment_env.standing(order) == ("confirmed", 10, 2)
 
 
-async def test_an_order_that_turns_out_to_be_paid_is_not_changed(till):
-    order, payment = await till.started()
-    till.provider.pay(payment.reference)
+async def test_an_order_that_turns_out_to_be_paid_is_not_changed(payment_env):
+    order, payment = await payment_env.started()
+    payment_env.provider.pay(payment.reference)
 
     with pytest.raises(OrderNotChangeable):
-        await till.orders.changes.start(till.tenant_id, order.id)
+        await payment_env.orders.changes.start(payment_env.tenant_id, order.id)
 
-    assert await till.standing(order) == ("paid", 8, 0)
-    assert await till.tickets() == []
+    assert await payment_env.standing(order) == ("paid", 8, 0)
+    assert await payment_env.tickets() == []
 
 
-async def test_money_during_a_change_pays_the_original_and_voids_the_change(till):
-    order, payment = await till.started()
-    confirm = await changed(till, order, 3)
-    till.provider.pay(payment.reference)
-    await till.checks.check(till.tenant_id, payment.id)
+async def test_money_during_a_change_pays_the_original_and_voids_the_change(payment_env):
+    order, payment = await payment_env.started()
+    confirm = await changed(payment_env, order, 3)
+    payment_env.provider.pay(payment.reference)
+    await payment_env.checks.check(payment_env.tenant_id, payment.id)
 
     with pytest.raises(OrderNotChangeable):
         await confirm()
 
-    assert await till.standing(order) == ("paid", 8, 0)
-    assert (await till.orders.open_draft(till.tenant_id, till.customer_id)).lines == ()
+    assert await payment_env.standing(order) == ("paid", 8, 0)
+    assert (
+        await payment_env.orders.open_draft(payment_env.tenant_id, payment_env.customer_id)
+    ).lines == ()
 
 
-async def test_money_on_the_old_link_after_the_change_goes_to_staff(till):
-    order, payment = await till.started()
-    replacement = await (await changed(till, order, 3))()
-    till.provider.pay(payment.reference)
+async def test_money_on_the_old_link_after_the_change_goes_to_staff(payment_env):
+    order, payment = await payment_env.started()
+    replacement = await (await changed(payment_env, order, 3))()
+    payment_env.provider.pay(payment.reference)
 
-    await till.checks.check(till.tenant_id, payment.id)
+    await payment_env.checks.check(payment_env.tenant_id, payment.id)
 
-    assert await till.standing(replacement) == ("confirmed", 10, 3)
-    assert await till.money() == {"captured": 2 * PRICE, "unapplied": -2 * PRICE}
-    assert await till.tickets() == ["paid_after_cancellation"]
+    assert await payment_env.standing(replacement) == ("confirmed", 10, 3)
+    assert await payment_env.money() == {"captured": 2 * PRICE, "unapplied": -2 * PRICE}
+    assert await payment_env.tickets() == ["paid_after_cancellation"]
 
 
-async def test_no_change_starts_while_the_provider_is_silent(till):
-    order, _ = await till.started()
-    till.provider.away = True
+async def test_no_change_starts_while_the_provider_is_silent(payment_env):
+    order, _ = await payment_env.started()
+    payment_env.provider.away = True
 
     with pytest.raises(PaymentStillOpen):
-        await till.orders.changes.start(till.tenant_id, order.id)
+        await payment_env.orders.changes.start(payment_env.tenant_id, order.id)
 
-    assert await till.db.fetchval("SELECT count(*) FROM orders") == 1
+    assert await payment_env.db.fetchval("SELECT count(*) FROM orders") == 1
 
 
-async def test_a_link_made_during_the_change_is_closed_too(till):
-    order = await till.confirmed()
-    confirm = await changed(till, order, 3)
-    payment = await till.payments.start(till.tenant_id, order.id)
+async def test_a_link_made_during_the_change_is_closed_too(payment_env):
+    order = await payment_env.confirmed()
+    confirm = await changed(payment_env, order, 3)
+    payment = await payment_env.payments.start(payment_env.tenant_id, order.id)
 
     await confirm()
 
-    assert not (await till.payment(payment)).status.is_open
-    assert await till.standing(order) == ("cancelled", 10, 3)
+    assert not (await payment_env.payment(payment)).status.is_open
+    assert await payment_env.standing(order) == ("cancelled", 10, 3)
 
 
-async def test_a_cart_replaces_the_basket_within_the_stock(till):
-    sku = till.product.variants[0].sku
-    fill = partial(till.orders.fill_basket, till.tenant_id, till.customer_id)
-    await fill(Cart(items=(CartItem(name=till.product.name, quantity=2),)))
+async def test_a_cart_replaces_the_basket_within_the_stock(payment_env):
+    sku = payment_env.product.variants[0].sku
+    fill = partial(payment_env.orders.fill_basket, payment_env.tenant_id, payment_env.customer_id)
+    await fill(Cart(items=(CartItem(name=payment_env.product.name, quantity=2),)))
 
     unknown = await fill(Cart(items=(CartItem(sku="GONE"),)))
     too_many = await fill(Cart(items=(CartItem(sku=sku, quantity=12),)))

@@ -17,7 +17,7 @@ from commerce_agent.application.services.notifications.how_to_pay import how_to_
 from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from shared.media.folder import MediaFolder
-from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.integration.commerce_agent.payments.test_order_changes import changed
 from tests.integration.commerce_agent.payments.wired import WiredShop, wire
 from tests.support import fake_midtrans, fake_xendit_payments, rows
@@ -31,8 +31,8 @@ TOTAL = 130_000
 @pytest_asyncio.fixture(
     loop_scope="session", params=[FakeMidtrans, FakeXenditPayments], ids=["midtrans", "xendit"]
 )
-async def shop(request, till: Till) -> AsyncIterator[WiredShop]:
-    async with wire(till, request.param()) as wired:
+async def shop(request, payment_env: PaymentEnv) -> AsyncIterator[WiredShop]:
+    async with wire(payment_env, request.param()) as wired:
         yield wired
 
 
@@ -41,33 +41,35 @@ def create_path(shop):
 
 
 async def started(shop, method):
-    order = await shop.till.confirmed(method=method)
-    return order, await shop.till.payments.start(shop.till.tenant_id, order.id)
+    order = await shop.payment_env.confirmed(method=method)
+    return order, await shop.payment_env.payments.start(shop.payment_env.tenant_id, order.id)
 
 
 async def test_a_qris_code_is_issued_once_paid_and_partly_refunded(shop):
-    till = shop.till
+    payment_env = shop.payment_env
     order, payment = await started(shop, "dynamic_qris")
-    again = await till.payments.start(till.tenant_id, order.id)
+    again = await payment_env.payments.start(payment_env.tenant_id, order.id)
     assert (payment.url, payment.code.value[:6]) == ("", "000201")
     assert (again.code, len(shop.fake.made("POST", create_path(shop)))) == (payment.code, 1)
 
     shop.fake.pay(payment.reference)
     await shop.notify(payment.reference)
     await shop.notify(payment.reference)
-    await till.payments.refund(till.tenant_id, payment.id, amount=30_000, actor="Ani")
+    await payment_env.payments.refund(payment_env.tenant_id, payment.id, amount=30_000, actor="Ani")
 
-    assert await till.standing(order) == ("paid", 8, 0)
+    assert await payment_env.standing(order) == ("paid", 8, 0)
     assert (
-        (await till.payment(payment)).balance.left == shop.fake.money(payment.reference) == 100_000
+        (await payment_env.payment(payment)).balance.left
+        == shop.fake.money(payment.reference)
+        == 100_000
     )
-    assert await till.tickets() == []
+    assert await payment_env.tickets() == []
 
 
 async def test_the_image_that_is_sent_decodes_to_the_providers_string(shop, tmp_path):
-    media, till = MediaFolder(tmp_path), shop.till
-    checks = replace(till.checks, qr_images=StoredQrImages(media))
-    till.payments = replace(till.payments, checks=checks)
+    media, payment_env = MediaFolder(tmp_path), shop.payment_env
+    checks = replace(payment_env.checks, qr_images=StoredQrImages(media))
+    payment_env.payments = replace(payment_env.payments, checks=checks)
     order, payment = await started(shop, "dynamic_qris")
 
     sent = how_to_pay(order, payment, "id", timezone="Asia/Jakarta", now=order.confirmed_at)
@@ -79,27 +81,29 @@ async def test_the_image_that_is_sent_decodes_to_the_providers_string(shop, tmp_
 
 @pytest.mark.parametrize(("method", "name"), [("dynamic_qris", "QRIS"), ("bca_va", "BCA VA")])
 async def test_a_paid_code_gets_a_receipt_that_names_it(shop, method, name):
-    till = shop.till
-    channel = await rows.a_channel(till.db, till.tenant_id)
-    await rows.a_conversation(till.db, till.tenant_id, channel, till.customer_id)
+    payment_env = shop.payment_env
+    channel = await rows.a_channel(payment_env.db, payment_env.tenant_id)
+    await rows.a_conversation(
+        payment_env.db, payment_env.tenant_id, channel, payment_env.customer_id
+    )
     order, payment = await started(shop, method)
 
     shop.fake.pay(payment.reference)
     await shop.notify(payment.reference)
 
-    [(receipt,)] = await till.db.fetch("SELECT body FROM sends")
+    [(receipt,)] = await payment_env.db.fetch("SELECT body FROM sends")
     assert f"Struk {order.number}" in receipt
     assert f"Lunas: {name}, " in receipt
 
 
 async def test_a_change_closes_the_code_and_the_new_order_gets_its_own(shop):
-    till = shop.till
+    payment_env = shop.payment_env
     order, old = await started(shop, "bca_va")
 
-    replacement = await (await changed(till, order, 3))()
-    new = await till.payments.start(till.tenant_id, replacement.id)
+    replacement = await (await changed(payment_env, order, 3))()
+    new = await payment_env.payments.start(payment_env.tenant_id, replacement.id)
 
-    assert not (await till.payment(old)).status.is_open
+    assert not (await payment_env.payment(old)).status.is_open
     assert (new.code_method, new.amount) == ("bca_va", replacement.total)
 
 
@@ -108,7 +112,7 @@ async def test_each_bank_gives_an_account_number(shop):
     for bank in ("bca", "bni", "bri", "mandiri", "permata"):
         order, payment = await started(shop, f"{bank}_va")
         codes[bank] = payment.code
-        await shop.till.orders.cancel(shop.till.tenant_id, order.id, actor="Ani")
+        await shop.payment_env.orders.cancel(shop.payment_env.tenant_id, order.id, actor="Ani")
 
     assert all(code.value.isdigit() for code in codes.values())
     if isinstance(shop.fake, FakeMidtrans):
@@ -116,19 +120,19 @@ async def test_each_bank_gives_an_account_number(shop):
 
 
 async def test_a_virtual_account_is_refunded_by_hand_only(shop):
-    till = shop.till
+    payment_env = shop.payment_env
     order, payment = await started(shop, "bca_va")
     shop.fake.pay(payment.reference)
     await shop.wait(seconds=20)  # no webhook comes
-    assert (await till.payment(payment)).method == "bca_va"
+    assert (await payment_env.payment(payment)).method == "bca_va"
 
     with pytest.raises(VirtualAccountRefund):
-        await till.payments.refund(till.tenant_id, payment.id, actor="Ani")
-    assert await till.money() == {"captured": TOTAL, "allocated": -TOTAL}
-    assert await till.tickets() == ["refund_refused"]
+        await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Ani")
+    assert await payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
+    assert await payment_env.tickets() == ["refund_refused"]
 
-    await till.payments.refund(till.tenant_id, payment.id, actor="Ani", by_hand=True)
-    assert await till.standing(order) == ("refunded", 10, 0)
+    await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Ani", by_hand=True)
+    assert await payment_env.standing(order) == ("refunded", 10, 0)
 
 
 async def test_an_unpaid_code_is_closed_and_late_money_still_counts(shop):
@@ -136,25 +140,25 @@ async def test_an_unpaid_code_is_closed_and_late_money_still_counts(shop):
 
     await shop.wait(hours=25)
     await shop.wait(minutes=1)
-    assert await shop.till.standing(order) == ("expired", 10, 0)
-    assert (await shop.till.payment(payment)).status in ("expired", "cancelled")
+    assert await shop.payment_env.standing(order) == ("expired", 10, 0)
+    assert (await shop.payment_env.payment(payment)).status in ("expired", "cancelled")
 
     shop.fake.pay(payment.reference)
     await shop.notify(payment.reference)
-    assert await shop.till.standing(order) == ("paid", 8, 0)
+    assert await shop.payment_env.standing(order) == ("paid", 8, 0)
 
 
 async def test_a_lost_response_leaves_one_code_that_can_be_paid(shop):
     shop.fake.fault(create_path(shop), Reset(done=True))
-    order = await shop.till.confirmed(method="dynamic_qris")
+    order = await shop.payment_env.confirmed(method="dynamic_qris")
     with pytest.raises(ProviderUnavailable):
-        await shop.till.payments.start(shop.till.tenant_id, order.id)
+        await shop.payment_env.payments.start(shop.payment_env.tenant_id, order.id)
 
-    payment = await shop.till.payments.start(shop.till.tenant_id, order.id)
+    payment = await shop.payment_env.payments.start(shop.payment_env.tenant_id, order.id)
     shop.fake.pay(payment.reference)
     await shop.notify(payment.reference)
 
-    assert await shop.till.money() == {"captured": TOTAL, "allocated": -TOTAL}
+    assert await shop.payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
 
 
 async def test_a_refused_code_becomes_a_link_and_a_ticket(shop):
@@ -166,4 +170,4 @@ async def test_a_refused_code_becomes_a_link_and_a_ticket(shop):
     _, payment = await started(shop, "dynamic_qris")
 
     assert (payment.code, payment.url[:7]) == (None, "http://")
-    assert len(await shop.till.tickets()) == 1
+    assert len(await shop.payment_env.tickets()) == 1

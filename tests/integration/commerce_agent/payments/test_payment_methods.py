@@ -1,4 +1,4 @@
-"""Transfers, QRIS, cash and COD. The `till` fixture audits ledger and stock after each test."""
+"""Transfers, QRIS, cash and COD. `payment_env` audits ledger and stock after each test."""
 
 import asyncio
 from datetime import timedelta
@@ -24,12 +24,12 @@ COD_TOTAL = 2 * PRICE + 2_000
 
 
 @pytest.fixture
-async def shop(till):
-    await offer_every_method(till.orders.uow, till.tenant_id)
-    till.cash = CashOrderService(till.orders.uow, service(till))
-    till.proofs = PaymentProofService(till.orders.uow, service(till))
-    till.queries = SqlPaymentCheckQueries(till.database)
-    return till
+async def shop(payment_env):
+    await offer_every_method(payment_env.orders.uow, payment_env.tenant_id)
+    payment_env.cash = CashOrderService(payment_env.orders.uow, service(payment_env))
+    payment_env.proofs = PaymentProofService(payment_env.orders.uow, service(payment_env))
+    payment_env.queries = SqlPaymentCheckQueries(payment_env.database)
+    return payment_env
 
 
 async def shown(shop, method, *, quantity=2, customer=None):

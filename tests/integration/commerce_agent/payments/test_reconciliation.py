@@ -2,47 +2,47 @@
 
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
-from tests.integration.commerce_agent.payments.conftest import PRICE, Till
+from tests.integration.commerce_agent.payments.conftest import PRICE, PaymentEnv
 
 
-async def test_a_day_is_compared_once_with_the_provider_s_books(till: Till) -> None:
+async def test_a_day_is_compared_once_with_the_provider_s_books(payment_env: PaymentEnv) -> None:
     """One payment agrees; of the other nobody has heard that it was paid."""
-    sweeper = SqlSweeper(till.database)
-    order, agreed = await till.started(quantity=1)
-    till.provider.pay(agreed.reference)
-    await till.payments.status(till.tenant_id, order.id)
-    other, missed = await till.started(quantity=2)
-    till.provider.pay(missed.reference)
+    sweeper = SqlSweeper(payment_env.database)
+    order, agreed = await payment_env.started(quantity=1)
+    payment_env.provider.pay(agreed.reference)
+    await payment_env.payments.status(payment_env.tenant_id, order.id)
+    other, missed = await payment_env.started(quantity=2)
+    payment_env.provider.pay(missed.reference)
     assert await sweeper.reconcile_payments() == 0
 
-    await till.db.execute("UPDATE payments SET check_at = NULL")
-    await till.db.execute("DELETE FROM queue_messages")
-    await till.later(hours=24)
+    await payment_env.db.execute("UPDATE payments SET check_at = NULL")
+    await payment_env.db.execute("DELETE FROM queue_messages")
+    await payment_env.later(hours=24)
     assert await sweeper.reconcile_payments() == 1
-    await till.work()
+    await payment_env.work()
     assert await sweeper.reconcile_payments() == 0
 
-    queries = SqlPaymentQueries(till.database)
-    [day] = (await queries.reconciliations(till.tenant_id)).data
+    queries = SqlPaymentQueries(payment_env.database)
+    [day] = (await queries.reconciliations(payment_env.tenant_id)).data
     assert (day.checked, day.done_at is not None) == (2, True)
     [difference] = day.differences
     assert (difference.payment_id, difference.reference) == (missed.id, missed.reference)
     assert (difference.ours.captured, difference.theirs.captured) == (0, 2 * PRICE)
-    assert (await till.standing(other))[0] == "paid"
+    assert (await payment_env.standing(other))[0] == "paid"
 
 
-async def test_a_provider_that_is_away_is_compared_with_later(till: Till) -> None:
-    await till.started()
-    await till.db.execute("DELETE FROM queue_messages")
-    till.provider.away = True
-    await till.later(hours=24)
-    sweeper = SqlSweeper(till.database)
+async def test_a_provider_that_is_away_is_compared_with_later(payment_env: PaymentEnv) -> None:
+    await payment_env.started()
+    await payment_env.db.execute("DELETE FROM queue_messages")
+    payment_env.provider.away = True
+    await payment_env.later(hours=24)
+    sweeper = SqlSweeper(payment_env.database)
     await sweeper.reconcile_payments()
-    await till.work()
-    assert await till.db.fetchval("SELECT count(*) FROM reconciliations") == 0
+    await payment_env.work()
+    assert await payment_env.db.fetchval("SELECT count(*) FROM reconciliations") == 0
 
-    till.provider.away = False
-    await till.later(minutes=16)
-    await till.work()
+    payment_env.provider.away = False
+    await payment_env.later(minutes=16)
+    await payment_env.work()
 
-    assert await till.db.fetchval("SELECT checked FROM reconciliations") == 1
+    assert await payment_env.db.fetchval("SELECT checked FROM reconciliations") == 1

@@ -26,7 +26,7 @@ from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.support import rows
 from tests.support.fake_midtrans import FakeMidtrans
 from tests.support.fake_provider import FakeProvider
@@ -41,13 +41,18 @@ async def providers() -> AsyncIterator[dict[PaymentProvider, FakeProvider]]:
 
 @pytest.mark.parametrize("provider", PaymentProvider)
 async def test_an_order_is_paid_and_refunded_and_both_books_say_the_same(
-    provider: PaymentProvider, providers: dict[PaymentProvider, FakeProvider], till: Till
+    provider: PaymentProvider,
+    providers: dict[PaymentProvider, FakeProvider],
+    payment_env: PaymentEnv,
 ) -> None:
-    sandbox, uow = SqlSandboxPayments(till.database), partial(SqlUnitOfWork, till.database)
+    sandbox, uow = (
+        SqlSandboxPayments(payment_env.database),
+        partial(SqlUnitOfWork, payment_env.database),
+    )
     accounts = PaymentAccountService(uow, KeyRing(rows.MASTER_KEY), utc_now)
     fake = providers.get(provider)
     account = await accounts.create(
-        till.tenant_id,
+        payment_env.tenant_id,
         provider=provider,
         name="Toko",
         is_production=False,
@@ -68,7 +73,7 @@ async def test_an_order_is_paid_and_refunded_and_both_books_say_the_same(
             ),
             has_sandbox=False,
         )
-        selling = replace(till, gateways=cast(Any, gateways))
+        selling = replace(payment_env, gateways=cast(Any, gateways))
         selling.handlers[f"inbox.{provider}"] = PaymentWebhookHandler(uow, gateways).handle
 
         order, payment = await selling.started()
@@ -76,15 +81,17 @@ async def test_an_order_is_paid_and_refunded_and_both_books_say_the_same(
             fake.pay(payment.reference)
             headers, body = fake.webhook(payment.reference)
         else:
-            page = await sandbox.find(till.tenant_id, account.id, payment.reference)
+            page = await sandbox.find(payment_env.tenant_id, account.id, payment.reference)
             assert page is not None
             await sandbox.become(page, SandboxState.PAID, paid=page.amount)
             headers, body = {}, f'{{"order_id":"{payment.reference}"}}'.encode()
-        async with InboxWriter(till.database) as inbox:
-            await inbox.accept(InboxEvent(till.tenant_id, provider, account.id, body, headers))
+        async with InboxWriter(payment_env.database) as inbox:
+            await inbox.accept(
+                InboxEvent(payment_env.tenant_id, provider, account.id, body, headers)
+            )
         await selling.work()
         paid = await selling.standing(order)
-        await selling.payments.refund(till.tenant_id, payment.id, actor="Ani")
+        await selling.payments.refund(payment_env.tenant_id, payment.id, actor="Ani")
         await selling.work()
 
     assert paid == ("paid", 8, 0)
@@ -93,6 +100,6 @@ async def test_an_order_is_paid_and_refunded_and_both_books_say_the_same(
         moved = [(each.kind, each.amount) for each in fake.ledger]
         assert moved == [("captured", 130_000), ("refunded", 130_000)]
     else:
-        page = await sandbox.find(till.tenant_id, account.id, payment.reference)
+        page = await sandbox.find(payment_env.tenant_id, account.id, payment.reference)
         assert page is not None
         assert (page.paid, page.refunded) == (Money(130_000, "IDR"),) * 2

@@ -12,17 +12,19 @@ from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from shared.config.settings import HttpSettings, PlatformSettings
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.support import rows
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def shop(till: Till) -> AsyncIterator[Till]:
+async def shop(payment_env: PaymentEnv) -> AsyncIterator[PaymentEnv]:
     """A shop without a payment account, on a platform with the simulator."""
-    await till.db.execute("DELETE FROM payment_accounts")
+    await payment_env.db.execute("DELETE FROM payment_accounts")
     settings = PlatformSettings(http=HttpSettings(simulator_enabled=True))
-    async with open_payment_gateways(settings, till.database, KeyRing(rows.MASTER_KEY)) as gateways:
-        yield replace(till, gateways=cast(Any, gateways))
+    async with open_payment_gateways(
+        settings, payment_env.database, KeyRing(rows.MASTER_KEY)
+    ) as gateways:
+        yield replace(payment_env, gateways=cast(Any, gateways))
 
 
 async def writes_through(shop, *kinds):

@@ -17,14 +17,14 @@ from tests.support import rows
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def shop(till):
+async def shop(payment_env):
     """A shop whose customer writes through a test channel."""
-    await till.db.execute("DELETE FROM payment_accounts")
-    await writes_through(till, "simulator")
-    await till.db.execute("UPDATE channels SET is_test = true")
+    await payment_env.db.execute("DELETE FROM payment_accounts")
+    await writes_through(payment_env, "simulator")
+    await payment_env.db.execute("UPDATE channels SET is_test = true")
     keys = KeyRing(rows.MASTER_KEY)
-    async with open_payment_gateways(PlatformSettings(), till.database, keys) as gateways:
-        yield replace(till, gateways=gateways)
+    async with open_payment_gateways(PlatformSettings(), payment_env.database, keys) as gateways:
+        yield replace(payment_env, gateways=gateways)
 
 
 async def writes_through(shop, kind):

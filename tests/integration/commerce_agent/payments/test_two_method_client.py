@@ -43,54 +43,59 @@ def client(monkeypatch):
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def shop(till, client):
-    async with wire(till, FakeMidtrans()) as wired:
+async def shop(payment_env, client):
+    async with wire(payment_env, FakeMidtrans()) as wired:
         yield wired
 
 
 async def notify(shop, body):
-    gateway = await shop.till.gateways.open(shop.till.tenant_id, shop.till.account.id)
+    gateway = await shop.payment_env.gateways.open(
+        shop.payment_env.tenant_id, shop.payment_env.account.id
+    )
     assert not gateway.is_genuine({}, b"\xff{}")
     assert gateway.is_genuine({}, body.encode())
     await shop.receive(({}, body.encode()))
 
 
 async def test_a_webhook_pays_the_order_only_if_the_status_agrees(shop, client):
-    till = shop.till
-    order, payment = await till.started()
+    payment_env = shop.payment_env
+    order, payment = await payment_env.started()
     assert payment.url == f"https://pay.test/{payment.reference}"
 
     await notify(shop, f'{{"invoice": {{"ref": "{payment.reference}"}}, "status": "paid"}}')
-    assert await till.standing(order) == ("confirmed", 10, 2)
+    assert await payment_env.standing(order) == ("confirmed", 10, 2)
 
     client.paid.add(payment.reference)
     await notify(shop, f"status=paid&ref={payment.reference}")
-    assert (await till.standing(order), await till.tickets()) == (("paid", 8, 0), [])
+    assert (await payment_env.standing(order), await payment_env.tickets()) == (("paid", 8, 0), [])
 
     with pytest.raises(ProviderRefused):
-        await till.payments.refund(till.tenant_id, payment.id, actor="Ani")
-    assert await till.tickets() == ["refund_refused"]
+        await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Ani")
+    assert await payment_env.tickets() == ["refund_refused"]
 
 
 async def test_a_cancelled_order_frees_its_stock_and_later_money_gets_a_ticket(shop, client):
-    till = shop.till
-    order, payment = await till.started()
+    payment_env = shop.payment_env
+    order, payment = await payment_env.started()
 
-    await till.orders.cancel(till.tenant_id, order.id, actor="Ani")
-    assert await till.standing(order) == ("cancelled", 10, 0)
+    await payment_env.orders.cancel(payment_env.tenant_id, order.id, actor="Ani")
+    assert await payment_env.standing(order) == ("cancelled", 10, 0)
 
     client.paid.add(payment.reference)
     await notify(shop, payment.reference)
-    assert await till.tickets() == ["paid_after_cancellation"]
+    assert await payment_env.tickets() == ["paid_after_cancellation"]
 
 
 async def test_an_unpaid_order_expires_on_time(shop):
-    order, _ = await shop.till.started()
+    order, _ = await shop.payment_env.started()
     await shop.wait(minutes=61)
-    assert (await shop.till.standing(order), await shop.till.tickets()) == (("expired", 10, 0), [])
+    assert (await shop.payment_env.standing(order), await shop.payment_env.tickets()) == (
+        ("expired", 10, 0),
+        [],
+    )
 
 
 async def test_a_network_error_is_an_outage(shop, client):
     client.is_down = True
     with pytest.raises(ProviderUnavailable):
-        await shop.till.started()
+        await shop.payment_env.started()

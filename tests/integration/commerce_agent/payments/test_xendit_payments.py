@@ -6,7 +6,7 @@ import orjson
 import pytest
 import pytest_asyncio
 
-from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.integration.commerce_agent.payments.wired import WiredShop, wire
 from tests.support.fake_waha import Status
 from tests.support.fake_xendit import FakeXendit
@@ -16,20 +16,20 @@ TOTAL = 130_000
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def shop(till: Till) -> AsyncIterator[Shop]:
-    async with wire(till, FakeXendit()) as wired:
+async def shop(payment_env: PaymentEnv) -> AsyncIterator[Shop]:
+    async with wire(payment_env, FakeXendit()) as wired:
         yield wired
 
 
 async def a_paid_payment(shop):
-    _, payment = await shop.till.started()
+    _, payment = await shop.payment_env.started()
     shop.fake.pay(payment.reference)
     await shop.notify(payment.reference)
     return payment
 
 
 async def refunded(shop, payment):
-    return (await shop.till.payment(payment)).balance.refunded
+    return (await shop.payment_env.payment(payment)).balance.refunded
 
 
 @pytest.mark.parametrize("envelopes", [1, 2])
@@ -42,27 +42,27 @@ async def test_a_refund_with_its_own_reference_is_found_by_its_invoice(shop: Sho
     await shop.receive((headers, body))
 
     assert await refunded(shop, payment) == 64_000
-    assert await shop.till.tickets() == ["refunded_elsewhere"]
+    assert await shop.payment_env.tickets() == ["refunded_elsewhere"]
 
 
 @pytest.mark.parametrize("reference", ["kasir_0092", "INV/2026/12/ü#7&x", "k" * 255], ids=len)
 async def test_money_under_any_unknown_reference_opens_a_ticket(shop: Shop, reference: str):
-    shop.fake.pay_at_the_till(reference, 30_000)
+    shop.fake.pay_in_store(reference, 30_000)
 
     await shop.notify(reference)
 
-    [ticket] = await shop.till.db.fetch("SELECT subject, description FROM tickets")
+    [ticket] = await shop.payment_env.db.fetch("SELECT subject, description FROM tickets")
     assert ticket["subject"] == "A payment of Rp30.000 that belongs to no order"
     assert reference in ticket["description"]
 
 
 async def test_a_paid_webhook_that_the_invoice_does_not_confirm_opens_a_ticket(shop: Shop):
-    order, payment = await shop.till.started()
+    order, payment = await shop.payment_env.started()
 
     await shop.notify(payment.reference, status="PAID")
 
-    assert await shop.till.standing(order) == ("confirmed", 10, 2)
-    assert await shop.till.tickets() == ["unconfirmed"]
+    assert await shop.payment_env.standing(order) == ("confirmed", 10, 2)
+    assert await shop.payment_env.tickets() == ["unconfirmed"]
 
 
 @pytest.mark.parametrize("error", [Status(301), Status(400), Status(500)])
@@ -70,7 +70,7 @@ async def test_a_paid_invoice_counts_while_refunds_cannot_be_listed(shop: Shop, 
     shop.fake.fault("/refunds", error)
 
     payment = await a_paid_payment(shop)
-    assert await shop.till.money() == {"captured": TOTAL, "allocated": -TOTAL}
+    assert await shop.payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
 
     shop.fake.refund_in_dashboard(payment.reference, 1_000)
     await shop.wait(seconds=61)
@@ -84,7 +84,9 @@ async def test_refunds_without_an_invoice_id_count_for_their_own_payment_only(
     shop.fake.names_refunded_invoices, shop.fake.filters_refunds = False, is_filtered
     first, second = await a_paid_payment(shop), await a_paid_payment(shop)
 
-    await shop.till.payments.refund(shop.till.tenant_id, first.id, amount=5_000, actor="Ani")
+    await shop.payment_env.payments.refund(
+        shop.payment_env.tenant_id, first.id, amount=5_000, actor="Ani"
+    )
     shop.fake.refund_in_dashboard(first.reference, 700)
     await shop.wait(minutes=6)
 
@@ -111,14 +113,14 @@ async def test_an_unreadable_refund_opens_a_ticket(shop: Shop, field: str):
 
     await shop.receive(webhook)
 
-    assert (await refunded(shop, payment), await shop.till.tickets()) == (0, ["unreadable"])
+    assert (await refunded(shop, payment), await shop.payment_env.tickets()) == (0, ["unreadable"])
 
 
 async def test_an_invoice_without_a_currency_is_in_the_one_it_was_made_in(shop: Shop):
-    order, payment = await shop.till.started()
+    order, payment = await shop.payment_env.started()
     shop.fake.pay(payment.reference)
     shop.fake.of(payment.reference)[0].body["currency"] = None
 
     await shop.notify(payment.reference)
 
-    assert await shop.till.standing(order) == ("paid", 8, 0)
+    assert await shop.payment_env.standing(order) == ("paid", 8, 0)

@@ -21,7 +21,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.clock import utc_now
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.payments.conftest import Till
+from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.support import rows
 from tests.support.fake_provider import FakeProvider
 from tests.support.fake_xendit import FakeXendit
@@ -31,36 +31,36 @@ F = TypeVar("F", bound=FakeProvider)
 
 @dataclass
 class WiredShop(Generic[F]):
-    till: Till
+    payment_env: PaymentEnv
     fake: F
 
     async def receive(self, webhook: tuple[dict[str, str], bytes]) -> None:
         """Store a webhook as the gateway does, and run the worker."""
         headers, body = webhook
-        account = self.till.account
-        async with InboxWriter(self.till.database) as inbox:
+        account = self.payment_env.account
+        async with InboxWriter(self.payment_env.database) as inbox:
             await inbox.accept(
                 InboxEvent(account.tenant_id, account.provider, account.id, body, headers)
             )
-        await self.till.work()
+        await self.payment_env.work()
 
     async def notify(self, reference: str, /, **changes: Any) -> None:
         await self.receive(self.fake.webhook(reference, **changes))
 
     async def wait(self, **time: float) -> None:
         """Let time pass, and run the worker."""
-        await self.till.later(**time)
-        await self.till.work()
+        await self.payment_env.later(**time)
+        await self.payment_env.work()
 
 
 @asynccontextmanager
-async def wire(till: Till, fake: F) -> AsyncIterator[WiredShop[F]]:
+async def wire(payment_env: PaymentEnv, fake: F) -> AsyncIterator[WiredShop[F]]:
     """Start the fake, and make an account there the shop's default."""
-    uow = partial(SqlUnitOfWork, till.database)
+    uow = partial(SqlUnitOfWork, payment_env.database)
     accounts = PaymentAccountService(uow, KeyRing(rows.MASTER_KEY), utc_now)
     token = fake.token if isinstance(fake, FakeXendit) else None
     account = await accounts.create(
-        till.tenant_id,
+        payment_env.tenant_id,
         provider=PaymentProvider.XENDIT if token else PaymentProvider.MIDTRANS,
         name="Toko",
         is_production=False,
@@ -72,12 +72,12 @@ async def wire(till: Till, fake: F) -> AsyncIterator[WiredShop[F]]:
     async with fake, aclosing(ProviderHttp([fake.host])) as http:
         providers = PaymentProviders(
             http=http,
-            sandbox=SqlSandboxPayments(till.database),
+            sandbox=SqlSandboxPayments(payment_env.database),
             base_url="https://toko.test",
             midtrans_server=fake.url,
             xendit_server=fake.url,
         )
         gateways = StoredPaymentGateways(accounts=accounts, providers=providers, has_sandbox=False)
-        wired = replace(till, account=account, gateways=cast(Any, gateways))
+        wired = replace(payment_env, account=account, gateways=cast(Any, gateways))
         wired.handlers[f"inbox.{account.provider}"] = PaymentWebhookHandler(uow, gateways).handle
         yield WiredShop(wired, fake)

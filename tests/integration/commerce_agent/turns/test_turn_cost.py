@@ -8,7 +8,7 @@ from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
 from tests.integration.commerce_agent.agent.conftest import gateways as gateways
 from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
 from tests.integration.commerce_agent.agent.conftest import provider as provider
-from tests.integration.commerce_agent.conversations.conftest import Desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support.scripted_model import ScriptedModel, asks, says
 from tests.support.statements import Statements
 
@@ -16,11 +16,11 @@ SEARCH = asks(("search_products", {"query": "kopi susu"}))
 ANSWER = says("Ada beberapa. Mau yang panas atau yang dingin?")
 
 
-async def _turn(desk: Desk, chat: str) -> Statements:
-    await desk.hears("ada kopi susu?", chat=chat)
-    with Statements(desk.work.database) as sent:
-        claim = await desk.claim("conversation.turn")
-        assert await desk.do(claim) == "done"
+async def _turn(chat_env: ChatEnv, chat: str) -> Statements:
+    await chat_env.hears("ada kopi susu?", chat=chat)
+    with Statements(chat_env.work.database) as sent:
+        claim = await chat_env.claim("conversation.turn")
+        assert await chat_env.do(claim) == "done"
     return sent
 
 
@@ -29,10 +29,10 @@ async def test_a_turn_with_one_tool_call_takes_18_statements_and_6_commits(
 ) -> None:
     """At most 25 and 8 are promised. Tenant and role count, though they travel with BEGIN."""
     model = ScriptedModel(*[SEARCH, ANSWER] * 2)
-    async with open_shop(model) as desk:
-        await ask(desk, "halo, ada kopi susu?")  # what is prepared and read once per process
+    async with open_shop(model) as chat_env:
+        await ask(chat_env, "halo, ada kopi susu?")  # what is prepared and read once per process
 
-        sent = await _turn(desk, "6281200000077@c.us")
+        sent = await _turn(chat_env, "6281200000077@c.us")
 
         assert (sent.statements, sent.commits) == (18, 6), "\n".join(sent.texts)
         # the claim commits itself, and the transaction that only reads ends without a commit
@@ -43,13 +43,13 @@ async def test_a_turn_with_one_tool_call_takes_18_statements_and_6_commits(
 async def test_more_bubbles_cost_no_more_statements(open_shop: OpenShop) -> None:
     """Three messages are read and journaled as one is, and three bubbles leave as one does."""
     long = says("Kopi susu panas dan dingin ada.\n\n" + "Kami buka tiap hari. " * 60)
-    async with open_shop(ScriptedModel(SEARCH, ANSWER, SEARCH, long)) as desk:
-        await ask(desk, "halo, ada kopi susu?")
+    async with open_shop(ScriptedModel(SEARCH, ANSWER, SEARCH, long)) as chat_env:
+        await ask(chat_env, "halo, ada kopi susu?")
         for text in ("halo", "kopi susu", "ada?"):
-            await desk.hears(text, chat="6281200000078@c.us")
+            await chat_env.hears(text, chat="6281200000078@c.us")
 
-        with Statements(desk.work.database) as sent:
-            assert await desk.do(await desk.claim("conversation.turn")) == "done"
+        with Statements(chat_env.work.database) as sent:
+            assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
 
         assert (sent.statements, sent.commits) == (18, 6), "\n".join(sent.texts)
-        assert await desk.count("sends") > 2
+        assert await chat_env.count("sends") > 2

@@ -22,7 +22,7 @@ from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.clock import utc_now
 from shared.messaging.port import Queue
-from tests.integration.commerce_agent.conversations.conftest import Desk, open_desk
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
 from tests.support import rows
 from tests.support.postgres import TestDatabase
 from tests.support.scripted_agent import calls_tool, says
@@ -31,14 +31,14 @@ TURN = "conversation.turn"
 _LEASE_OVER = 40.0
 
 
-async def test_a_turn_answers_what_was_said_and_leaves_nothing_to_do(desk: Desk) -> None:
-    await desk.hears("ada kopi?")
-    await desk.drain()
+async def test_a_turn_answers_what_was_said_and_leaves_nothing_to_do(chat_env: ChatEnv) -> None:
+    await chat_env.hears("ada kopi?")
+    await chat_env.drain()
 
-    send = (await desk.db.fetch("SELECT * FROM sends"))[0]
-    turn = (await desk.db.fetch("SELECT * FROM turns"))[0]
-    message = (await desk.db.fetch("SELECT * FROM messages"))[0]
-    conversation = await desk.conversation()
+    send = (await chat_env.db.fetch("SELECT * FROM sends"))[0]
+    turn = (await chat_env.db.fetch("SELECT * FROM turns"))[0]
+    message = (await chat_env.db.fetch("SELECT * FROM messages"))[0]
+    conversation = await chat_env.conversation()
     assert (send["body"], send["kind"], send["seq"]) == ("Jawaban untuk: ada kopi?", "ai", 1)
     assert send["owner_epoch"] == conversation["owner_epoch"] == 1
     assert send["reply_id"] == turn["reply_id"] == message["answered_by"]
@@ -50,200 +50,204 @@ async def test_a_turn_answers_what_was_said_and_leaves_nothing_to_do(desk: Desk)
     assert (turn["model"], turn["tokens_in"], turn["tokens_out"]) == ("scripted", 10, 5)
     assert conversation["lease_until"] is None
     assert conversation["first_unanswered_at"] is None
-    assert await desk.count("queue_messages", "queue = 'crm_tasks'") == 0
-    work = (await desk.db.fetch("SELECT * FROM queue_messages"))[0]
+    assert await chat_env.count("queue_messages", "queue = 'crm_tasks'") == 0
+    work = (await chat_env.db.fetch("SELECT * FROM queue_messages"))[0]
     assert (work["kind"], work["key"]) == ("send", str(send["id"]))
     assert (work["ordering_key"], work["position"]) == (str(conversation["id"]), 1)
-    assert await desk.count("domain_events", "name = 'conversation.replied'") == 1
+    assert await chat_env.count("domain_events", "name = 'conversation.replied'") == 1
 
 
 async def test_twenty_concurrent_bubbles_are_one_turn_and_none_is_lost(
     test_database: TestDatabase,
 ) -> None:
-    async with open_desk(
+    async with open_chat_env(
         test_database, message_buffer_initial_delay=5, message_buffer_max_delay=10
-    ) as desk:
+    ) as chat_env:
         start = datetime.now(UTC)
-        await desk.db.freeze(start)
+        await chat_env.db.freeze(start)
         texts = [f"gelembung {number:02}" for number in range(20)]
-        await desk.deliver(*(desk.hooks.message(text, at=time.time() - 1) for text in texts))
-        claims = await desk.work.queue.claim(Queue.CRM_TASKS, 20, wait=timedelta(0))
-        assert await asyncio.gather(*(desk.do(claim) for claim in claims)) == ["done"] * 20
-        assert await desk.drain() == []
+        await chat_env.deliver(
+            *(chat_env.hooks.message(text, at=time.time() - 1) for text in texts)
+        )
+        claims = await chat_env.work.queue.claim(Queue.CRM_TASKS, 20, wait=timedelta(0))
+        assert await asyncio.gather(*(chat_env.do(claim) for claim in claims)) == ["done"] * 20
+        assert await chat_env.drain() == []
 
-        await desk.db.freeze(start + timedelta(seconds=11))
-        assert await desk.drain() == ["conversation.turn done"]
-        assert len(desk.agent.turns) == 1
-        assert sorted(desk.agent.seen[0]) == texts
-        assert set((await desk.answered()).values()) == {"ai"}
-        assert await desk.count("turns") == 1
+        await chat_env.db.freeze(start + timedelta(seconds=11))
+        assert await chat_env.drain() == ["conversation.turn done"]
+        assert len(chat_env.agent.turns) == 1
+        assert sorted(chat_env.agent.seen[0]) == texts
+        assert set((await chat_env.answered()).values()) == {"ai"}
+        assert await chat_env.count("turns") == 1
 
 
 async def test_a_bubble_that_comes_while_the_model_thinks_is_answered_in_the_same_reply(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
-    await desk.hears("berapa harga latte")
-    thinking = desk.agent.next_waits()
-    turn = desk.thinking(await desk.claim(TURN))
+    await chat_env.hears("berapa harga latte")
+    thinking = chat_env.agent.next_waits()
+    turn = chat_env.thinking(await chat_env.claim(TURN))
     await thinking.entered()
-    await desk.hears("yang dingin")
+    await chat_env.hears("yang dingin")
     thinking.go_on()
     assert await turn == "done"
 
-    assert await desk.bubbles() == ["Jawaban untuk: berapa harga latte | yang dingin"]
-    assert await desk.count("turns") == 1
-    assert await desk.db.fetchval("SELECT discards FROM turns") == 1
-    kinds = await desk.db.fetch("SELECT kind FROM turn_steps ORDER BY step")
+    assert await chat_env.bubbles() == ["Jawaban untuk: berapa harga latte | yang dingin"]
+    assert await chat_env.count("turns") == 1
+    assert await chat_env.db.fetchval("SELECT discards FROM turns") == 1
+    kinds = await chat_env.db.fetch("SELECT kind FROM turn_steps ORDER BY step")
     assert [row["kind"] for row in kinds] == ["read", "model", "discard", "read", "model"]
     # the late bubble raised the row's generation: it is looked at once more and nothing is found
-    assert await desk.drain() == ["conversation.turn done"]
-    assert len(desk.agent.turns) == 2
-    assert await desk.count("queue_messages", "queue = 'crm_tasks'") == 0
+    assert await chat_env.drain() == ["conversation.turn done"]
+    assert len(chat_env.agent.turns) == 2
+    assert await chat_env.count("queue_messages", "queue = 'crm_tasks'") == 0
 
 
 async def test_a_turn_discards_at_most_two_drafts_and_the_rest_is_the_next_turn(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
-    await desk.hears("satu")
-    barriers = [desk.agent.next_waits() for _ in range(3)]
-    turn = desk.thinking(await desk.claim(TURN))
+    await chat_env.hears("satu")
+    barriers = [chat_env.agent.next_waits() for _ in range(3)]
+    turn = chat_env.thinking(await chat_env.claim(TURN))
     for number, barrier in enumerate(barriers):
         await barrier.entered()
-        await desk.hears(f"lagi {number}")
+        await chat_env.hears(f"lagi {number}")
         barrier.go_on()
     assert await turn == "done"
 
-    assert await desk.bubbles() == ["Jawaban untuk: satu | lagi 0 | lagi 1"]
-    assert await desk.db.fetchval("SELECT discards FROM turns") == 2
-    assert (await desk.answered())["lagi 2"] is None
-    assert (await desk.conversation())["first_unanswered_at"] is not None
-    assert await desk.drain() == ["conversation.turn done"]
-    assert (await desk.bubbles())[1] == "Jawaban untuk: lagi 2"
-    assert await desk.count("turns") == 2
+    assert await chat_env.bubbles() == ["Jawaban untuk: satu | lagi 0 | lagi 1"]
+    assert await chat_env.db.fetchval("SELECT discards FROM turns") == 2
+    assert (await chat_env.answered())["lagi 2"] is None
+    assert (await chat_env.conversation())["first_unanswered_at"] is not None
+    assert await chat_env.drain() == ["conversation.turn done"]
+    assert (await chat_env.bubbles())[1] == "Jawaban untuk: lagi 2"
+    assert await chat_env.count("turns") == 2
 
 
-async def test_one_turn_at_a_time_a_taken_lease_postpones(desk: Desk) -> None:
-    await desk.hears("halo")
-    thinking = desk.agent.next_waits()
-    claim = await desk.claim(TURN)
-    turn = desk.thinking(claim)
+async def test_one_turn_at_a_time_a_taken_lease_postpones(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    thinking = chat_env.agent.next_waits()
+    claim = await chat_env.claim(TURN)
+    turn = chat_env.thinking(claim)
     await thinking.entered()
-    await desk.db.execute("UPDATE queue_messages SET lease_until = NULL, lease_id = NULL")
-    assert await desk.do(await desk.claim(TURN)) == "postponed"
-    assert len(desk.agent.turns) == 1
+    await chat_env.db.execute("UPDATE queue_messages SET lease_until = NULL, lease_id = NULL")
+    assert await chat_env.do(await chat_env.claim(TURN)) == "postponed"
+    assert len(chat_env.agent.turns) == 1
     thinking.go_on()
     assert await turn == "done"
-    assert await desk.bubbles() == ["Jawaban untuk: halo"]
+    assert await chat_env.bubbles() == ["Jawaban untuk: halo"]
 
 
 async def test_a_crash_after_an_effect_is_resumed_from_the_journal_and_the_effect_happens_once(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
     """The worker dies with the effect committed; another one goes on with the same turn."""
     calls: list[EffectKey] = []
 
     async def note(effect: EffectKey) -> str:
         calls.append(effect)
-        assert effect.tenant_id == desk.tenant
-        customer = CustomerId((await desk.conversation())["customer_id"])
-        service = _customers(desk)
+        assert effect.tenant_id == chat_env.tenant
+        customer = CustomerId((await chat_env.conversation())["customer_id"])
+        service = _customers(chat_env)
         return await service.update_profile(
-            desk.tenant, customer, note=f"catatan {len(calls)}", effect=effect
+            chat_env.tenant, customer, note=f"catatan {len(calls)}", effect=effect
         )
 
-    await desk.hears("alamat saya ganti")
-    desk.agent.next(calls_tool("update_customer_profile", note, then=_dies))
+    await chat_env.hears("alamat saya ganti")
+    chat_env.agent.next(calls_tool("update_customer_profile", note, then=_dies))
     with pytest.raises(_PowerCut):
-        await desk.do(await desk.claim(TURN))
-    assert await desk.bubbles() == []
+        await chat_env.do(await chat_env.claim(TURN))
+    assert await chat_env.bubbles() == []
 
-    await desk.db.jump(_LEASE_OVER)
-    desk.agent.next(calls_tool("update_customer_profile", note))
-    assert await desk.drain() == ["conversation.turn done"]
+    await chat_env.db.jump(_LEASE_OVER)
+    chat_env.agent.next(calls_tool("update_customer_profile", note))
+    assert await chat_env.drain() == ["conversation.turn done"]
 
     assert len(calls) == 1
-    assert await desk.db.fetchval("SELECT note FROM customers") == "catatan 1"
-    assert await desk.bubbles() == ["Jawaban untuk: alamat saya ganti"]
-    assert await desk.count("turns") == 1
-    assert desk.agent.turns[0].id == desk.agent.turns[1].id
-    assert desk.agent.turns[1].lease_epoch == desk.agent.turns[0].lease_epoch + 1
+    assert await chat_env.db.fetchval("SELECT note FROM customers") == "catatan 1"
+    assert await chat_env.bubbles() == ["Jawaban untuk: alamat saya ganti"]
+    assert await chat_env.count("turns") == 1
+    assert chat_env.agent.turns[0].id == chat_env.agent.turns[1].id
+    assert chat_env.agent.turns[1].lease_epoch == chat_env.agent.turns[0].lease_epoch + 1
 
 
-async def test_a_repeated_effect_returns_what_it_said_the_first_time(desk: Desk) -> None:
+async def test_a_repeated_effect_returns_what_it_said_the_first_time(chat_env: ChatEnv) -> None:
     results: list[str] = []
 
     async def twice(effect: EffectKey) -> str:
-        customer = CustomerId((await desk.conversation())["customer_id"])
-        change = partial(_customers(desk).update_profile, desk.tenant, customer, effect=effect)
+        customer = CustomerId((await chat_env.conversation())["customer_id"])
+        change = partial(
+            _customers(chat_env).update_profile, chat_env.tenant, customer, effect=effect
+        )
         results.extend([await change(name="Ani"), await change(name="Budi")])
         return results[0]
 
-    await desk.hears("nama saya Ani")
-    desk.agent.next(calls_tool("update_customer_profile", twice))
-    await desk.drain()
+    await chat_env.hears("nama saya Ani")
+    chat_env.agent.next(calls_tool("update_customer_profile", twice))
+    await chat_env.drain()
 
     assert results[0] == results[1] == '{"updated":["name"]}'
-    assert await desk.db.fetchval("SELECT name FROM customers") == "Ani"
-    assert await desk.count("turn_steps", "kind = 'tool'") == 1
+    assert await chat_env.db.fetchval("SELECT name FROM customers") == "Ani"
+    assert await chat_env.count("turn_steps", "kind = 'tool'") == 1
 
 
-async def test_a_message_after_a_crash_joins_the_turn_that_was_left(desk: Desk) -> None:
-    await desk.hears("halo")
-    desk.agent.next(_draft_then_die)
+async def test_a_message_after_a_crash_joins_the_turn_that_was_left(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    chat_env.agent.next(_draft_then_die)
     with pytest.raises(_PowerCut):
-        await desk.do(await desk.claim(TURN))
-    await desk.hears("masih ada?")
-    await desk.db.jump(_LEASE_OVER)
-    await desk.drain()
+        await chat_env.do(await chat_env.claim(TURN))
+    await chat_env.hears("masih ada?")
+    await chat_env.db.jump(_LEASE_OVER)
+    await chat_env.drain()
 
-    assert await desk.bubbles() == ["Jawaban untuk: halo | masih ada?"]
-    assert await desk.count("turns") == 1
-    assert await desk.db.fetchval("SELECT discards FROM turns") == 1
+    assert await chat_env.bubbles() == ["Jawaban untuk: halo | masih ada?"]
+    assert await chat_env.count("turns") == 1
+    assert await chat_env.db.fetchval("SELECT discards FROM turns") == 1
 
 
 async def test_a_draft_that_a_dead_worker_journaled_is_sent_without_asking_again(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
-    await desk.hears("halo")
-    desk.agent.next(_draft_then_die)
+    await chat_env.hears("halo")
+    chat_env.agent.next(_draft_then_die)
     with pytest.raises(_PowerCut):
-        await desk.do(await desk.claim(TURN))
-    await desk.db.jump(_LEASE_OVER)
-    desk.agent.next(says("ini tidak dipakai"))
-    await desk.drain()
+        await chat_env.do(await chat_env.claim(TURN))
+    await chat_env.db.jump(_LEASE_OVER)
+    chat_env.agent.next(says("ini tidak dipakai"))
+    await chat_env.drain()
 
-    assert await desk.bubbles() == ["Draf pertama"]
-    assert await desk.count("turn_steps", "kind = 'model'") == 1
+    assert await chat_env.bubbles() == ["Draf pertama"]
+    assert await chat_env.count("turn_steps", "kind = 'model'") == 1
 
 
-async def test_a_stale_worker_is_fenced_out_everywhere(desk: Desk) -> None:
+async def test_a_stale_worker_is_fenced_out_everywhere(chat_env: ChatEnv) -> None:
     """It sleeps past its leases, another answers, it wakes up: nothing it writes counts."""
-    await desk.hears("halo")
-    asleep = desk.agent.next_waits()
-    stale = desk.thinking(await desk.claim(TURN))
+    await chat_env.hears("halo")
+    asleep = chat_env.agent.next_waits()
+    stale = chat_env.thinking(await chat_env.claim(TURN))
     await asleep.entered()
-    await desk.db.jump(_LEASE_OVER)
-    assert await desk.do(await desk.claim(TURN)) == "done"
-    before = await desk.db.fetch("SELECT * FROM turn_steps ORDER BY step")
+    await chat_env.db.jump(_LEASE_OVER)
+    assert await chat_env.do(await chat_env.claim(TURN)) == "done"
+    before = await chat_env.db.fetch("SELECT * FROM turn_steps ORDER BY step")
 
     asleep.go_on()
     assert await stale == "postponed"
 
-    assert await desk.db.fetch("SELECT * FROM turn_steps ORDER BY step") == before
-    assert await desk.bubbles() == ["Jawaban untuk: halo"]
+    assert await chat_env.db.fetch("SELECT * FROM turn_steps ORDER BY step") == before
+    assert await chat_env.bubbles() == ["Jawaban untuk: halo"]
 
 
-async def test_every_write_of_a_stale_worker_raises_fenced(desk: Desk) -> None:
-    await desk.hears("halo")
-    await desk.drain()
-    turn = desk.agent.turns[0]
+async def test_every_write_of_a_stale_worker_raises_fenced(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    turn = chat_env.agent.turns[0]
     conversation_id = turn.conversation_id
-    uow = desk.container.turns.uow
-    await desk.hears("lagi")
-    await desk.drain()
+    uow = chat_env.container.turns.uow
+    await chat_env.hears("lagi")
+    await chat_env.drain()
     journal = TurnJournal(
         uow=uow,
-        tenant_id=desk.tenant,
+        tenant_id=chat_env.tenant,
         turn_id=turn.id,
         lease=Lease(conversation_id=conversation_id, worker=rows.new_id(), epoch=turn.lease_epoch),
         owner_epoch=turn.owner_epoch,
@@ -254,27 +258,27 @@ async def test_every_write_of_a_stale_worker_raises_fenced(desk: Desk) -> None:
         await journal.spoken(ModelResponseStep(text="terlambat"))
     effect = journal.effect(ToolRequest(id="1", name="x", args={}), call=0)
     with pytest.raises(Fenced):
-        async with uow(desk.tenant, effect):
+        async with uow(chat_env.tenant, effect):
             pass
-    async with uow(desk.tenant) as work:
+    async with uow(chat_env.tenant) as work:
         assert (
             await work.conversations.begin_commit(
                 journal.lease, owner_epoch=turn.owner_epoch, inbound_seq=None
             )
             is None
         )
-    assert await desk.count("turn_steps", "step = 7") == 0
+    assert await chat_env.count("turn_steps", "step = 7") == 0
 
 
-async def test_an_effect_is_refused_once_the_owner_has_changed(desk: Desk) -> None:
+async def test_an_effect_is_refused_once_the_owner_has_changed(chat_env: ChatEnv) -> None:
     outcomes: list[str] = []
 
     async def effect_after_takeover(effect: EffectKey) -> str:
-        await desk.people.take_over(desk.tenant, effect.conversation_id, actor="rina")
+        await chat_env.people.take_over(chat_env.tenant, effect.conversation_id, actor="rina")
         try:
-            await _customers(desk).update_profile(
-                desk.tenant,
-                CustomerId((await desk.conversation())["customer_id"]),
+            await _customers(chat_env).update_profile(
+                chat_env.tenant,
+                CustomerId((await chat_env.conversation())["customer_id"]),
                 name="Ani",
                 effect=effect,
             )
@@ -283,85 +287,89 @@ async def test_an_effect_is_refused_once_the_owner_has_changed(desk: Desk) -> No
             raise
         return "{}"
 
-    await desk.hears("halo")
-    desk.agent.next(calls_tool("update_customer_profile", effect_after_takeover))
-    assert await desk.do(await desk.claim(TURN)) == "done"
+    await chat_env.hears("halo")
+    chat_env.agent.next(calls_tool("update_customer_profile", effect_after_takeover))
+    assert await chat_env.do(await chat_env.claim(TURN)) == "done"
 
     assert outcomes == ["fenced"]
-    assert await desk.db.fetchval("SELECT name FROM customers") is None
-    assert await desk.bubbles() == []
-    assert await desk.count("queue_messages") == 0
+    assert await chat_env.db.fetchval("SELECT name FROM customers") is None
+    assert await chat_env.bubbles() == []
+    assert await chat_env.count("queue_messages") == 0
 
 
 async def test_takeover_while_the_model_thinks_sends_nothing_and_keeps_the_turn_open(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
-    await desk.hears("halo")
-    thinking = desk.agent.next_waits()
-    turn = desk.thinking(await desk.claim(TURN))
+    await chat_env.hears("halo")
+    thinking = chat_env.agent.next_waits()
+    turn = chat_env.thinking(await chat_env.claim(TURN))
     await thinking.entered()
-    await desk.people.take_over(desk.tenant, await desk.conversation_id(), actor="rina")
+    await chat_env.people.take_over(chat_env.tenant, await chat_env.conversation_id(), actor="rina")
     thinking.go_on()
     assert await turn == "done"
 
-    assert await desk.bubbles() == []
-    assert await desk.answered() == {"halo": None}
-    assert await desk.count("turns", "state = 'open'") == 1
-    assert await desk.count("queue_messages") == 0
+    assert await chat_env.bubbles() == []
+    assert await chat_env.answered() == {"halo": None}
+    assert await chat_env.count("turns", "state = 'open'") == 1
+    assert await chat_env.count("queue_messages") == 0
 
 
-async def test_return_to_ai_continues_the_same_turn_with_its_journal(desk: Desk) -> None:
-    await desk.hears("halo")
-    thinking = desk.agent.next_waits()
-    turn = desk.thinking(await desk.claim(TURN))
+async def test_return_to_ai_continues_the_same_turn_with_its_journal(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    thinking = chat_env.agent.next_waits()
+    turn = chat_env.thinking(await chat_env.claim(TURN))
     await thinking.entered()
-    conversation_id = await desk.conversation_id()
-    await desk.people.take_over(desk.tenant, conversation_id, actor="rina")
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
     thinking.go_on()
     await turn
 
-    await desk.people.return_to_ai(desk.tenant, conversation_id, actor="rina")
-    assert await desk.drain() == ["conversation.turn done"]
-    assert await desk.bubbles() == ["Jawaban untuk: halo"]
-    assert await desk.count("turns") == 1
-    assert desk.agent.turns[1].owner_epoch == 3
+    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
+    assert await chat_env.drain() == ["conversation.turn done"]
+    assert await chat_env.bubbles() == ["Jawaban untuk: halo"]
+    assert await chat_env.count("turns") == 1
+    assert chat_env.agent.turns[1].owner_epoch == 3
 
 
-async def test_all_messages_revoked_while_the_model_thinks_nothing_is_sent(desk: Desk) -> None:
-    [webhook] = await desk.hears("salah kirim")
-    thinking = desk.agent.next_waits()
-    turn = desk.thinking(await desk.claim(TURN))
+async def test_all_messages_revoked_while_the_model_thinks_nothing_is_sent(
+    chat_env: ChatEnv,
+) -> None:
+    [webhook] = await chat_env.hears("salah kirim")
+    thinking = chat_env.agent.next_waits()
+    turn = chat_env.thinking(await chat_env.claim(TURN))
     await thinking.entered()
-    await desk.deliver(desk.hooks.revoked(webhook.native_id))
-    await desk.do(await desk.claim("inbox.waha"))
+    await chat_env.deliver(chat_env.hooks.revoked(webhook.native_id))
+    await chat_env.do(await chat_env.claim("inbox.waha"))
     thinking.go_on()
     assert await turn == "done"
 
-    assert await desk.bubbles() == []
-    assert await desk.answered() == {"salah kirim": "revoked"}
-    assert await desk.count("turns", "state = 'open'") == 0
-    assert await desk.count("queue_messages") == 0
+    assert await chat_env.bubbles() == []
+    assert await chat_env.answered() == {"salah kirim": "revoked"}
+    assert await chat_env.count("turns", "state = 'open'") == 0
+    assert await chat_env.count("queue_messages") == 0
 
 
 async def test_a_reply_cancelled_before_any_claim_reopens_its_turn_without_the_draft(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
-    await desk.hears("halo")
-    desk.agent.next(calls_tool("update_customer_profile", partial(_note, desk)))
-    await desk.drain()
-    conversation_id = await desk.conversation_id()
-    await desk.people.take_over(desk.tenant, conversation_id, actor="rina")
-    assert await desk.claim_send(await desk.db.fetchval("SELECT id FROM sends")) == "cancelled"
-    assert await desk.answered() == {"halo": None}
-    assert await desk.db.fetchval("SELECT state FROM turns") == "open"
+    await chat_env.hears("halo")
+    chat_env.agent.next(calls_tool("update_customer_profile", partial(_note, chat_env)))
+    await chat_env.drain()
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
+    assert (
+        await chat_env.claim_send(await chat_env.db.fetchval("SELECT id FROM sends")) == "cancelled"
+    )
+    assert await chat_env.answered() == {"halo": None}
+    assert await chat_env.db.fetchval("SELECT state FROM turns") == "open"
 
-    await desk.people.return_to_ai(desk.tenant, conversation_id, actor="rina")
-    desk.agent.next(calls_tool("update_customer_profile", partial(_note, desk)))
-    assert set(await desk.drain()) == {"conversation.turn done"}
-    assert await desk.bubbles() == ["Jawaban untuk: halo"]
-    assert await desk.count("turns") == 1
-    assert await desk.db.fetchval("SELECT note FROM customers") == "x"
-    kinds = await desk.db.fetch("SELECT kind FROM turn_steps ORDER BY step")
+    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
+    chat_env.agent.next(calls_tool("update_customer_profile", partial(_note, chat_env)))
+    assert set(await chat_env.drain()) == {"conversation.turn done"}
+    assert await chat_env.bubbles() == ["Jawaban untuk: halo"]
+    assert await chat_env.count("turns") == 1
+    assert await chat_env.db.fetchval("SELECT note FROM customers") == "x"
+    kinds = await chat_env.db.fetch("SELECT kind FROM turn_steps ORDER BY step")
     assert [row["kind"] for row in kinds] == [
         "read",
         "model",
@@ -373,47 +381,47 @@ async def test_a_reply_cancelled_before_any_claim_reopens_its_turn_without_the_d
 
 
 async def test_a_reply_cancelled_after_the_next_turn_began_gives_it_its_journal(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
-    await desk.hears("satu")
-    desk.agent.next(calls_tool("update_customer_profile", partial(_note, desk)))
-    await desk.drain()
-    first = await desk.db.fetchval("SELECT id FROM sends")
-    await desk.hears("dua")
-    thinking = desk.agent.next_waits()
-    turn = desk.thinking(await desk.claim(TURN))
+    await chat_env.hears("satu")
+    chat_env.agent.next(calls_tool("update_customer_profile", partial(_note, chat_env)))
+    await chat_env.drain()
+    first = await chat_env.db.fetchval("SELECT id FROM sends")
+    await chat_env.hears("dua")
+    thinking = chat_env.agent.next_waits()
+    turn = chat_env.thinking(await chat_env.claim(TURN))
     await thinking.entered()
-    conversation_id = await desk.conversation_id()
-    await desk.people.take_over(desk.tenant, conversation_id, actor="rina")
-    assert await desk.claim_send(first) == "cancelled"
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
+    assert await chat_env.claim_send(first) == "cancelled"
     thinking.go_on()
     assert await turn == "postponed"
 
-    await desk.people.return_to_ai(desk.tenant, conversation_id, actor="rina")
-    desk.agent.next(calls_tool("update_customer_profile", partial(_note, desk)))
-    await desk.db.jump(60)
-    await desk.drain()
-    assert desk.agent.seen[-1] == ["dua", "satu"]
-    assert await desk.bubbles() == ["Jawaban untuk: dua | satu"]
-    assert await desk.count("turn_steps", "kind = 'tool'") == 1
-    outcomes = await desk.db.fetch("SELECT outcome FROM turns ORDER BY outcome")
+    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
+    chat_env.agent.next(calls_tool("update_customer_profile", partial(_note, chat_env)))
+    await chat_env.db.jump(60)
+    await chat_env.drain()
+    assert chat_env.agent.seen[-1] == ["dua", "satu"]
+    assert await chat_env.bubbles() == ["Jawaban untuk: dua | satu"]
+    assert await chat_env.count("turn_steps", "kind = 'tool'") == 1
+    outcomes = await chat_env.db.fetch("SELECT outcome FROM turns ORDER BY outcome")
     assert [row["outcome"] for row in outcomes] == ["merged", "replied"]
 
 
 async def test_a_message_between_a_tool_call_and_its_result_moves_no_effects_key(
-    desk: Desk,
+    chat_env: ChatEnv,
 ) -> None:
     """The worker dies after the model asked and before the tool ran; the customer goes on."""
-    await desk.hears("satu")
-    desk.agent.next(_ask_then_die)
+    await chat_env.hears("satu")
+    chat_env.agent.next(_ask_then_die)
     with pytest.raises(_PowerCut):
-        await desk.do(await desk.claim(TURN))
-    await desk.hears("dua")
-    await desk.db.jump(_LEASE_OVER)
-    desk.agent.next(calls_tool("update_customer_profile", partial(_note, desk)))
-    await desk.drain()
+        await chat_env.do(await chat_env.claim(TURN))
+    await chat_env.hears("dua")
+    await chat_env.db.jump(_LEASE_OVER)
+    chat_env.agent.next(calls_tool("update_customer_profile", partial(_note, chat_env)))
+    await chat_env.drain()
 
-    steps = await desk.db.fetch("SELECT step, kind FROM turn_steps ORDER BY step")
+    steps = await chat_env.db.fetch("SELECT step, kind FROM turn_steps ORDER BY step")
     assert [(row["step"], row["kind"]) for row in steps] == [
         (0, "read"),
         (1, "model"),
@@ -421,28 +429,28 @@ async def test_a_message_between_a_tool_call_and_its_result_moves_no_effects_key
         (3, "read"),
         (4, "model"),
     ]
-    assert await desk.bubbles() == ["Jawaban untuk: satu | dua"]
+    assert await chat_env.bubbles() == ["Jawaban untuk: satu | dua"]
 
 
-async def test_long_answers_are_several_bubbles_in_order_of_one_reply(desk: Desk) -> None:
+async def test_long_answers_are_several_bubbles_in_order_of_one_reply(chat_env: ChatEnv) -> None:
     paragraphs = [("Kalimat yang cukup panjang. " * 20).strip() for _ in range(3)]
-    desk.agent.next(says("\n\n".join(paragraphs)))
-    await desk.hears("ceritakan")
-    await desk.drain()
+    chat_env.agent.next(says("\n\n".join(paragraphs)))
+    await chat_env.hears("ceritakan")
+    await chat_env.drain()
 
-    found = await desk.db.fetch("SELECT seq, reply_id, body FROM sends ORDER BY seq")
+    found = await chat_env.db.fetch("SELECT seq, reply_id, body FROM sends ORDER BY seq")
     assert [row["seq"] for row in found] == [1, 2, 3]
     assert [row["body"] for row in found] == paragraphs
     assert len({row["reply_id"] for row in found}) == 1
 
 
-async def test_the_prompt_gets_the_settled_past_and_what_was_shown(desk: Desk) -> None:
-    await desk.hears("pertama")
-    await desk.drain()
-    await desk.hears("kedua")
-    await desk.drain()
+async def test_the_prompt_gets_the_settled_past_and_what_was_shown(chat_env: ChatEnv) -> None:
+    await chat_env.hears("pertama")
+    await chat_env.drain()
+    await chat_env.hears("kedua")
+    await chat_env.drain()
 
-    turn = desk.agent.turns[1]
+    turn = chat_env.agent.turns[1]
     assert [(said.by, said.text) for said in turn.history] == [
         ("customer", "pertama"),
         ("ai", "Jawaban untuk: pertama"),
@@ -452,20 +460,20 @@ async def test_the_prompt_gets_the_settled_past_and_what_was_shown(desk: Desk) -
     assert timedelta(0) < turn.deadline <= timedelta(seconds=90)
 
 
-async def test_losing_or_spoiling_the_cache_changes_nothing(desk: Desk) -> None:
+async def test_losing_or_spoiling_the_cache_changes_nothing(chat_env: ChatEnv) -> None:
     for text in ("satu", "dua"):
-        await desk.hears(text)
-        await desk.drain()
-    key = f"conversation-context:1:{desk.tenant}:{await desk.conversation_id()}"
-    assert await desk.cache.get(key) is not None
-    await desk.cache.set(key, b"\xffrubbish", timedelta(minutes=5))
-    await desk.hears("tiga")
-    await desk.drain()
-    await desk.cache.delete(key)
-    await desk.hears("empat")
-    await desk.drain()
+        await chat_env.hears(text)
+        await chat_env.drain()
+    key = f"conversation-context:1:{chat_env.tenant}:{await chat_env.conversation_id()}"
+    assert await chat_env.cache.get(key) is not None
+    await chat_env.cache.set(key, b"\xffrubbish", timedelta(minutes=5))
+    await chat_env.hears("tiga")
+    await chat_env.drain()
+    await chat_env.cache.delete(key)
+    await chat_env.hears("empat")
+    await chat_env.drain()
 
-    assert [said.text for said in desk.agent.turns[3].history] == [
+    assert [said.text for said in chat_env.agent.turns[3].history] == [
         "satu",
         "Jawaban untuk: satu",
         "dua",
@@ -475,54 +483,58 @@ async def test_losing_or_spoiling_the_cache_changes_nothing(desk: Desk) -> None:
     ]
 
 
-async def test_what_a_person_answered_meanwhile_is_no_longer_before_the_agent(desk: Desk) -> None:
+async def test_what_a_person_answered_meanwhile_is_no_longer_before_the_agent(
+    chat_env: ChatEnv,
+) -> None:
     """An open turn had heard it; a person answered it; the next run must not answer it again."""
-    await desk.hears("pertama")
-    thinking = desk.agent.next_waits()
-    turn = desk.thinking(await desk.claim(TURN))
+    await chat_env.hears("pertama")
+    thinking = chat_env.agent.next_waits()
+    turn = chat_env.thinking(await chat_env.claim(TURN))
     await thinking.entered()
-    conversation_id = await desk.conversation_id()
-    await desk.people.send_as_staff(desk.tenant, conversation_id, "saya bantu", actor="rina")
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.send_as_staff(
+        chat_env.tenant, conversation_id, "saya bantu", actor="rina"
+    )
     thinking.go_on()
     await turn
-    await desk.hears("kedua")
-    await desk.people.return_to_ai(desk.tenant, conversation_id, actor="rina")
-    await desk.drain()
+    await chat_env.hears("kedua")
+    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
+    await chat_env.drain()
 
-    assert desk.agent.seen[-1] == ["kedua"]
-    assert await desk.bubbles("ai") == ["Jawaban untuk: kedua"]
-    *said, marker = desk.agent.turns[-1].history
+    assert chat_env.agent.seen[-1] == ["kedua"]
+    assert await chat_env.bubbles("ai") == ["Jawaban untuk: kedua"]
+    *said, marker = chat_env.agent.turns[-1].history
     assert [each.text for each in said] == ["pertama", "saya bantu"]
     assert marker.by == "platform"
 
 
 async def test_a_lost_lease_stops_the_model_at_once(test_database: TestDatabase) -> None:
-    async with open_desk(test_database, conversation_lease_seconds=0.3) as desk:
-        await desk.hears("halo")
-        thinking = desk.agent.next_waits()
-        turn = desk.thinking(await desk.claim(TURN))
+    async with open_chat_env(test_database, conversation_lease_seconds=0.3) as chat_env:
+        await chat_env.hears("halo")
+        thinking = chat_env.agent.next_waits()
+        turn = chat_env.thinking(await chat_env.claim(TURN))
         await thinking.entered()
-        await desk.db.execute(
+        await chat_env.db.execute(
             "UPDATE conversations SET lease_epoch = lease_epoch + 1, lease_owner = $1",
             rows.new_id(),
         )
         assert await asyncio.wait_for(turn, 20) == "postponed"
-        assert await desk.bubbles() == []
+        assert await chat_env.bubbles() == []
 
 
 async def test_the_lease_is_renewed_while_the_model_thinks(test_database: TestDatabase) -> None:
-    async with open_desk(test_database, conversation_lease_seconds=3) as desk:
-        await desk.hears("halo")
-        thinking = desk.agent.next_waits()
-        turn = desk.thinking(await desk.claim(TURN))
+    async with open_chat_env(test_database, conversation_lease_seconds=3) as chat_env:
+        await chat_env.hears("halo")
+        thinking = chat_env.agent.next_waits()
+        turn = chat_env.thinking(await chat_env.claim(TURN))
         await thinking.entered()
-        first = (await desk.conversation())["lease_until"]
+        first = (await chat_env.conversation())["lease_until"]
         async with asyncio.timeout(20):
-            while (await desk.conversation())["lease_until"] == first:
+            while (await chat_env.conversation())["lease_until"] == first:
                 await asyncio.sleep(0.05)
         thinking.go_on()
         assert await turn == "done"
-        assert (await desk.conversation())["lease_epoch"] == 1
+        assert (await chat_env.conversation())["lease_epoch"] == 1
 
 
 class _PowerCut(BaseException):
@@ -544,14 +556,14 @@ async def _ask_then_die(turn: Turn, journal: Journal) -> AgentOutcome:
     raise _PowerCut
 
 
-async def _note(desk: Desk, effect: EffectKey) -> str:
+async def _note(chat_env: ChatEnv, effect: EffectKey) -> str:
     """A tool that may happen once: it adds to what is there."""
-    customer = CustomerId((await desk.conversation())["customer_id"])
-    before = await desk.db.fetchval("SELECT note FROM customers") or ""
-    return await _customers(desk).update_profile(
-        desk.tenant, customer, note=f"{before}x", effect=effect
+    customer = CustomerId((await chat_env.conversation())["customer_id"])
+    before = await chat_env.db.fetchval("SELECT note FROM customers") or ""
+    return await _customers(chat_env).update_profile(
+        chat_env.tenant, customer, note=f"{before}x", effect=effect
     )
 
 
-def _customers(desk: Desk) -> CustomerService:
-    return CustomerService(desk.container.turns.uow, utc_now)
+def _customers(chat_env: ChatEnv) -> CustomerService:
+    return CustomerService(chat_env.container.turns.uow, utc_now)

@@ -29,7 +29,7 @@ from tests.integration.gateway.staff.conftest import api as api
 from tests.integration.gateway.staff.conftest import cheap_hashes as cheap_hashes
 from tests.integration.gateway.test_discounts_rest import place, rupiah
 from tests.integration.gateway.test_mcp import connected, result
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 
 PAGE = "/console/settings/audit-log"
 
@@ -106,18 +106,18 @@ async def test_a_failure_that_names_no_shop_hides_the_address_from_all(api, gate
         assert [entry["actor"]["address"] for entry in failed] == addresses
 
 
-async def test_settings_are_recorded_without_their_secrets(http, gateway_db, shop, desk):
-    key = await desk.must("POST", "/keys", {"name": "Kasir", "scopes": ["orders:read"]})
-    await http.delete(f"/v1/crm/tenants/{shop.slug}/keys/{key['id']}", headers=desk.key)
+async def test_settings_are_recorded_without_their_secrets(http, gateway_db, shop, orders_api):
+    key = await orders_api.must("POST", "/keys", {"name": "Kasir", "scopes": ["orders:read"]})
+    await http.delete(f"/v1/crm/tenants/{shop.slug}/keys/{key['id']}", headers=orders_api.key)
     for percent in (10, 11, 11):
-        await desk.must("PUT", "/tax", {"name": "PB1", "percent": percent})
+        await orders_api.must("PUT", "/tax", {"name": "PB1", "percent": percent})
     for number in ("1234567890", "9876543210"):
         account = {"bank": "BCA", "number": number, "holder": "Sari"}
         methods = {"methods": ["bank_transfer"], "bank_accounts": [account]}
-        await desk.must("PUT", "/payment-methods", methods)
+        await orders_api.must("PUT", "/payment-methods", methods)
     midtrans = {"provider": "midtrans", "name": "M", "is_production": False}
     midtrans["secret_key"] = "SB-Mid-server-rahasia"
-    added = await http.post("/v1/crm/payment-accounts", json=midtrans, headers=desk.key)
+    added = await http.post("/v1/crm/payment-accounts", json=midtrans, headers=orders_api.key)
     assert added.status_code == 201, added.text
     await gateway_db.execute(
         "INSERT INTO webhook_secrets (tenant_id, secret_ciphertext) VALUES ($1, 'a')", shop.id
@@ -149,20 +149,22 @@ async def test_settings_are_recorded_without_their_secrets(http, gateway_db, sho
 
 
 async def test_discounts_payments_and_refunds_are_recorded_without_notes(
-    http, gateway_db, shop, desk
+    http, gateway_db, shop, orders_api
 ):
-    await desk.must("POST", "/vouchers", {"code": "HEMAT", "percent_off": 10})
-    order = await desk.basket()
+    await orders_api.must("POST", "/vouchers", {"code": "HEMAT", "percent_off": 10})
+    order = await orders_api.basket()
     url = f"/orders/{order['id']}"
-    await desk.must("PUT", f"{url}/discount", {"amount_off": rupiah(5_000), "reason": "Bu Wati"})
-    await desk.must("PUT", f"{url}/voucher", {"code": "HEMAT"})
-    order = await place(desk, order)
+    await orders_api.must(
+        "PUT", f"{url}/discount", {"amount_off": rupiah(5_000), "reason": "Bu Wati"}
+    )
+    await orders_api.must("PUT", f"{url}/voucher", {"code": "HEMAT"})
+    order = await place(orders_api, order)
     paid = {"method": "cash", "amount": order["total"], "note": "Bu Wati"}
-    await desk.must("POST", f"{url}/record-payment", paid)
-    await desk.must("POST", f"{url}/reverse-payment", {"reason": "Bu Wati"})
-    await desk.must("POST", f"{url}/record-payment", paid)
+    await orders_api.must("POST", f"{url}/record-payment", paid)
+    await orders_api.must("POST", f"{url}/reverse-payment", {"reason": "Bu Wati"})
+    await orders_api.must("POST", f"{url}/record-payment", paid)
     refund = {"amount": 7_000, "by_hand": True, "reason": "Bu Wati"}
-    refunded = await http.post(f"/v1/crm{url}/refund", json=refund, headers=desk.key)
+    refunded = await http.post(f"/v1/crm{url}/refund", json=refund, headers=orders_api.key)
     assert refunded.status_code == 200, refunded.text
 
     money = await entries(http, gateway_db, shop, category="payments")
@@ -222,16 +224,16 @@ async def test_the_command_line_is_recorded_as_the_operator(http, gateway_db, sh
     )
 
 
-async def test_a_change_through_mcp_has_the_address_of_its_client(gateway_db, shop, desk):
+async def test_a_change_through_mcp_has_the_address_of_its_client(gateway_db, shop, orders_api):
     await gateway_db.execute(
         "CREATE TRIGGER stock_for_test AFTER UPDATE OF on_hand ON variants FOR EACH ROW"
         " EXECUTE FUNCTION audit_price()"  # no tool changes anything that is audited yet
     )
-    await desk.basket()
-    [product] = (await desk.must("GET", "/products"))["data"]
+    await orders_api.basket()
+    [product] = (await orders_api.must("GET", "/products"))["data"]
     ids = {"product_id": product["id"], "variant_id": product["variants"][0]["id"]}
     async with running(settings_for(gateway_db), client=("203.0.113.9", 5000)) as far:
-        async with connected(far, desk.key) as client:
+        async with connected(far, orders_api.key) as client:
             await result(client, "set_stock", **ids, on_hand=99)
         await gateway_db.execute("DROP TRIGGER stock_for_test ON variants")
         [entry] = await entries(far, gateway_db, shop, search="203.0.113.9")
@@ -260,12 +262,12 @@ async def test_an_entry_commits_with_its_change_and_its_actor_ends_with_it(http,
     ]
 
 
-async def test_orders_and_sending_are_not_recorded(gateway_db, desk):
-    await desk.confirmed()
+async def test_orders_and_sending_are_not_recorded(gateway_db, orders_api):
+    await orders_api.confirmed()
     count = "SELECT count(*) FROM audit_log"
     before = await gateway_db.fetchval(count)
 
-    await desk.confirmed()
+    await orders_api.confirmed()
     await gateway_db.execute("UPDATE channels SET next_send_at = now(), state = 'working'")
 
     assert await gateway_db.fetchval(count) == before

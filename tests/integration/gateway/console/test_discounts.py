@@ -5,16 +5,16 @@ import re
 from shared.kernel.ids import new_id
 from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
 from tests.integration.gateway.console.test_orders import text_of
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 
 
 async def test_an_owner_makes_and_edits_a_voucher_that_an_agent_only_reads(
-    http, desk, owner, agent
+    http, orders_api, owner, agent
 ):
     form = {
         "code": "gajian", "kind": "percent", "percent": "12,5", "amount": "", "min_spend": "50rb",
-        "covers": "some", "product": desk.product["id"], "first_day": "", "last_day": "2900-01-31",
-        "max_uses": "", "active": "true",
+        "covers": "some", "product": orders_api.product["id"], "first_day": "",
+        "last_day": "2900-01-31", "max_uses": "", "active": "true",
     }  # fmt: skip
 
     def post(url="/console/vouchers", who=owner, **changes):
@@ -29,7 +29,7 @@ async def test_an_owner_makes_and_edits_a_voucher_that_an_agent_only_reads(
     assert (await post()).status_code == 204
     assert set(field_errors(await post())) == {"code"}
 
-    [voucher] = (await desk.must("GET", "/vouchers"))["data"]
+    [voucher] = (await orders_api.must("GET", "/vouchers"))["data"]
     assert (voucher["percent_off"], voucher["ends_at"]) == (12.5, "2900-01-31T17:00:00Z")
     url = f"/console/vouchers/{voucher['id']}"
     assert 'value="2900-01-31"' in await text_of(http, url, owner)
@@ -39,8 +39,8 @@ async def test_an_owner_makes_and_edits_a_voucher_that_an_agent_only_reads(
     assert "No vouchers yet" in await text_of(http, "/console/vouchers", owner)
 
 
-async def test_a_discount_needs_the_right_and_a_reason(http, desk, owner, agent):
-    order = await desk.basket()
+async def test_a_discount_needs_the_right_and_a_reason(http, orders_api, owner, agent):
+    order = await orders_api.basket()
     url = f"/console/orders/{order['id']}"
     form = {"discount": "10%", "shipping_fee": "0", "reason": "<b>Langganan"}
 
@@ -51,29 +51,32 @@ async def test_a_discount_needs_the_right_and_a_reason(http, desk, owner, agent)
     for part in ("discount", "shipping-fee", "discount/remove", "shipping-fee/remove"):
         assert (await post(part)).status_code == 403
     assert set(field_errors(await post("voucher", voucher="NOPE"))) == {"voucher"}
-    await desk.must("PATCH", "/agent-rights", {"discount": True})
+    await orders_api.must("PATCH", "/agent-rights", {"discount": True})
 
     assert set(field_errors(await post("discount", reason=""))) == {"reason"}
     for part in ("discount", "shipping-fee"):
         assert "<form" in await text_of(http, f"{url}/adjustments/{part}", agent)
         assert (await post(part)).status_code == 204
     assert "&lt;b&gt;Langganan" in await text_of(http, url, owner)
-    shown = await desk.must("POST", f"/orders/{order['id']}/show")
+    shown = await orders_api.must("POST", f"/orders/{order['id']}/show")
     assert shown["order"]["total"]["amount"] == 118_000
 
 
-async def test_a_placed_order_gets_a_discount_through_the_order_form(http, desk, owner, agent):
-    await desk.must("POST", "/vouchers", {"code": "SEKALI", "percent_off": 10, "max_uses": 1})
-    basket = await desk.basket()
-    await desk.must("PUT", f"/orders/{basket['id']}/voucher", {"code": "SEKALI"})
+async def test_a_placed_order_gets_a_discount_through_the_order_form(
+    http, orders_api, owner, agent
+):
+    await orders_api.must("POST", "/vouchers", {"code": "SEKALI", "percent_off": 10, "max_uses": 1})
+    basket = await orders_api.basket()
+    await orders_api.must("PUT", f"/orders/{basket['id']}/voucher", {"code": "SEKALI"})
     fee = {"amount": {"amount": 5_000, "currency": "IDR"}, "reason": "Dekat"}
-    await desk.must("PUT", f"/orders/{basket['id']}/shipping-fee", fee)
-    page = await text_of(http, f"/console/orders/new?customer={desk.customer}", agent)
+    await orders_api.must("PUT", f"/orders/{basket['id']}/shipping-fee", fee)
+    page = await text_of(http, f"/console/orders/new?customer={orders_api.customer}", agent)
     assert ('value="SEKALI"' in page, "Rp123.000" in page) == (True, True)
     form = {
-        "customer": desk.customer, "product": desk.product["id"], "quantity": "2",
-        "variant": desk.product["variants"][0]["id"], "method": "shipping", "voucher": "SEKALI",
-        "address": "Jl. Melati 5, Bandung", "location": "-6.921831, 107.607083",
+        "customer": orders_api.customer, "product": orders_api.product["id"], "quantity": "2",
+        "variant": orders_api.product["variants"][0]["id"], "method": "shipping",
+        "voucher": "SEKALI", "address": "Jl. Melati 5, Bandung",
+        "location": "-6.921831, 107.607083",
     }  # fmt: skip
     first, second = str(new_id()), str(new_id())
 
@@ -85,15 +88,15 @@ async def test_a_placed_order_gets_a_discount_through_the_order_form(http, desk,
     assert (await place(agent, **change, reason="Maaf")).status_code == 403
     assert (await place(owner, **change, reason="Maaf")).status_code == 204
 
-    assert (await desk.must("GET", f"/orders/{second}"))["total"]["amount"] == 116_000
-    assert (await desk.must("GET", "/vouchers"))["data"][0]["uses"] == 1
+    assert (await orders_api.must("GET", f"/orders/{second}"))["total"]["amount"] == 116_000
+    assert (await orders_api.must("GET", "/vouchers"))["data"][0]["uses"] == 1
 
 
-async def test_an_item_is_refunded_once_with_its_tax(http, desk, owner, agent):
+async def test_an_item_is_refunded_once_with_its_tax(http, orders_api, owner, agent):
     tax = {"name": "PB1", "percent": "10", "service_percent": "", "included": "false"}
     assert (await http.post("/console/settings/tax", data=tax, headers=owner)).status_code == 204
     assert "Rp110.000" in await text_of(http, "/console/settings/tax", owner)
-    order = await desk.confirmed()
+    order = await orders_api.confirmed()
     url = f"/console/orders/{order['id']}"
     cash = {"method": "cash", "amount": "156.000"}
     await http.post(f"{url}/record-payment", data=cash, headers=owner)

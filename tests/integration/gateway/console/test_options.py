@@ -6,78 +6,85 @@ from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import is_problem
 from tests.integration.gateway.console.conftest import field_errors
 from tests.integration.gateway.console.test_orders import text_of
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 
 BOBA = {"group": "Topping", "choice": "Boba"}
 
 
-async def offer(desk, surcharge=5_000, **flags):
+async def offer(orders_api, surcharge=5_000, **flags):
     boba = {"name": "Boba", "surcharge": {"amount": surcharge, "currency": "IDR"}}
     groups = [{"name": "Topping", "choices": [boba, {"name": "Cincau"}], **flags}]
-    await desk.must("PATCH", f"/products/{desk.product['id']}", {"option_groups": groups})
-    return {"product_id": desk.product["id"], "variant_id": desk.product["variants"][0]["id"]}
+    await orders_api.must(
+        "PATCH", f"/products/{orders_api.product['id']}", {"option_groups": groups}
+    )
+    return {
+        "product_id": orders_api.product["id"],
+        "variant_id": orders_api.product["variants"][0]["id"],
+    }
 
 
-async def test_lines_with_options_are_priced_reserved_and_shown(http, desk, owner):
-    item = await offer(desk)
-    url = f"/orders/{(await desk.basket(1))['id']}"
-    await desk.must("POST", f"{url}/items", item | {"options": [BOBA], "note": "<b>Budi</b>"})
-    unknown = await desk.ask("POST", f"{url}/items", item | {"options": [BOBA | {"choice": "X"}]})
+async def test_lines_with_options_are_priced_reserved_and_shown(http, orders_api, owner):
+    item = await offer(orders_api)
+    url = f"/orders/{(await orders_api.basket(1))['id']}"
+    await orders_api.must("POST", f"{url}/items", item | {"options": [BOBA], "note": "<b>Budi</b>"})
+    unknown = await orders_api.ask(
+        "POST", f"{url}/items", item | {"options": [BOBA | {"choice": "X"}]}
+    )
     assert is_problem(unknown, 422, "unknown_option")
-    order = await desk.must("PUT", f"{url}/items/{item['variant_id']}", {"quantity": 2})
+    order = await orders_api.must("PUT", f"{url}/items/{item['variant_id']}", {"quantity": 2})
     assert [(each["quantity"], each["unit_price"]["amount"]) for each in order["lines"]] == [
         (2, 65_000),
         (1, 70_000),
     ]
 
-    stale = await desk.must("POST", f"{url}/show")
-    await offer(desk, 6_000)
-    refused = await desk.ask("POST", f"{url}/confirm", {"recap": stale["recap"]})
+    stale = await orders_api.must("POST", f"{url}/show")
+    await offer(orders_api, 6_000)
+    refused = await orders_api.ask("POST", f"{url}/confirm", {"recap": stale["recap"]})
     assert is_problem(refused, 409, "recap_outdated")
-    shown = await desk.must("POST", f"{url}/show")
+    shown = await orders_api.must("POST", f"{url}/show")
     assert [each["now"]["amount"] for each in shown["repriced"]] == [71_000]
-    await desk.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
+    await orders_api.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
 
-    assert await desk.reserved() == 3
+    assert await orders_api.reserved() == 3
     for page in ("", "/packing-slip", "/receipt"):
         text = await text_of(http, f"/console{url}{page}", owner)
         assert "Topping: Boba; &lt;b&gt;Budi" in text
     assert "(Topping: Boba; <b>Budi</b>)" in await text_of(http, "/console/orders/export", owner)
 
 
-async def test_a_line_gets_a_newly_required_option_before_its_recap(desk):
-    order = await desk.basket(1)
-    await offer(desk, required=True)
+async def test_a_line_gets_a_newly_required_option_before_its_recap(orders_api):
+    order = await orders_api.basket(1)
+    await offer(orders_api, required=True)
     url = f"/orders/{order['id']}"
 
-    assert is_problem(await desk.ask("POST", f"{url}/show"), 422, "option_required")
+    assert is_problem(await orders_api.ask("POST", f"{url}/show"), 422, "option_required")
     line = f"{url}/items/{order['lines'][0]['id']}"
-    await desk.must("PUT", line, {"quantity": 1, "options": [BOBA]})
+    await orders_api.must("PUT", line, {"quantity": 1, "options": [BOBA]})
 
-    assert (await desk.must("POST", f"{url}/show"))["order"]["subtotal"]["amount"] == 70_000
+    assert (await orders_api.must("POST", f"{url}/show"))["order"]["subtotal"]["amount"] == 70_000
 
 
-async def test_an_order_is_changed_over_rest_and_keeps_its_vouchers_last_use(desk):
-    await desk.must("POST", "/vouchers", {"code": "SEKALI", "percent_off": 10, "max_uses": 1})
-    url = f"/orders/{(await desk.basket(2))['id']}"
-    await desk.must("PUT", f"{url}/voucher", {"code": "SEKALI"})
-    shown = await desk.must("POST", f"{url}/show")
-    order = await desk.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
+async def test_an_order_is_changed_over_rest_and_keeps_its_vouchers_last_use(orders_api):
+    await orders_api.must("POST", "/vouchers", {"code": "SEKALI", "percent_off": 10, "max_uses": 1})
+    url = f"/orders/{(await orders_api.basket(2))['id']}"
+    await orders_api.must("PUT", f"{url}/voucher", {"code": "SEKALI"})
+    shown = await orders_api.must("POST", f"{url}/show")
+    order = await orders_api.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
 
-    draft = await desk.must("POST", f"/orders/{order['id']}/change")
+    draft = await orders_api.must("POST", f"/orders/{order['id']}/change")
     url = f"/orders/{draft['id']}"
-    await desk.must("PUT", f"{url}/items/{draft['lines'][0]['id']}", {"quantity": 1})
-    shown = await desk.must("POST", f"{url}/show")
-    placed = await desk.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
+    await orders_api.must("PUT", f"{url}/items/{draft['lines'][0]['id']}", {"quantity": 1})
+    shown = await orders_api.must("POST", f"{url}/show")
+    placed = await orders_api.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
 
-    assert (placed["replaces"], await desk.reserved()) == (order["id"], 1)
+    assert (placed["replaces"], await orders_api.reserved()) == (order["id"], 1)
     assert placed["total"]["amount"] == 65_000 - 6_500 + 13_000
-    again = await desk.ask("POST", f"/orders/{order['id']}/change")
+    again = await orders_api.ask("POST", f"/orders/{order['id']}/change")
     assert is_problem(again, 409, "order_not_changeable")
 
 
-async def test_the_editor_saves_renames_and_removes_a_group(http, desk, owner, agent):
-    url = f"/console/products/{desk.product['id']}"
+async def test_the_editor_saves_renames_and_removes_a_group(http, orders_api, owner, agent):
+    url = f"/console/products/{orders_api.product['id']}"
     form = {"name": "Topping", "choice-0": "Boba", "surcharge-0": "5rb", "active-0": "true"}
 
     async def save(query="", who=owner, **changes):
@@ -91,18 +98,20 @@ async def test_the_editor_saves_renames_and_removes_a_group(http, desk, owner, a
     assert "Boba +Rp5.000" in await text_of(http, url, agent)
     assert 'value="Boba"' in await text_of(http, f"{url}/options?group=Isi", owner)
     await http.post(f"{url}/options/remove?group=Isi", headers=owner)
-    assert (await desk.must("GET", f"/products/{desk.product['id']}"))["option_groups"] == []
+    assert (await orders_api.must("GET", f"/products/{orders_api.product['id']}"))[
+        "option_groups"
+    ] == []
 
 
-async def test_staff_change_an_order_once_with_options_and_notes(http, desk, agent):
-    item = await offer(desk)
-    order = await desk.confirmed(2)
+async def test_staff_change_an_order_once_with_options_and_notes(http, orders_api, agent):
+    item = await offer(orders_api)
+    order = await orders_api.confirmed(2)
     start = f"/console/orders/new?replaces={order['id']}"
     assert start in await text_of(http, f"/console/orders/{order['id']}", agent)
     assert "Boba +Rp5.000" in await text_of(http, start, agent)
     form = {
         "order_id": str(new_id()),
-        "customer": desk.customer,
+        "customer": orders_api.customer,
         "replaces": order["id"],
         "product": [item["product_id"]] * 2,
         "variant": [item["variant_id"]] * 2,
@@ -120,29 +129,29 @@ async def test_staff_change_an_order_once_with_options_and_notes(http, desk, age
         )
         assert placed.status_code == 204, placed.text
 
-    new = await desk.must("GET", f"/orders/{form['order_id']}")
+    new = await orders_api.must("GET", f"/orders/{form['order_id']}")
     assert [(each["note"], each["amount"]["amount"]) for each in new["lines"]] == [
         ("", 130_000),
         ("untuk Budi", 70_000),
     ]
-    assert await desk.reserved() == 3
+    assert await orders_api.reserved() == 3
     old_page = await text_of(http, f"/console/orders/{order['id']}", agent)
     assert f"changed to {new['number']}" in old_page
 
 
 async def test_an_expired_order_that_was_replaced_leads_to_its_replacement(
-    http, desk, owner, gateway_db
+    http, orders_api, owner, gateway_db
 ):
-    order = await desk.confirmed(2)
+    order = await orders_api.confirmed(2)
     page = f"/console/orders/{order['id']}"
-    draft = await desk.must("POST", f"/orders/{order['id']}/change")
+    draft = await orders_api.must("POST", f"/orders/{order['id']}/change")
     await gateway_db.execute(
         "UPDATE orders SET status = 'expired', expires_at = NULL WHERE id = $1", order["id"]
     )
     assert f"{page}/record-payment" in await text_of(http, page, owner)
 
-    shown = await desk.must("POST", f"/orders/{draft['id']}/show")
-    new = await desk.must("POST", f"/orders/{draft['id']}/confirm", {"recap": shown["recap"]})
+    shown = await orders_api.must("POST", f"/orders/{draft['id']}/show")
+    new = await orders_api.must("POST", f"/orders/{draft['id']}/confirm", {"recap": shown["recap"]})
 
     text = await text_of(http, page, owner)
     assert f'{new["id"]}">Replaced by order {new["number"]}' in text

@@ -4,7 +4,7 @@ import re
 
 from shared.kernel.ids import new_id
 from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 
 
 async def text_of(http, url, headers):
@@ -13,8 +13,10 @@ async def text_of(http, url, headers):
     return response.text
 
 
-async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(http, desk, owner, agent):
-    order = await desk.confirmed()
+async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(
+    http, orders_api, owner, agent
+):
+    order = await orders_api.confirmed()
     url = f"/console/orders/{order['id']}"
     cash = {"method": "cash", "amount": "143.000"}
     assert "Menunggu pembayaran" in await text_of(http, url, owner | INDONESIAN)
@@ -52,10 +54,10 @@ async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(http, desk
     assert "Rp10.000 is refunded" in await text_of(http, url, owner)
 
 
-async def test_the_list_filters_pages_and_exports(http, desk, owner, agent, monkeypatch):
+async def test_the_list_filters_pages_and_exports(http, orders_api, owner, agent, monkeypatch):
     monkeypatch.setattr("gateway.interface.console.orders.pages._PAGE_SIZE", 1)
     assert "No orders yet" in await text_of(http, "/console/orders", owner)
-    first, second = await desk.confirmed(1), await desk.confirmed(1)
+    first, second = await orders_api.confirmed(1), await orders_api.confirmed(1)
     await http.post(f"/console/orders/{first['id']}/cancel", data={"reason": "x"}, headers=agent)
 
     page = await text_of(http, "/console/orders?period=today", owner)
@@ -70,17 +72,19 @@ async def test_the_list_filters_pages_and_exports(http, desk, owner, agent, monk
     assert (await http.get("/console/orders/export", headers=agent)).status_code == 403
 
 
-async def test_an_order_made_by_hand_starts_from_the_basket_and_is_placed_once(http, desk, agent):
-    await desk.basket(3)
-    assert desk.customer in await text_of(http, "/console/orders/new", agent)
+async def test_an_order_made_by_hand_starts_from_the_basket_and_is_placed_once(
+    http, orders_api, agent
+):
+    await orders_api.basket(3)
+    assert orders_api.customer in await text_of(http, "/console/orders/new", agent)
     assert "Rp208.000" in await text_of(
-        http, f"/console/orders/new?customer={desk.customer}", agent
+        http, f"/console/orders/new?customer={orders_api.customer}", agent
     )
     form = {
         "order_id": str(new_id()),
-        "customer": desk.customer,
-        "product": desk.product["id"],
-        "variant": desk.product["variants"][0]["id"],
+        "customer": orders_api.customer,
+        "product": orders_api.product["id"],
+        "variant": orders_api.product["variants"][0]["id"],
         "quantity": "1",
         "method": "shipping",
         "address": "",
@@ -94,18 +98,18 @@ async def test_an_order_made_by_hand_starts_from_the_basket_and_is_placed_once(h
     assert "Rp143.000" in more.text
     assert "address" in field_errors(await post())
     assert "has changed" in (await post(address="Jl. Dago 1", total="70000")).text
-    assert await desk.reserved() == 0
+    assert await orders_api.reserved() == 0
     for _ in range(2):
         placed = await post(address="Jl. Dago 1")
         assert placed.headers["hx-redirect"] == f"/console/orders/{form['order_id']}"
-    assert await desk.reserved() == 1
+    assert await orders_api.reserved() == 1
 
 
 async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
-    http, desk, owner, gateway_db
+    http, orders_api, owner, gateway_db
 ):
     tickets, refunds = [], []
-    for order in (await desk.confirmed(), await desk.confirmed()):
+    for order in (await orders_api.confirmed(), await orders_api.confirmed()):
         over = {"method": "qris", "amount": "150.000", "allow_overpayment": "true"}
         await http.post(f"/console/orders/{order['id']}/record-payment", data=over, headers=owner)
         ticket = await gateway_db.fetchval(
@@ -121,7 +125,7 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
     assert page.count("kembalikan kelebihan bayar") == 2
 
     closed = await http.post(
-        f"/v1/crm/tickets/{tickets[0]}/move", json={"status": "closed"}, headers=desk.key
+        f"/v1/crm/tickets/{tickets[0]}/move", json={"status": "closed"}, headers=orders_api.key
     )
     assert closed.is_success, closed.text
     await http.post(refunds[1], data={"amount": "7.000"}, headers=owner)
@@ -133,7 +137,7 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
     assert "Partly refunded" in await text_of(http, "/console/payments?tab=received", owner)
     assert "Nothing compared" in await text_of(http, "/console/payments?tab=reconciliation", owner)
 
-    other = await http.post("/v1/crm/tickets", json={"subject": "Kulkas"}, headers=desk.key)
+    other = await http.post("/v1/crm/tickets", json={"subject": "Kulkas"}, headers=orders_api.key)
     assert (
         await text_of(http, f"/console/payments/tickets/{other.json()['id']}/actions", owner) == ""
     )

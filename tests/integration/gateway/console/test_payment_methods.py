@@ -11,7 +11,7 @@ from shared.persistence.database import open_database
 from tests.integration.gateway.conftest import is_problem, running, settings_for
 from tests.integration.gateway.console.conftest import field_errors
 from tests.integration.gateway.console.test_orders import text_of
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 from tests.support.paying import send_proof
 
 PNG = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0"
@@ -39,72 +39,81 @@ async def uow(gateway_db):
         yield partial(SqlUnitOfWork, database)
 
 
-async def place(desk, method):
-    await desk.must("PUT", "/payment-methods", METHODS)
-    basket = await desk.basket()
-    await desk.must("PUT", f"/orders/{basket['id']}/payment-method", {"method": method})
-    shown = await desk.must("POST", f"/orders/{basket['id']}/show")
-    return await desk.must("POST", f"/orders/{basket['id']}/confirm", {"recap": shown["recap"]})
+async def place(orders_api, method):
+    await orders_api.must("PUT", "/payment-methods", METHODS)
+    basket = await orders_api.basket()
+    await orders_api.must("PUT", f"/orders/{basket['id']}/payment-method", {"method": method})
+    shown = await orders_api.must("POST", f"/orders/{basket['id']}/show")
+    return await orders_api.must(
+        "POST", f"/orders/{basket['id']}/confirm", {"recap": shown["recap"]}
+    )
 
 
-async def test_the_settings_are_read_as_written_and_qris_needs_its_image(http, desk):
+async def test_the_settings_are_read_as_written_and_qris_needs_its_image(http, orders_api):
     with_qris = METHODS | {"methods": ["qris"]}
     assert is_problem(
-        await desk.ask("PUT", "/payment-methods", with_qris), 422, "bad_payment_settings"
+        await orders_api.ask("PUT", "/payment-methods", with_qris), 422, "bad_payment_settings"
     )
-    await http.put(f"{desk.base}/payment-methods/qris-image", content=PNG, headers=desk.key)
-    await desk.must("PUT", "/payment-methods", with_qris)
+    await http.put(
+        f"{orders_api.base}/payment-methods/qris-image", content=PNG, headers=orders_api.key
+    )
+    await orders_api.must("PUT", "/payment-methods", with_qris)
 
-    saved = await desk.must("GET", "/payment-methods")
+    saved = await orders_api.must("GET", "/payment-methods")
     assert (saved["methods"], saved["cod"]) == (["qris"], METHODS["cod"])
     assert {"link": 30, "cod": 600, "qris": 180}.items() <= saved["hold_minutes"].items()
     assert (await http.get(saved["qris_image_url"])).content == PNG
-    assert (await desk.must("GET", "/selling"))["hold_minutes"] == 30
+    assert (await orders_api.must("GET", "/selling"))["hold_minutes"] == 30
 
 
-async def test_a_shop_without_a_provider_proposes_its_next_method(desk):
-    await desk.must("PUT", "/payment-methods", METHODS)
-    url = f"/orders/{(await desk.basket())['id']}"
-    shown = await desk.must("POST", f"{url}/show")
+async def test_a_shop_without_a_provider_proposes_its_next_method(orders_api):
+    await orders_api.must("PUT", "/payment-methods", METHODS)
+    url = f"/orders/{(await orders_api.basket())['id']}"
+    shown = await orders_api.must("POST", f"{url}/show")
 
     assert shown["order"]["payment_method"] == "bank_transfer"
     assert shown["other_payment_methods"] == ["cod"]
-    refused = await desk.ask("PUT", f"{url}/payment-method", {"method": "cash"})
+    refused = await orders_api.ask("PUT", f"{url}/payment-method", {"method": "cash"})
     assert is_problem(refused, 409, "payment_method_unavailable")
 
 
-async def test_staff_cannot_place_a_cod_order_above_the_limit(desk):
-    await desk.must("PUT", "/payment-methods", METHODS)
-    item = {"product_id": desk.product["id"], "variant_id": desk.product["variants"][0]["id"]}
+async def test_staff_cannot_place_a_cod_order_above_the_limit(orders_api):
+    await orders_api.must("PUT", "/payment-methods", METHODS)
+    item = {
+        "product_id": orders_api.product["id"],
+        "variant_id": orders_api.product["variants"][0]["id"],
+    }
     order = {
-        "customer_id": desk.customer,
+        "customer_id": orders_api.customer,
         "items": [item | {"quantity": 4}],
         "delivery": {"method": "shipping", "address": "Jl. Melati 5, Bandung"},
         "payment_method": "cod",
     }
 
-    refused = await desk.ask("POST", "/orders/place", order)
+    refused = await orders_api.ask("POST", "/orders/place", order)
 
     assert is_problem(refused, 409, "payment_method_unavailable")
     assert "over cod limit" in refused.text
-    assert await desk.reserved() == 0
+    assert await orders_api.reserved() == 0
 
 
-async def test_the_report_and_the_export_tell_cash_on_delivery_from_other_cash(http, desk, owner):
-    cod = await place(desk, "cod")
-    await desk.must("POST", f"/orders/{cod['id']}/ship", {})
-    await desk.must("POST", f"/orders/{cod['id']}/hand-over", {})
+async def test_the_report_and_the_export_tell_cash_on_delivery_from_other_cash(
+    http, orders_api, owner
+):
+    cod = await place(orders_api, "cod")
+    await orders_api.must("POST", f"/orders/{cod['id']}/ship", {})
+    await orders_api.must("POST", f"/orders/{cod['id']}/hand-over", {})
     for agreed, paid in (("bank_transfer", "cash"), ("cod", "bank_transfer")):
-        order = await place(desk, agreed)
+        order = await place(orders_api, agreed)
         payment = {"method": paid, "amount": order["total"]}
-        await desk.must("POST", f"/orders/{order['id']}/record-payment", payment)
+        await orders_api.must("POST", f"/orders/{order['id']}/record-payment", payment)
 
-    report = await desk.must("GET", "/reports/payment-methods")
+    report = await orders_api.must("GET", "/reports/payment-methods")
 
     sales = {row["method"]: row["sales"]["amount"] for row in report["data"]}
     assert sales == {"cod": 145_000, "cash": 143_000, "bank_transfer": 145_000}
     assert "COD" in await text_of(http, "/console/reports", owner)
-    export = (await desk.ask("GET", "/orders/export")).content.decode("utf-8-sig")
+    export = (await orders_api.ask("GET", "/orders/export")).content.decode("utf-8-sig")
     rows = csv.DictReader(export.splitlines())
     assert {row["payment_method"]: int(row["total"]) for row in rows} == sales
 
@@ -113,13 +122,13 @@ async def test_the_report_and_the_export_tell_cash_on_delivery_from_other_cash(h
     ("end", "statuses"),
     [("hand-over", ("delivered", "delivered")), ("return", ("cancelled", "returned"))],
 )
-async def test_a_cod_order_ends_in_cash_or_in_stock(http, desk, owner, agent, end, statuses):
-    order = await place(desk, "cod")
+async def test_a_cod_order_ends_in_cash_or_in_stock(http, orders_api, owner, agent, end, statuses):
+    order = await place(orders_api, "cod")
     url, page = f"/orders/{order['id']}", f"/console/orders/{order['id']}"
     assert "Collect Rp145.000 in cash" in await text_of(http, page, owner)
-    shipped = await desk.must("POST", f"{url}/ship", {})
+    shipped = await orders_api.must("POST", f"{url}/ship", {})
     assert (shipped["status"], shipped["expires_at"]) == ("confirmed", None)
-    assert len((await desk.must("GET", "/orders?fulfilment_status=shipped"))["data"]) == 1
+    assert len((await orders_api.must("GET", "/orders?fulfilment_status=shipped"))["data"]) == 1
     for listing in ("/console/orders?cash=true", "/console/orders?status=shipped"):
         assert "COD, not paid" in await text_of(http, listing, owner)
     assert "Cash and COD orders" in await text_of(http, "/console/home", owner)
@@ -131,16 +140,16 @@ async def test_a_cod_order_ends_in_cash_or_in_stock(http, desk, owner, agent, en
         await http.post(f"{page}/{end}", data={"reason": "x"}, headers=owner)
     ).status_code == 204
 
-    ended = await desk.must("GET", url)
+    ended = await orders_api.must("GET", url)
     assert (ended["status"], ended["fulfilment_status"]) == statuses
-    assert (await desk.ask("POST", f"{url}/{end}", {})).status_code == 409
+    assert (await orders_api.ask("POST", f"{url}/{end}", {})).status_code == 409
     assert order["number"] in await text_of(http, page, owner)
 
 
-async def test_a_delivered_unpaid_order_can_still_come_back(http, desk, owner):
-    order = await place(desk, "cod")
+async def test_a_delivered_unpaid_order_can_still_come_back(http, orders_api, owner):
+    order = await place(orders_api, "cod")
     for step in ("ship", "deliver"):
-        await desk.must("POST", f"/orders/{order['id']}/{step}", {})
+        await orders_api.must("POST", f"/orders/{order['id']}/{step}", {})
 
     page = await http.get(f"/console/orders/{order['id']}", headers=owner)
 
@@ -148,17 +157,17 @@ async def test_a_delivered_unpaid_order_can_still_come_back(http, desk, owner):
     assert "cash comes later" not in page.text
 
 
-async def test_a_proof_is_rejected_and_the_next_approved(http, desk, shop, uow, owner, agent):
-    order = await place(desk, "bank_transfer")
+async def test_a_proof_is_rejected_and_the_next_approved(http, orders_api, shop, uow, owner, agent):
+    order = await place(orders_api, "bank_transfer")
     url, page = f"/orders/{order['id']}", f"/console/orders/{order['id']}"
     stored = await http.put(
-        f"{desk.base}/payment-methods/qris-image", content=PNG, headers=desk.key
+        f"{orders_api.base}/payment-methods/qris-image", content=PNG, headers=orders_api.key
     )
     path = stored.json()["qris_image_url"].partition("/media/")[2]  # any file in the media store
-    prove = partial(send_proof, uow, shop.id, UUID(desk.customer), path=path)
+    prove = partial(send_proof, uow, shop.id, UUID(orders_api.customer), path=path)
     await prove()
 
-    [proof] = (await desk.must("GET", "/payment-proofs"))["data"]
+    [proof] = (await orders_api.must("GET", "/payment-proofs"))["data"]
     file = f"/console/payments/proofs/{proof['id']}/file"
     assert file in await text_of(http, "/console/payments?tab=check", owner)
     assert (await http.get(file, headers=owner)).content == PNG
@@ -167,16 +176,16 @@ async def test_a_proof_is_rejected_and_the_next_approved(http, desk, shop, uow, 
     for dialog in ("approve-proof", "reject-proof"):
         assert "<form" in await text_of(http, f"{page}/{dialog}", owner)
     await http.post(f"{page}/reject-proof", data={"reason": "<b>Buram</b>"}, headers=owner)
-    assert is_problem(await desk.ask("POST", f"{url}/approve-proof"), 409, "no_proof_waiting")
+    assert is_problem(await orders_api.ask("POST", f"{url}/approve-proof"), 409, "no_proof_waiting")
 
     await prove()
-    assert (await desk.must("POST", f"{url}/approve-proof"))["status"] == "paid"
-    proofs = (await desk.must("GET", f"{url}/payment-proofs"))["data"]
+    assert (await orders_api.must("POST", f"{url}/approve-proof"))["status"] == "paid"
+    proofs = (await orders_api.must("GET", f"{url}/payment-proofs"))["data"]
     assert [each["status"] for each in proofs] == ["rejected", "approved"]
     assert "&lt;b&gt;Buram" in await text_of(http, page, owner)
 
 
-async def test_the_settings_page_completes_the_payment_step(http, desk, owner):
+async def test_the_settings_page_completes_the_payment_step(http, orders_api, owner):
     form = {"methods": ["bank_transfer", "qris", "cod"], "first": "qris", "cod_fee": "2rb"}
     save = partial(http.post, f"{SETTINGS}/upload", headers=owner)
     assert "Cash on delivery" in await text_of(http, SETTINGS, owner)
@@ -187,7 +196,7 @@ async def test_the_settings_page_completes_the_payment_step(http, desk, owner):
     saved = await save(data=form | ACCOUNT, files={"qris_image": ("qr.png", PNG)})
 
     assert saved.status_code == 204, saved.text
-    settings = await desk.must("GET", "/payment-methods")
+    settings = await orders_api.must("GET", "/payment-methods")
     assert (settings["methods"], settings["cod"]["fee"]) == (["qris", "bank_transfer", "cod"], 2000)
     assert "1234567890" in await text_of(http, SETTINGS, owner)
     assert "Take bank transfers" not in await text_of(http, "/console/setup", owner)

@@ -12,7 +12,7 @@ from tests.integration.gateway.conftest import settings_for
 from tests.integration.gateway.console.conftest import console_member
 from tests.integration.gateway.staff.conftest import PASSWORD, add_member, token_of
 from tests.integration.gateway.team.test_alerts import push_keys
-from tests.support.browser import PATIENCE, open_browser
+from tests.support.browser import TIMEOUT_MS, open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.ports import free_port
 
@@ -60,7 +60,7 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
                 await page.locator(within).get_by_role("button", name=name, exact=True).click()
 
             async def shows(selector, text):
-                await expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)
+                await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
 
             await page.goto(f"{url}/console/settings/team")
             await press("Invite")
@@ -121,7 +121,7 @@ async def test_a_refused_action_is_repeated_after_the_password(gateway_db, shop)
             await page.locator(within).get_by_role("button", name=name, exact=True).click()
 
         async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text, timeout=PATIENCE)
+            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
 
         async def confirm(password):
             await page.locator("#confirmation [name=password]").fill(password)

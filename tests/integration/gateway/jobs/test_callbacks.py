@@ -47,7 +47,7 @@ LEASE = 60
 """Seconds after which what a dead worker held is anybody's."""
 
 
-class DyingDesk(SqlDeliveryRepository):
+class CrashingDeliveryRepository(SqlDeliveryRepository):
     """A worker that is killed after the call and before it can write down what came of it."""
 
     async def settle(
@@ -384,7 +384,10 @@ async def test_a_worker_that_dies_after_the_call_tells_twice_and_loses_nothing(
     assert claim is not None
     service = office.container.routes[CALLBACK].handle.__self__  # type: ignore[attr-defined] # the service it is bound to
     dying = type(service)(
-        DyingDesk(office.work.database, KEYS), service.sender, service.lines, service.rng
+        CrashingDeliveryRepository(office.work.database, KEYS),
+        service.sender,
+        service.lines,
+        service.rng,
     )
     with pytest.raises(asyncio.CancelledError):
         await dying.handle(claim)
@@ -443,7 +446,7 @@ async def test_a_worker_that_wakes_up_ends_what_another_one_has_begun_again(
     job = await office.ended()
     old = await office.claim()
     assert old is not None
-    desk = SqlDeliveryRepository(office.work.database, KEYS)
+    repository = SqlDeliveryRepository(office.work.database, KEYS)
     begun: list[tuple[Claim, Callback]] = []
 
     async def take_over() -> None:
@@ -451,7 +454,7 @@ async def test_a_worker_that_wakes_up_ends_what_another_one_has_begun_again(
         await office.later(LEASE)
         other = await office.claim()
         assert other is not None
-        callback = await desk.begin(other, CallbackSubject(job_id=UUID(job)))
+        callback = await repository.begin(other, CallbackSubject(job_id=UUID(job)))
         assert callback is not None
         begun.append((other, callback))
 
@@ -459,7 +462,7 @@ async def test_a_worker_that_wakes_up_ends_what_another_one_has_begun_again(
     assert await office.do(old) == "done"
     [(other, callback)] = begun
     with pytest.raises(ClaimLost):
-        await desk.settle(other, callback, CallbackResult(status=204), again=None)
+        await repository.settle(other, callback, CallbackResult(status=204), again=None)
 
     delivery = await office.delivery(job)
     assert (delivery["state"], delivery["attempts"]) == ("delivered", 2)

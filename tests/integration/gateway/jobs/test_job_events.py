@@ -201,12 +201,12 @@ async def test_text_with_a_gap_is_taken_back(
 
 
 async def test_what_is_not_taken_in_time_is_known_to_be_missing() -> None:
-    heard = SubscriptionBuffer()
+    subscription = SubscriptionBuffer()
     for number in range(1001):
-        assert not heard.missed
-        heard.put(b"%d" % number)
-    assert heard.missed
-    assert await heard.next(LONG) == b"1"
+        assert not subscription.missed
+        subscription.put(b"%d" % number)
+    assert subscription.missed
+    assert await subscription.next(LONG) == b"1"
     async with MemoryCache().subscribe("nothing") as silent:
         assert await silent.next(timedelta(milliseconds=1)) is None
 
@@ -268,7 +268,7 @@ async def test_who_has_listened_from_the_beginning_needs_no_look(
     watch = JobWatcher(looks, cache, container.stopping, poll=LONG)
     job_id = JobId.new()
     dto = JobDTO(prompt="Halo", metadata={"a": 1}, job_id=job_id)
-    async with watch.subscribe(shop.id, job_id) as heard:
+    async with watch.subscribe(shop.id, job_id) as subscription:
         job = await container.job_submissions.submit(shop.id, dto)
         assert job.job_id == job_id
         await move(gateway_db, str(job_id), "PROCESSING", "RETRYING", "QUEUED", "PROCESSING")
@@ -285,7 +285,7 @@ async def test_who_has_listened_from_the_beginning_needs_no_look(
         word = status_notification("COMPLETED", row["run"], ended)
         await cache.publish(topic(shop.id, job_id), word)
         async with asyncio.timeout(10):
-            told = await watch.until_ended(shop.id, job, LONG, heard)
+            told = await watch.until_ended(shop.id, job, LONG, subscription)
     assert told == await container.job_looks.get(shop.id, job_id)
 
 

@@ -10,8 +10,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from tests.integration.gateway.conftest import KEYS, Shop, is_problem, settings_for
-from tests.integration.gateway.test_orders_rest import Desk
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import OrdersApi
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 from tests.support.postgres import TestDatabase
 
 TOTAL = {"amount": 143_000, "currency": "IDR"}
@@ -30,38 +30,44 @@ async def _paid(db: TestDatabase, shop: Shop, payment_id: str) -> None:
 
 
 async def test_an_order_is_paid_through_its_link_and_refunded_in_parts(
-    desk: Desk, shop: Shop, gateway_db: TestDatabase
+    orders_api: OrdersApi, shop: Shop, gateway_db: TestDatabase
 ) -> None:
-    order = await desk.confirmed()
-    desk.base = "/v1/crm"
-    is_problem(await desk.ask("POST", f"/orders/{order['id']}/payment"), 409, "no_payment_account")
+    order = await orders_api.confirmed()
+    orders_api.base = "/v1/crm"
+    is_problem(
+        await orders_api.ask("POST", f"/orders/{order['id']}/payment"), 409, "no_payment_account"
+    )
     sandbox = {"provider": "sandbox", "name": "Sandbox", "is_production": False, "secret_key": "k"}
-    await desk.must("POST", "/payment-accounts", sandbox)
-    payment = await desk.must("POST", f"/orders/{order['id']}/payment")
+    await orders_api.must("POST", "/payment-accounts", sandbox)
+    payment = await orders_api.must("POST", f"/orders/{order['id']}/payment")
     assert payment["url"].startswith("http")
     assert (payment["status"], payment["amount"]) == ("open", TOTAL)
-    assert await desk.must("POST", f"/orders/{order['id']}/payment") == payment
-    assert (await desk.must("GET", f"/payments?order_id={order['id']}"))["data"] == [payment]
+    assert await orders_api.must("POST", f"/orders/{order['id']}/payment") == payment
+    assert (await orders_api.must("GET", f"/payments?order_id={order['id']}"))["data"] == [payment]
 
-    is_problem(await desk.ask("POST", f"/orders/{order['id']}/refund", {}), 409, "not_paid")
+    is_problem(await orders_api.ask("POST", f"/orders/{order['id']}/refund", {}), 409, "not_paid")
     await _paid(gateway_db, shop, payment["id"])
-    paid = await desk.must("GET", f"/payments/{payment['id']}")
+    paid = await orders_api.must("GET", f"/payments/{payment['id']}")
     assert (paid["status"], paid["received"], paid["url"]) == ("paid", TOTAL, None)
-    is_problem(await desk.ask("POST", f"/orders/{order['id']}/payment"), 409, "nothing_to_pay")
+    is_problem(
+        await orders_api.ask("POST", f"/orders/{order['id']}/payment"), 409, "nothing_to_pay"
+    )
 
     too_much = {"amount": 143_001}
-    refused = await desk.ask("POST", f"/payments/{payment['id']}/refund", too_much)
+    refused = await orders_api.ask("POST", f"/payments/{payment['id']}/refund", too_much)
     assert is_problem(refused, 422, "bad_refund")["data"] == {"left": 143_000}
     part = {"amount": 43_000, "reason": "satu rusak"}
-    refunded = await desk.must("POST", f"/orders/{order['id']}/refund", part)
+    refunded = await orders_api.must("POST", f"/orders/{order['id']}/refund", part)
     assert (refunded["status"], refunded["refunded"]["amount"]) == ("partly_refunded", 43_000)
-    refunded = await desk.must("POST", f"/payments/{payment['id']}/refund", {"by_hand": True})
+    refunded = await orders_api.must("POST", f"/payments/{payment['id']}/refund", {"by_hand": True})
     assert (refunded["status"], refunded["refunded"]) == ("refunded", TOTAL)
-    assert (await desk.must("GET", "/payments?status=paid"))["data"] == []
-    assert (await desk.must("GET", "/payments?unapplied=true"))["data"] == []
+    assert (await orders_api.must("GET", "/payments?status=paid"))["data"] == []
+    assert (await orders_api.must("GET", "/payments?unapplied=true"))["data"] == []
 
 
-async def test_days_that_were_compared_are_listed(desk: Desk, gateway_db: TestDatabase) -> None:
+async def test_days_that_were_compared_are_listed(
+    orders_api: OrdersApi, gateway_db: TestDatabase
+) -> None:
     books = '{"status": "paid", "captured": 5, "refunded": 0}'
     difference = (
         f'[{{"payment_id": "{new_id()}", "reference": "KB-1-A", "currency": "IDR",'
@@ -73,11 +79,11 @@ async def test_days_that_were_compared_are_listed(desk: Desk, gateway_db: TestDa
             " SELECT tenant_id, make_date(2026, 3, $1), 7, $2::jsonb FROM customers WHERE id = $3",
             day,
             difference,
-            desk.customer,
+            orders_api.customer,
         )
-    desk.base = "/v1/crm"
-    first = await desk.must("GET", "/reconciliations?limit=2")
-    rest = await desk.must("GET", f"/reconciliations?cursor={first['next_cursor']}")
+    orders_api.base = "/v1/crm"
+    first = await orders_api.must("GET", "/reconciliations?limit=2")
+    rest = await orders_api.must("GET", f"/reconciliations?cursor={first['next_cursor']}")
 
     assert [day["day"] for day in (*first["data"], *rest["data"])] == [
         "2026-03-03",

@@ -73,7 +73,7 @@ async def test_the_page_speaks_the_customers_language_and_runs_no_script(
 
 
 @pytest.mark.parametrize(
-    ("form", "heard", "says"),
+    ("form", "received", "says"),
     [
         ({"do": "pay"}, ("settlement", "143000.00"), "Pembayaran berhasil"),
         ({"do": "pay_told_twice"}, ("settlement", "143000.00"), "Pembayaran berhasil"),
@@ -84,7 +84,7 @@ async def test_the_page_speaks_the_customers_language_and_runs_no_script(
 )
 async def test_what_the_customer_does_is_told_to_the_shop_and_shown(
     form: dict[str, str],
-    heard: tuple[str, str],
+    received: tuple[str, str],
     says: str,
     http: httpx2.AsyncClient,
     shop: Shop,
@@ -96,7 +96,7 @@ async def test_what_the_customer_does_is_told_to_the_shop_and_shown(
     page = await http.get(answer.headers["location"])
 
     assert (answer.status_code, answer.headers["location"]) == (303, f"{path}?lang=id")
-    assert await told(gateway_db, shop) == [heard]
+    assert await told(gateway_db, shop) == [received]
     assert says in page.text
     assert ("Coba kejadian lain" in page.text) is (form["do"] == "fail")
 

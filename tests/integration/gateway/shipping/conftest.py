@@ -6,7 +6,7 @@ from shared.config.settings import CourierSettings
 from tests.integration.gateway.conftest import running, settings_for
 from tests.integration.gateway.console.conftest import agent as agent
 from tests.integration.gateway.console.conftest import owner as owner
-from tests.integration.gateway.test_orders_rest import desk as desk
+from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 from tests.support.fake_biteship import FakeBiteship
 
 

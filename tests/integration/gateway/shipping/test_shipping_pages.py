@@ -9,7 +9,7 @@ PAGE = "/console/settings/delivery"
 COURIERS = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne", "sicepat"]}
 
 
-async def test_an_owner_sets_the_area_a_zone_couriers_and_times(http, desk, owner, agent):
+async def test_an_owner_sets_the_area_a_zone_couriers_and_times(http, orders_api, owner, agent):
     area = {"places": "Jawa Barat\r\nSurabaya", "outside": "ask_staff", "default_grams": "400"}
     zone = {"name": "A&B <i>", "places": "Cimahi\n401xx", "fee": "8rb", "included_grams": "1000"}
 
@@ -32,21 +32,22 @@ async def test_an_owner_sets_the_area_a_zone_couriers_and_times(http, desk, owne
     assert "401xx" in await text_of(http, f"{PAGE}/zone?name=A%26B+%3Ci%3E", owner)
     assert "JNE Reguler" in (await post("try", {"address": "Surabaya", "grams": "1000"})).text
     await post("zone?replaces=A%26B+%3Ci%3E", zone | {"name": "Dekat"})
-    rules = await desk.must("GET", "/delivery-rules")
+    rules = await orders_api.must("GET", "/delivery-rules")
     assert ([each["name"] for each in rules["zones"]], rules["lead_minutes"]) == (["Dekat"], 30)
     await post("zone/delete?name=Dekat", {})
-    assert (await desk.must("GET", "/delivery-rules"))["zones"] == []
+    assert (await orders_api.must("GET", "/delivery-rules"))["zones"] == []
 
 
-async def test_staff_place_an_order_with_a_courier_and_a_recipient(http, desk, owner):
-    await desk.must("PUT", "/courier-account", COURIERS)
-    product, variant = desk.product["id"], desk.product["variants"][0]["id"]
+async def test_staff_place_an_order_with_a_courier_and_a_recipient(http, orders_api, owner):
+    await orders_api.must("PUT", "/courier-account", COURIERS)
+    product, variant = orders_api.product["id"], orders_api.product["variants"][0]["id"]
     weight = {"name": "250g", "active": "true", "weight": "1,2 kg"}
     await http.post(f"/console/products/{product}/variants/{variant}", data=weight, headers=owner)
     order_id = str(new_id())
     form = {
-        "order_id": order_id, "customer": desk.customer, "product": product, "variant": variant,
-        "quantity": "1", "method": "shipping", "address": "Jl. Darmo 5, Wonokromo, Surabaya",
+        "order_id": order_id, "customer": orders_api.customer, "product": product,
+        "variant": variant, "quantity": "1", "method": "shipping",
+        "address": "Jl. Darmo 5, Wonokromo, Surabaya",
         "recipient_name": "Budi", "recipient_phone": "081234567890", "scheduled_for": "",
     }  # fmt: skip
 
@@ -57,7 +58,7 @@ async def test_staff_place_an_order_with_a_courier_and_a_recipient(http, desk, o
     )
 
     assert placed.status_code == 204, placed.text
-    assert (await desk.must("GET", f"/orders/{order_id}"))["total"]["amount"] == 136_000
+    assert (await orders_api.must("GET", f"/orders/{order_id}"))["total"]["amount"] == 136_000
     for page in ("", "/packing-slip"):
         text = await text_of(http, f"/console/orders/{order_id}{page}", owner)
         assert all(each in text for each in ("Budi", "+6281234567890", "JNE Yakin Esok Sampai"))

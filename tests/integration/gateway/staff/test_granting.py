@@ -199,15 +199,19 @@ async def test_a_shop_requires_two_step_sign_in_and_locks_nobody_out(api, gatewa
     listed = (await api.get(f"{base(shop)}/members", headers=boss)).json()
     enabled = {each["id"]: each["two_factor_enabled"] for each in listed}
     assert enabled == {owner["id"]: True, dewi["id"]: False}
-    desk = await in_console(api, boss)
-    assert "Password only" in (await api.get("/console/settings/team", headers=desk)).text
+    session_headers = await in_console(api, boss)
+    assert (
+        "Password only" in (await api.get("/console/settings/team", headers=session_headers)).text
+    )
 
-    await api.post("/console/settings/team/two-factor", data={"required": "true"}, headers=desk)
+    await api.post(
+        "/console/settings/team/two-factor", data={"required": "true"}, headers=session_headers
+    )
 
     assert (await api.get(rule, headers=boss)).json() == {"required": True}
     assert (
         "Two-step sign-in is required"
-        in (await api.get("/console/settings/audit-log", headers=desk)).text
+        in (await api.get("/console/settings/audit-log", headers=session_headers)).text
     )
     assert (await api.get(orders, headers=await a_key(gateway_db, shop))).status_code == 200
     is_problem(await api.get(orders, headers=token), 403, "two_factor_required")

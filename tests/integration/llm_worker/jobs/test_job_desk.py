@@ -49,15 +49,17 @@ End = Callable[[JobPath, Claim, RunningJob], Awaitable[None]]
 
 
 async def complete(path: JobPath, claim: Claim, job: RunningJob) -> None:
-    await path.worker.desk.complete(claim, job, a_record(), text="Baik.", agent_type="main")
+    await path.worker.job_store.complete(claim, job, a_record(), text="Baik.", agent_type="main")
 
 
 async def fail(path: JobPath, claim: Claim, job: RunningJob) -> None:
-    await path.worker.desk.fail(claim, job, a_record(), code="x", error="X.")
+    await path.worker.job_store.fail(claim, job, a_record(), code="x", error="X.")
 
 
 async def retry(path: JobPath, claim: Claim, job: RunningJob) -> None:
-    await path.worker.desk.retry(claim, job, a_record(), delay=SECOND, counted=True, error="Away.")
+    await path.worker.job_store.retry(
+        claim, job, a_record(), delay=SECOND, counted=True, error="Away."
+    )
 
 
 ENDS = pytest.mark.parametrize("end", [complete, fail, retry])
@@ -65,7 +67,7 @@ ENDS = pytest.mark.parametrize("end", [complete, fail, retry])
 
 async def _started(path: JobPath) -> tuple[Claim, RunningJob]:
     claim = await path.claim()
-    job = await path.worker.desk.start(claim, UUID(claim.key))
+    job = await path.worker.job_store.start(claim, UUID(claim.key))
     assert job is not None
     return claim, job
 
@@ -79,8 +81,8 @@ async def test_a_completion_tells_what_stands_in_the_row(path: JobPath) -> None:
     """Who waits for the job believes it without a look."""
     job_id = await path.submit()
     claim, job = await _started(path)
-    desk = path.worker.desk
-    told = await desk.complete(claim, job, a_record(), text="Baik.", agent_type="main")
+    job_store = path.worker.job_store
+    told = await job_store.complete(claim, job, a_record(), text="Baik.", agent_type="main")
     [row] = await path.db.fetch("SELECT * FROM jobs WHERE id = $1", job_id)
     verdict = {"moderation": {"verdict": "allowed"}}
     assert told == {name: row[name] for name in ENDED} | verdict
@@ -104,8 +106,8 @@ async def test_jobs_are_begun_and_completed_together_each_for_itself(path: JobPa
     and nothing of the others."""
     ids = [await path.submit() for _ in range(3)]
     claims = await path.work.queue.claim(Queue.AI_TASKS, 3, wait=timedelta(0))
-    desk = path.worker.desk
-    begun = await asyncio.gather(*(desk.start(claim, UUID(claim.key)) for claim in claims))
+    job_store = path.worker.job_store
+    begun = await asyncio.gather(*(job_store.start(claim, UUID(claim.key)) for claim in claims))
     jobs = {job.id: (claim, job) for claim, job in zip(claims, begun, strict=True) if job}
     assert jobs.keys() == set(ids)
     cancelled, lost, fine = (jobs[job_id] for job_id in ids)
@@ -126,8 +128,8 @@ async def test_jobs_are_begun_and_completed_together_each_for_itself(path: JobPa
 async def test_completed_together_all_of_it_is_counted(path: JobPath) -> None:
     ids = [await path.submit() for _ in range(3)]
     claims = await path.work.queue.claim(Queue.AI_TASKS, 3, wait=timedelta(0))
-    desk = path.worker.desk
-    begun = await asyncio.gather(*(desk.start(claim, UUID(claim.key)) for claim in claims))
+    job_store = path.worker.job_store
+    begun = await asyncio.gather(*(job_store.start(claim, UUID(claim.key)) for claim in claims))
     await asyncio.gather(
         *(complete(path, claim, job) for claim, job in zip(claims, begun, strict=True) if job)
     )
@@ -146,7 +148,7 @@ async def test_a_run_that_lost_its_lease_alone_ends_its_job(path: JobPath, end: 
     later = await path.claim()
     await end(path, claim, job)
     with pytest.raises(ClaimLost):
-        await path.worker.desk.start(later, job_id)
+        await path.worker.job_store.start(later, job_id)
     assert await path.count("job_attempts") == 1
     await path.assert_clean()
 
@@ -170,7 +172,7 @@ async def test_a_stale_claim_begins_nothing(path: JobPath) -> None:
     await path.claim()
     before = await _everything(path)
     with pytest.raises(ClaimLost):
-        await path.worker.desk.start(stale, job_id)
+        await path.worker.job_store.start(stale, job_id)
     assert await _everything(path) == before
 
 
@@ -181,7 +183,7 @@ async def test_a_stale_claim_takes_no_job_from_whoever_does_it(path: JobPath) ->
     claim, job = await _started(path)
     before = await _everything(path)
     with pytest.raises(ClaimLost):
-        await path.worker.desk.start(stale, job_id)
+        await path.worker.job_store.start(stale, job_id)
     assert await _everything(path) == before
     await complete(path, claim, job)
     await path.assert_clean()
@@ -196,7 +198,7 @@ async def test_a_stopped_run_leaves_the_work_of_the_run_that_goes_on(path: JobPa
     later, job = await _started(path)
     before = await _everything(path)
     with pytest.raises(ClaimLost):
-        await path.worker.desk.stopped(claim, stale, a_record())
+        await path.worker.job_store.stopped(claim, stale, a_record())
     assert await _everything(path) == before
     await complete(path, later, job)
     assert await path.status(job_id) == "COMPLETED"
@@ -210,9 +212,9 @@ async def test_what_a_cancelled_run_used_is_kept_once_also_when_its_work_is_gone
     claim, job = await _started(path)
     await path.cancel(job_id)
     await path.jump(40)
-    assert await path.worker.desk.start(await path.claim(), job_id) is None
+    assert await path.worker.job_store.start(await path.claim(), job_id) is None
     for _ in range(2):
-        await path.worker.desk.stopped(claim, job, a_record())
+        await path.worker.job_store.stopped(claim, job, a_record())
     assert await path.outcomes(job_id) == ["ok"]
     assert await path.usage() == (5, 7, 1)
     await path.assert_clean()
@@ -235,7 +237,7 @@ async def test_an_outdated_run_gives_nothing_back(path: JobPath) -> None:
     await path.jump(40)
     await _started(path)
     before = await _everything(path)
-    await path.worker.desk.release(stale, a_record())
+    await path.worker.job_store.release(stale, a_record())
     assert await _everything(path) == before
 
 
@@ -253,10 +255,12 @@ async def test_no_end_happens_twice(path: JobPath, end: End) -> None:
 async def test_attempts_of_all_runs_are_numbered_on_and_summed(path: JobPath) -> None:
     job_id = await path.submit()
     claim, job = await _started(path)
-    await path.worker.desk.retry(claim, job, a_record(2), delay=SECOND, counted=True, error="Away.")
+    await path.worker.job_store.retry(
+        claim, job, a_record(2), delay=SECOND, counted=True, error="Away."
+    )
     await path.jump(2)
     claim, job = await _started(path)
-    await path.worker.desk.complete(claim, job, a_record(3), text="Baik.", agent_type="main")
+    await path.worker.job_store.complete(claim, job, a_record(3), text="Baik.", agent_type="main")
     attempts = await path.attempts(job_id)
     assert [(row["number"], row["run"]) for row in attempts] == [
         (1, 1), (2, 1), (3, 2), (4, 2), (5, 2),
@@ -272,12 +276,14 @@ async def test_who_is_outdated_is_known_by_the_run(path: JobPath) -> None:
     ids = [await path.submit() for _ in range(3)]
     jobs = [(await _started(path))[1] for _ in ids]
     runs = {Run(job.id, job.run) for job in jobs}
-    assert await path.worker.desk.outdated(runs) == set()
+    assert await path.worker.job_store.outdated(runs) == set()
     await path.cancel(ids[0])
-    assert await path.worker.desk.outdated(runs) == {Run(ids[0], 1)}
-    assert await path.worker.desk.outdated({Run(ids[1], 1), Run(ids[1], 2)}) == {Run(ids[1], 2)}
+    assert await path.worker.job_store.outdated(runs) == {Run(ids[0], 1)}
+    assert await path.worker.job_store.outdated({Run(ids[1], 1), Run(ids[1], 2)}) == {
+        Run(ids[1], 2)
+    }
     await path.db.execute("DELETE FROM job_attempts; DELETE FROM jobs")
-    assert await path.worker.desk.outdated(runs) == runs
+    assert await path.worker.job_store.outdated(runs) == runs
 
 
 async def test_another_tenants_job_is_nobodys(path: JobPath) -> None:
@@ -286,7 +292,7 @@ async def test_another_tenants_job_is_nobodys(path: JobPath) -> None:
     other = await rows.a_tenant(path.db)
     await path.db.execute("UPDATE queue_messages SET tenant_id = $1", other)
     claim = await path.claim()
-    assert await path.worker.desk.start(claim, job_id) is None
+    assert await path.worker.job_store.start(claim, job_id) is None
     assert await path.status(job_id) == "QUEUED"
 
 
@@ -442,7 +448,7 @@ async def test_a_budget_that_is_not_spent_lets_jobs_begin_in_one_transaction(pat
     for _ in range(3):
         await path.submit()
     claims = await path.work.queue.claim(Queue.AI_TASKS, 3, wait=timedelta(0))
-    await asyncio.gather(*(path.worker.desk.start(claim, UUID(claim.key)) for claim in claims))
+    await asyncio.gather(*(path.worker.job_store.start(claim, UUID(claim.key)) for claim in claims))
     assert await path.count("jobs", "status = 'PROCESSING'") == 3
     assert await path.db.fetchval("SELECT count(DISTINCT xmin::text) FROM jobs") == 1
 
@@ -481,7 +487,9 @@ async def test_jobs_and_their_work_are_read_a_few_times_each_whatever_the_planne
         job_ids = {await path.submit() for _ in range(20)}
         claims = await path.work.queue.claim(Queue.AI_TASKS, 20, wait=timedelta(0))
         if statement is _COMPLETE:
-            await asyncio.gather(*(path.worker.desk.start(each, UUID(each.key)) for each in claims))
+            await asyncio.gather(
+                *(path.worker.job_store.start(each, UUID(each.key)) for each in claims)
+            )
         [(before,)] = await read.fetch(opened, {})
         found = await statement.prepared.fetch(opened, _about(path, claims))
         [(after,)] = await read.fetch(opened, {})

@@ -29,7 +29,7 @@ async def test_a_job_of_a_worker_that_died_fails_when_its_lease_has_run_out(path
     sweeper = SqlSweeper(path.work.database)
     job = await path.submit(deadline=60)
     claim = await path.claim()
-    assert await path.worker.desk.start(claim, job) is not None
+    assert await path.worker.job_store.start(claim, job) is not None
     await path.db.execute("UPDATE queue_messages SET lease_until = platform_now() + '5 minutes'")
     await path.jump(100)
     await sweeper.look_after_jobs()
@@ -47,9 +47,9 @@ async def test_lost_work_is_planned_again_for_when_it_was_due(path: JobPath) -> 
     jobs = [await path.submit(priority=3), await path.submit()]
     claims = [await path.claim(), await path.claim()]
     retried = next(claim for claim in claims if claim.key == str(jobs[1]))
-    running = await path.worker.desk.start(retried, jobs[1])
+    running = await path.worker.job_store.start(retried, jobs[1])
     assert running is not None
-    await path.worker.desk.retry(
+    await path.worker.job_store.retry(
         retried, running, RunRecord(), delay=timedelta(minutes=4), counted=False, error="Busy."
     )
     await path.db.execute("DELETE FROM queue_messages")

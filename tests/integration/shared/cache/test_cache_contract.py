@@ -213,11 +213,11 @@ async def test_keys_are_listed_by_how_they_begin(cache: Cache) -> None:
 async def test_what_is_published_last_still_leaves(redis_server: RedisForTests) -> None:
     prefix = f"test:{uuid4().hex}:"
     leaving, staying = (RedisCache(redis_server.url, prefix=prefix) for _ in range(2))
-    async with staying.subscribe("t") as heard, asyncio.timeout(20):
+    async with staying.subscribe("t") as received, asyncio.timeout(20):
         for word in (b"1", b"2"):
             await leaving.publish("t", word)
         await leaving.aclose()
-        assert [await anext(heard), await anext(heard)] == [b"1", b"2"]
+        assert [await anext(received), await anext(received)] == [b"1", b"2"]
     await staying.aclose()
 
 

@@ -56,10 +56,10 @@ async def test_only_who_waits_for_the_queue_is_woken(
 async def test_many_wake_ups_are_few_notifications(
     test_database: TestDatabase, two: tuple[PostgresWaker, PostgresWaker]
 ) -> None:
-    heard: list[str] = []
+    received: list[str] = []
     listener = await asyncpg.connect(plain(test_database.url))
     try:
-        await listener.add_listener("platform_queue", lambda *said: heard.append(said[3]))
+        await listener.add_listener("platform_queue", lambda *said: received.append(said[3]))
         there = two[1].subscribe(Queue.AI_TASKS)
         for _ in range(500):
             two[0].wake(Queue.CRM_TASKS)
@@ -71,7 +71,7 @@ async def test_many_wake_ups_are_few_notifications(
     finally:
         await listener.close()
 
-    assert 1 <= heard.count("crm_tasks") <= 25, "500 within a fraction of a second"
+    assert 1 <= received.count("crm_tasks") <= 25, "500 within a fraction of a second"
 
 
 async def test_a_lost_connection_comes_back_and_rouses_everybody(

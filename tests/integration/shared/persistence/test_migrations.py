@@ -19,7 +19,7 @@ from commerce_agent.infrastructure.persistence import tables as commerce_tables
 from commerce_agent.infrastructure.persistence.alerts import tables as alert_tables
 from commerce_agent.infrastructure.persistence.broadcasts import tables as broadcast_tables
 from commerce_agent.infrastructure.persistence.follow_ups import tables as follow_up_tables
-from commerce_agent.infrastructure.persistence.helpdesk import tables as desk_tables
+from commerce_agent.infrastructure.persistence.helpdesk import tables as helpdesk_tables
 from commerce_agent.infrastructure.persistence.imports import tables as import_tables
 from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
 from commerce_agent.infrastructure.persistence.orders import tables as order_tables
@@ -43,7 +43,7 @@ CONTEXTS = (
     broadcast_tables,
     shared_tables,
     commerce_tables,
-    desk_tables,
+    helpdesk_tables,
     follow_up_tables,
     knowledge_tables,
     alert_tables,

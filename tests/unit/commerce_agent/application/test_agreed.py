@@ -21,7 +21,7 @@ QUESTION = Question(order_id=OrderId(new_id()), recap=Recap.of("2 coffees"))
 ASKED = PendingRecap(question=QUESTION, at=AT, native_ids=("RECAP",))
 
 
-def heard(text: str, *, after: float = 5, **more: Any) -> CustomerMessageStep:
+def customer_step(text: str, *, after: float = 5, **more: Any) -> CustomerMessageStep:
     return CustomerMessageStep(
         message_id=MessageId(new_id()), text=text, at=AT + timedelta(seconds=after), **more
     )
@@ -37,7 +37,7 @@ def heard(text: str, *, after: float = 5, **more: Any) -> CustomerMessageStep:
     ],
 )
 def test_a_plain_yes_agrees(texts: list[str]) -> None:
-    said = [heard(text, reply_to="RECAP" if text[0] == "[" else None) for text in texts]
+    said = [customer_step(text, reply_to="RECAP" if text[0] == "[" else None) for text in texts]
     assert confirmed_recap(ASKED, said) == QUESTION
 
 
@@ -45,13 +45,13 @@ def test_a_plain_yes_agrees(texts: list[str]) -> None:
     "said",
     [
         [],
-        [heard("ya tapi jadi 3")],
-        [heard("ya"), heard("eh jadi 3 ya")],
-        [heard("[in reply to: Mau kopi?]\nya", reply_to="OLDER")],
-        [heard("ya", after=-1)],
-        [heard("jadi 3", after=-1), heard("ya")],
-        [heard("ya", content_type="image")],
-        [heard("makasih")],
+        [customer_step("ya tapi jadi 3")],
+        [customer_step("ya"), customer_step("eh jadi 3 ya")],
+        [customer_step("[in reply to: Mau kopi?]\nya", reply_to="OLDER")],
+        [customer_step("ya", after=-1)],
+        [customer_step("jadi 3", after=-1), customer_step("ya")],
+        [customer_step("ya", content_type="image")],
+        [customer_step("makasih")],
     ],
 )
 def test_anything_else_is_for_the_model(said: list[CustomerMessageStep]) -> None:
@@ -59,10 +59,10 @@ def test_anything_else_is_for_the_model(said: list[CustomerMessageStep]) -> None
 
 
 def test_a_yes_may_repeat_where_the_order_goes() -> None:
-    said = [heard("iya, ambil di toko ya")]
+    said = [customer_step("iya, ambil di toko ya")]
     assert confirmed_recap(replace(ASKED, delivery="pick_up"), said) == QUESTION
     assert confirmed_recap(replace(ASKED, delivery="shipping"), said) is None
 
 
 def test_without_a_recap_there_is_nothing_to_agree_to() -> None:
-    assert confirmed_recap(None, [heard("ya")]) is None
+    assert confirmed_recap(None, [customer_step("ya")]) is None

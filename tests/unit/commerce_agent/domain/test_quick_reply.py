@@ -60,8 +60,11 @@ def test_the_best_suggestion_answers_what_was_said() -> None:
     ]
     replies[2].used = 9
 
-    def names(heard: str, typed: str = "") -> list[str]:
-        return [each.draft.shortcut for each in suggest_replies(replies, heard=heard, typed=typed)]
+    def names(customer_text: str, typed: str = "") -> list[str]:
+        return [
+            each.draft.shortcut
+            for each in suggest_replies(replies, heard=customer_text, typed=typed)
+        ]
 
     assert names("ongkir berapa kak?") == ["/ongkir", "/jam", "/halo"]
     assert names("ongkir berapa kak?", "/h") == ["/halo"]

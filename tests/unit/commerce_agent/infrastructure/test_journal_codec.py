@@ -87,7 +87,7 @@ def test_every_step_comes_back_as_it_went_in(step: JournalStep) -> None:
 
 
 def test_kinds_are_those_of_the_table() -> None:
-    heard = CustomerMessageStep(message_id=MessageId(UUID(int=1)), text="", at=datetime.now(UTC))
-    assert kind_of(heard) == "read"
+    step = CustomerMessageStep(message_id=MessageId(UUID(int=1)), text="", at=datetime.now(UTC))
+    assert kind_of(step) == "read"
     with pytest.raises(ValueError, match="no journal step"):
         from_json("rumour", {})

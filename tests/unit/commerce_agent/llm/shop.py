@@ -116,7 +116,7 @@ def a_turn(**more: Any) -> Turn:
     )
 
 
-def heard(text: str, **more: Any) -> CustomerMessageStep:
+def customer_step(text: str, **more: Any) -> CustomerMessageStep:
     return CustomerMessageStep(
         **{"message_id": MessageId(new_id()), "text": text, "at": NOW, **more}
     )
@@ -192,7 +192,7 @@ class AgentShop:
         return await self.runner.run(self.turn, journal, setup)
 
     def journal(self, *texts: str, dies_after: int | None = None) -> MemoryJournal:
-        return MemoryJournal(self.turn, map(heard, texts), dies_after=dies_after)
+        return MemoryJournal(self.turn, map(customer_step, texts), dies_after=dies_after)
 
     @property
     def customer(self) -> Customer:

@@ -13,7 +13,13 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from tests.support.memory_journal import MemoryJournal, WorkerDied
 from tests.support.scripted_model import Answer, ScriptedModel, asks, says
-from tests.unit.commerce_agent.llm.shop import AgentShop, MemoryCatalogue, a_product, a_turn, heard
+from tests.unit.commerce_agent.llm.shop import (
+    AgentShop,
+    MemoryCatalogue,
+    a_product,
+    a_turn,
+    customer_step,
+)
 
 SCRIPT: tuple[Answer, ...] = (
     asks(
@@ -105,7 +111,9 @@ async def test_a_message_that_came_before_the_calls_were_done_is_shown_behind_th
     shop = AgentShop(ScriptedModel(says("Kopi Susu Rp25.000")))
     journal = shop.journal("kopi?")
     call = ToolRequest(id="x", name="search_products", args={"query": "kopi"})
-    journal.record_inbound(ModelResponseStep(text="", tool_calls=(call,)), heard("yang dingin ya"))
+    journal.record_inbound(
+        ModelResponseStep(text="", tool_calls=(call,)), customer_step("yang dingin ya")
+    )
 
     assert isinstance(await shop.run(journal), Draft)
     kinds = [message.type for message in shop.seen()]

@@ -57,7 +57,7 @@ from tests.unit.commerce_agent.llm.shop import (
     a_product,
     a_turn,
     a_variant,
-    heard,
+    customer_step,
 )
 
 SEARCH = ("search_products", {"query": "kopi"})
@@ -400,7 +400,7 @@ async def test_a_draft_that_was_overtaken_is_not_shown_to_the_model() -> None:
     shop = AgentShop(ScriptedModel(says("Halo!"), says("Ada, Kak.")))
     journal = shop.journal("halo")
     await shop.run(journal)
-    journal.record_inbound(DraftDiscardedStep(draft="Halo!"), heard("ada kopi?"))
+    journal.record_inbound(DraftDiscardedStep(draft="Halo!"), customer_step("ada kopi?"))
 
     assert await shop.run(journal) == Draft(text="Ada, Kak.", prompt_version=PROMPT_VERSION)
     shown = [message.text.partition("\n<shop_data>")[0] for message in shop.seen()[1:]]
@@ -413,7 +413,7 @@ async def test_results_stay_when_the_customer_goes_on_talking() -> None:
     shop = AgentShop(ScriptedModel(asks(SEARCH), says("Kopi Susu Rp25.000"), says("Rp25.000 ya")))
     journal = shop.journal("kopi?")
     await shop.run(journal)
-    journal.record_inbound(DraftDiscardedStep(draft="…"), heard("berapa?"))
+    journal.record_inbound(DraftDiscardedStep(draft="…"), customer_step("berapa?"))
 
     assert await shop.run(journal) == Draft(text="Rp25.000 ya", prompt_version=PROMPT_VERSION)
     assert len(shop.catalogue.searches) == 1
@@ -423,7 +423,7 @@ async def test_a_new_message_gives_a_new_draft_its_own_repair() -> None:
     shop = AgentShop(ScriptedModel(says("Rp1"), says("Baik."), says("Rp2"), says("Baik, baik.")))
     journal = shop.journal("halo")
     await shop.run(journal)
-    journal.record_inbound(DraftDiscardedStep(draft="Baik."), heard("halo?"))
+    journal.record_inbound(DraftDiscardedStep(draft="Baik."), customer_step("halo?"))
     assert await shop.run(journal) == Draft(text="Baik, baik.", prompt_version=PROMPT_VERSION)
 
 
@@ -662,7 +662,7 @@ async def test_a_programming_error_in_a_tool_is_not_hidden() -> None:
 async def test_turns_at_once_share_nothing() -> None:
     met = asyncio.Barrier(2)
 
-    def by_what_was_heard(messages: Sequence[BaseMessage]) -> Answer:
+    def by_customer_text(messages: Sequence[BaseMessage]) -> Answer:
         if isinstance(messages[-1], ToolMessage):
             return says("Kopi Susu Rp25.000")
         return asks(SEARCH) if "kopi" in str(messages[-1].content) else says("Halo!")
@@ -672,7 +672,7 @@ async def test_turns_at_once_share_nothing() -> None:
         return ToolOutcome(result="{}", facts=(Fact(FactKind.AMOUNT, "25000"),))
 
     shop = AgentShop(
-        ScriptedModel(otherwise=by_what_was_heard), replaced={"search_products": slow_search}
+        ScriptedModel(otherwise=by_customer_text), replaced={"search_products": slow_search}
     )
     one, other = shop.journal("kopi?"), shop.journal("kopi lagi?")
     outcomes = await asyncio.gather(shop.run(one), shop.run(shop.journal("hai")), shop.run(other))

@@ -15,11 +15,11 @@ class Tickets:
 
 
 async def test_a_customer_hears_of_their_ticket() -> None:
-    desk = HelpdeskTools(labels=cast(Any, None), tickets=cast(Any, Tickets()))
+    helpdesk_tools = HelpdeskTools(labels=cast(Any, None), tickets=cast(Any, Tickets()))
     shop = AgentShop(
         ScriptedModel(asks(("get_ticket_status", {})), says("Laporan #12 sedang ditangani, Kak.")),
         turn=a_turn(state=ConversationState.SUPPORT),
-        replaced={"get_ticket_status": desk.get_ticket_status},
+        replaced={"get_ticket_status": helpdesk_tools.get_ticket_status},
     )
     outcome = await shop.run(shop.journal("laporan saya gimana?"))
     assert isinstance(outcome, Draft)

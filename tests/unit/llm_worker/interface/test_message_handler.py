@@ -58,7 +58,7 @@ CLAIM = Claim(
 
 
 @dataclass
-class MemoryDesk:
+class MemoryJobStore:
     """Writes down what it is told, unless something is in the way first."""
 
     job: RunningJob | None
@@ -147,7 +147,7 @@ class Processing:
 
 @dataclass
 class Scene:
-    desk: MemoryDesk
+    job_store: MemoryJobStore
     processing: Processing
     handler: MessageHandler
     news: News
@@ -155,7 +155,7 @@ class Scene:
 
 
 def a_scene(ends: Callable[[], Any] = lambda: None, *troubles: Exception, **job: Any) -> Scene:
-    desk = MemoryDesk(replace(a_job(stream=False), **job), list(troubles))
+    job_store = MemoryJobStore(replace(a_job(stream=False), **job), list(troubles))
     processing, news, waits = Processing(ends), News(), FakeTime()
 
     @asynccontextmanager
@@ -163,29 +163,29 @@ def a_scene(ends: Callable[[], Any] = lambda: None, *troubles: Exception, **job:
         yield None
 
     handler = MessageHandler(
-        desk=desk,
+        desk=job_store,
         news=news,
         processing=processing,  # type: ignore[arg-type]
-        running=RunningJobs(desk),
+        running=RunningJobs(job_store),
         streams=no_stream,
         rng=random.Random(1),
         sleep=waits.sleep,
     )
-    return Scene(desk, processing, handler, news, waits)
+    return Scene(job_store, processing, handler, news, waits)
 
 
 async def test_an_answer_is_written_with_what_it_took() -> None:
     scene = a_scene()
     await scene.handler(CLAIM)
-    assert scene.desk.told == [("complete", "Baik.", "main", 5)]
+    assert scene.job_store.told == [("complete", "Baik.", "main", 5)]
     assert scene.news.told == ["PROCESSING", "COMPLETED"]
 
 
 async def test_what_is_not_to_be_done_any_more_is_not_done() -> None:
     scene = a_scene()
-    scene.desk.job = None
+    scene.job_store.job = None
     await scene.handler(CLAIM)
-    assert (scene.desk.told, scene.processing.requests, scene.news.told) == ([], [], [])
+    assert (scene.job_store.told, scene.processing.requests, scene.news.told) == ([], [], [])
 
 
 @pytest.mark.parametrize(
@@ -205,7 +205,7 @@ async def test_a_failure_of_the_model_ends_the_job_or_plans_its_next_try(
 ) -> None:
     scene = a_scene(lambda: error)
     await scene.handler(CLAIM)
-    assert scene.desk.told == [told]
+    assert scene.job_store.told == [told]
     assert scene.news.told == ["PROCESSING", status]
 
 
@@ -222,7 +222,7 @@ async def test_a_failure_of_the_model_ends_the_job_or_plans_its_next_try(
 async def test_an_answer_is_kept_in_hand_until_it_can_be_written(troubles: list[Exception]) -> None:
     scene = a_scene(lambda: None, *troubles)
     await scene.handler(CLAIM)
-    assert scene.desk.told == [("complete", "Baik.", "main", 5)]
+    assert scene.job_store.told == [("complete", "Baik.", "main", 5)]
     assert len(scene.processing.requests) == 1
     assert sum(scene.waits.slept) <= 60
 
@@ -231,7 +231,7 @@ async def test_an_outage_of_the_database_is_not_the_jobs_failure() -> None:
     scene = a_scene(lambda: None, *[DatabaseUnavailable()] * 99)
     with pytest.raises(DatabaseUnavailable):
         await scene.handler(CLAIM)
-    assert scene.desk.told == []
+    assert scene.job_store.told == []
 
 
 @pytest.mark.parametrize("error", [DatabaseUnavailable(), Contended()])
@@ -239,14 +239,14 @@ async def test_a_database_that_is_away_during_the_run_is_raised(error: Exception
     scene = a_scene(lambda: error)
     with pytest.raises(type(error)):
         await scene.handler(CLAIM)
-    assert not [each for each in scene.desk.told if each[0] in ("fail", "retry", "complete")]
+    assert not [each for each in scene.job_store.told if each[0] in ("fail", "retry", "complete")]
 
 
 @pytest.mark.parametrize("error", [None, ModelRefused(), ModelUnavailable()], ids=str)
 async def test_a_run_that_lost_its_fence_keeps_its_use_alone(error: Exception | None) -> None:
     scene = a_scene(lambda: error, ClaimLost())
     await scene.handler(CLAIM)
-    assert scene.desk.told == [("stopped", 5)]
+    assert scene.job_store.told == [("stopped", 5)]
     assert scene.news.told == ["PROCESSING"]
 
 
@@ -254,14 +254,14 @@ async def test_a_claim_that_is_anothers_is_left_alone() -> None:
     scene = a_scene(lambda: None, ClaimLost(), ClaimLost())
     with pytest.raises(ClaimLost):
         await scene.handler(CLAIM)
-    assert scene.desk.told == []
+    assert scene.job_store.told == []
 
 
 async def test_a_bug_is_raised_and_the_job_goes_back_with_its_use() -> None:
     scene = a_scene(lambda: RuntimeError("a bug"))
     with pytest.raises(RuntimeError):
         await scene.handler(CLAIM)
-    assert scene.desk.told == [("release", 5)]
+    assert scene.job_store.told == [("release", 5)]
 
 
 async def test_a_worker_that_ends_gives_the_job_back_with_its_use() -> None:
@@ -271,53 +271,53 @@ async def test_a_worker_that_ends_gives_the_job_back_with_its_use() -> None:
     working.cancel()
     with pytest.raises(asyncio.CancelledError):
         await working
-    assert scene.desk.told == [("release", 5)]
+    assert scene.job_store.told == [("release", 5)]
     await scene.handler.running.look()  # nothing is left in hand
 
 
 async def test_a_worker_that_ends_while_it_stops_a_job_ends_all_the_same() -> None:
     scene = a_scene(lambda: asyncio.Event().wait())
-    assert scene.desk.job is not None
+    assert scene.job_store.job is not None
     working = asyncio.create_task(scene.handler(CLAIM))
     await scene.processing.begun.wait()
-    scene.desk.gone = {Run(scene.desk.job.id, scene.desk.job.run)}
+    scene.job_store.gone = {Run(scene.job_store.job.id, scene.job_store.job.run)}
     await scene.handler.running.look()
     working.cancel()
     with pytest.raises(asyncio.CancelledError):
         await working
-    assert scene.desk.told == [("release", 5)]
+    assert scene.job_store.told == [("release", 5)]
 
 
 async def test_a_cancelled_job_is_stopped() -> None:
     scene = a_scene(lambda: asyncio.Event().wait())
-    assert scene.desk.job is not None
+    assert scene.job_store.job is not None
     working = asyncio.create_task(scene.handler(CLAIM))
     await scene.processing.begun.wait()
     await scene.handler.running.look()
     assert not working.done()
-    scene.desk.gone = {Run(scene.desk.job.id, scene.desk.job.run)}
+    scene.job_store.gone = {Run(scene.job_store.job.id, scene.job_store.job.run)}
     await scene.handler.running.look()
     await working
-    assert scene.desk.told == [("stopped", 5)]
+    assert scene.job_store.told == [("stopped", 5)]
 
 
 async def test_a_worker_that_slept_may_have_two_runs_of_one_job_and_stops_the_older() -> None:
     scene = a_scene(lambda: asyncio.Event().wait(), run=1)
-    assert scene.desk.job is not None
+    assert scene.job_store.job is not None
     older = asyncio.create_task(scene.handler(CLAIM))
     await scene.processing.begun.wait()
-    scene.desk.job = replace(scene.desk.job, run=2)
+    scene.job_store.job = replace(scene.job_store.job, run=2)
     scene.processing.begun.clear()
     newer = asyncio.create_task(scene.handler(CLAIM))
     await scene.processing.begun.wait()
-    scene.desk.gone = {Run(scene.desk.job.id, 1)}
+    scene.job_store.gone = {Run(scene.job_store.job.id, 1)}
     await scene.handler.running.look()
     await older
     assert not newer.done()
-    scene.desk.gone = {Run(scene.desk.job.id, 2)}
+    scene.job_store.gone = {Run(scene.job_store.job.id, 2)}
     await scene.handler.running.look()
     await newer
-    assert scene.desk.told == [("stopped", 5)] * 2
+    assert scene.job_store.told == [("stopped", 5)] * 2
 
 
 @pytest.mark.parametrize(
