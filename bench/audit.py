@@ -5,7 +5,7 @@ from datetime import timedelta
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from bench.report import Row, row
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def audited(name: str, database: TestDatabase, *, drained: bool) -> Row:

@@ -26,10 +26,11 @@ from bench.report import Row, percentile, row
 from bench.runner import Options
 from bench.shop import MODEL, a_shop
 from shared.kernel.ids import ChannelId, TenantId
-from tests.support import meta_webhooks, rows
-from tests.support.redis import RedisForTests
-from tests.support.stack import until
-from tests.support.subscribers import add_subscribers
+from tests.support import rows
+from tests.support.commerce.subscribers import add_subscribers
+from tests.support.fakes import meta_webhooks
+from tests.support.servers.redis import RedisForTests
+from tests.support.servers.stack import until
 
 MESSAGES = 10_000
 PER_MINUTE = 600

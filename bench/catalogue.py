@@ -9,9 +9,9 @@ from bench.platform import Process
 from bench.report import Row, row
 from bench.runner import Options
 from tests.support import rows
-from tests.support.postgres import PostgresForTests
 from tests.support.rows import MASTER_KEY
-from tests.support.up import COMMAND
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.up import COMMAND
 
 ROWS = 50_000
 VARIANTS = 4

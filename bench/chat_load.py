@@ -22,8 +22,8 @@ from bench.runner import Options
 from bench.shop import MODEL
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from tests.support import rows
-from tests.support.postgres import TestDatabase
-from tests.support.waha_webhooks import Webhook, Webhooks
+from tests.support.fakes.waha_webhooks import Webhook, Webhooks
+from tests.support.servers.postgres import TestDatabase
 
 BUBBLES = 3
 BETWEEN_BUBBLES = 0.4

@@ -24,7 +24,7 @@ from bench.runner import Options
 from gateway.interface.controllers.crm.report_controller import REPORTS
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 ORDERS: Final = 100_000
 REQUESTS_PER_ROUND: Final = 20

@@ -6,7 +6,7 @@ from uuid import UUID
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from shared.kernel.ids import TenantId
 from shared.persistence.database import open_database
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 MESSAGES_PER_ORDER: Final = 10
 """Half are the customer's, and half are replies."""

@@ -35,7 +35,7 @@ from bench.chat_load import (
 from bench.in_flight import model_and_waha
 from bench.report import Row, percentile, row
 from bench.runner import Options
-from tests.support.redis import RedisForTests
+from tests.support.servers.redis import RedisForTests
 
 CONVERSATIONS = 2000
 PACED_CONVERSATIONS = 300

@@ -34,9 +34,9 @@ from commerce_agent.infrastructure.llm.conversation_messages import build_messag
 from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from shared.kernel.ids import new_id
 from tests.support import rows
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.redis import RedisForTests
-from tests.support.stack import until
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.redis import RedisForTests
+from tests.support.servers.stack import until
 
 TURNS = 1000
 """In flight at once."""

@@ -25,7 +25,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
-from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 CONVERSATIONS = 10_000
 EACH_SAYS = 8

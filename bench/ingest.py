@@ -15,9 +15,9 @@ from bench.platform import Platform, Process, answers, serve_peer
 from bench.report import Row, percentile, ratios, row
 from bench.runner import Options, in_turn
 from bench.webhooks import SignedWebhooks
-from tests.support.ports import free_port
-from tests.support.postgres import PostgresForTests
-from tests.support.rabbitmq import RabbitForTests
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.rabbitmq import RabbitForTests
 
 CONNECTIONS = (32, 128)
 SECONDS = 3.0

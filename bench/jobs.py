@@ -39,9 +39,9 @@ from bench.platform import Platform, Process, python_path, serve_peer
 from bench.report import Row, ratios, row
 from bench.runner import Options, in_turn
 from shared.kernel.ids import new_id
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.rabbitmq import RabbitForTests
-from tests.support.redis import RedisForTests
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.servers.redis import RedisForTests
 
 CLIENTS = 100
 SECONDS = 8.0

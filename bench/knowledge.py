@@ -27,7 +27,7 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, open_database
 from shared.persistence.provisioning import enable_pgvector
 from tests.support import rows
-from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 PASSAGES = 10_000
 DIMENSIONS = 384

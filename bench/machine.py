@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ai_platform.embedded.binaries import postgres_bin_dir
-from tests.support.rabbitmq import installed_broker
+from tests.support.servers.rabbitmq import installed_broker
 
 _TICKS = os.sysconf("SC_CLK_TCK")
 

@@ -21,9 +21,9 @@ from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.kernel.ids import TenantId
 from shared.persistence.database import open_database
 from shared.security.crypto import new_secret_key
-from tests.support.ports import free_port
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.stack import until
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.stack import until
 
 ROOT = Path(__file__).parents[1]
 _MODULES = {

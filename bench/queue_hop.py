@@ -20,8 +20,8 @@ from bench.platform import Process, python_path
 from bench.report import Row, percentile, ratios, row
 from bench.runner import Options, in_turn
 from shared.kernel.ids import new_id
-from tests.support.postgres import PostgresForTests, plain
-from tests.support.rabbitmq import RabbitForTests
+from tests.support.servers.postgres import PostgresForTests, plain
+from tests.support.servers.rabbitmq import RabbitForTests
 
 ENGINES = ("postgresql", "rabbitmq", "alone", "thinnest", "aio_pika", "celery")
 MESSAGES = {

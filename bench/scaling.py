@@ -15,8 +15,8 @@ from bench.platform import Platform
 from bench.report import Row, ratios, row
 from bench.runner import Options
 from shared.kernel.ids import new_id
-from tests.support.rabbitmq import RabbitForTests
-from tests.support.stack import until
+from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.servers.stack import until
 
 MODEL_SECONDS = 1.0
 SLOTS = 8

@@ -33,9 +33,9 @@ from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.coffee_shop import a_menu
-from tests.support.memory_provider import MemoryGateways
-from tests.support.postgres import TestDatabase
+from tests.support.commerce.coffee_shop import a_menu
+from tests.support.fakes.memory_provider import MemoryGateways
+from tests.support.servers.postgres import TestDatabase
 
 MODEL = "bench"
 """The configuration of the shop's model; its provider is ``scripted``, or the given server."""

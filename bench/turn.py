@@ -65,9 +65,9 @@ from shared.messaging.port import Queue
 from shared.messaging.rows import QueueRows
 from shared.observability.process import run_tuned
 from tests.support import rows
-from tests.support.memory_journal import MemoryJournal
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.redis import RedisForTests
+from tests.support.fakes.memory_journal import MemoryJournal
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.redis import RedisForTests
 from tests.support.statements import Statements
 
 TURNS = 300

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from bench.load import request_bytes
-from tests.support.waha_webhooks import Webhooks, sign
+from tests.support.fakes.waha_webhooks import Webhooks, sign
 
 BODY_BYTES = 1500
 _ID = "3EB0" + "F" * 16

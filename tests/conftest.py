@@ -13,9 +13,9 @@ import structlog
 from shared.config.env_file import PATH_VARIABLE
 from shared.observability.process import tune_garbage_collector
 from shared.persistence.database import Database, open_database
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.rabbitmq import RabbitForTests, installed_broker
-from tests.support.redis import RedisForTests
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
+from tests.support.servers.redis import RedisForTests
 
 _QUICK_FOLDERS = ("tests/compat/", "tests/integration/", "tests/unit/")
 """Every test in these is marked `quick`. A test elsewhere is marked by hand."""

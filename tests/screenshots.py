@@ -15,7 +15,7 @@ from ai_platform.embedded import credentials
 from ai_platform.embedded.data_dir import DataDir
 from tests.support.browser import looking, open_browser
 from tests.support.console import DESKTOP, PHONE, page_problems, sign_in, visit_every_page
-from tests.support.up import ROOT, Up
+from tests.support.servers.up import ROOT, Up
 
 
 def _arguments():

@@ -13,7 +13,7 @@ import asyncpg
 
 from bench.peers import bare_asgi
 from shared.security.signatures import hmac_sha512_matches
-from tests.support.postgres import plain
+from tests.support.servers.postgres import plain
 
 SECRET = os.environ["BENCH_SECRET"]
 _TABLE = "CREATE TABLE IF NOT EXISTS floor_events (id uuid PRIMARY KEY, body bytea NOT NULL)"

@@ -8,10 +8,10 @@ import pytest_asyncio
 from playwright.async_api import Browser
 
 from tests.support.browser import open_browser
-from tests.support.fake_llm import FakeLlm
-from tests.support.fake_waha import FakeWaha
-from tests.support.postgres import PostgresForTests
-from tests.support.stack import LONG_LEASES, Stack
+from tests.support.fakes.fake_llm import FakeLlm
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.stack import LONG_LEASES, Stack
 
 
 @pytest_asyncio.fixture(scope="package", loop_scope="session")

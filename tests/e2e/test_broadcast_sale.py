@@ -5,8 +5,8 @@ import pytest
 from commerce_agent.domain.value_objects.role import Role
 from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems, sign_in
-from tests.support.stack import a_product, until
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.servers.stack import a_product, until
 
 
 @pytest.mark.browser

@@ -9,10 +9,10 @@ from playwright.async_api import Browser, Page
 
 from tests.support.browser import TIMEOUT_MS, a_file, looking
 from tests.support.console import DESKTOP, PHONE, sign_in
-from tests.support.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
-from tests.support.fake_waha import FakeWaha
-from tests.support.stack import Json, Shop, Stack, a_product, until
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.servers.stack import Json, Shop, Stack, a_product, until
 
 pytestmark = pytest.mark.browser
 

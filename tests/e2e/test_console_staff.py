@@ -8,9 +8,9 @@ from playwright.async_api import Browser, Locator
 from commerce_agent.domain.value_objects.role import Role, Visibility
 from tests.support.browser import TIMEOUT_MS, a_file, looking
 from tests.support.console import DESKTOP, sign_in
-from tests.support.fake_waha import FakeWaha, Sent, Status
-from tests.support.stack import Stack, until
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_waha import FakeWaha, Sent, Status
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.servers.stack import Stack, until
 
 pytestmark = pytest.mark.browser
 

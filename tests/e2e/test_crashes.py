@@ -11,11 +11,11 @@ from contextlib import asynccontextmanager, suppress
 import httpx2
 import pytest
 
-from tests.support.fake_llm import CallTools, FakeLlm, Fault, Hang, LlmRequest, Say
-from tests.support.fake_waha import Delay, FakeWaha
-from tests.support.fake_waha import Hang as HangingCall
-from tests.support.stack import Shop, Stack, until
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Hang, LlmRequest, Say
+from tests.support.fakes.fake_waha import Delay, FakeWaha
+from tests.support.fakes.fake_waha import Hang as HangingCall
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.servers.stack import Shop, Stack, until
 
 ANSWER = "Siap Kak Ani, sudah dicatat."
 

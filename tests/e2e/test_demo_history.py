@@ -7,7 +7,7 @@ import httpx
 from ai_platform.embedded import credentials
 from ai_platform.embedded.data_dir import DataDir
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from tests.support.up import Up, ai_platform
+from tests.support.servers.up import Up, ai_platform
 
 
 def _listed(up, name):

@@ -7,9 +7,9 @@ from playwright.async_api import expect
 
 from tests.support.browser import TIMEOUT_MS, looking
 from tests.support.console import PHONE, page_problems
-from tests.support.fake_llm import CallTools, Fault, Say
-from tests.support.stack import a_product
-from tests.support.up import Up, ai_platform
+from tests.support.fakes.fake_llm import CallTools, Fault, Say
+from tests.support.servers.stack import a_product
+from tests.support.servers.up import Up, ai_platform
 
 pytestmark = pytest.mark.browser
 

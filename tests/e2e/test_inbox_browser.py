@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.browser import TIMEOUT_MS, looking
 from tests.support.console import DESKTOP, page_problems, sign_in
-from tests.support.stack import a_product, until
+from tests.support.servers.stack import a_product, until
 
 pytestmark = pytest.mark.browser
 

@@ -14,14 +14,14 @@ import zipfile
 import httpx2
 import pytest
 
-from tests.support.fake_llm import CallTools, FakeLlm, Say
-from tests.support.fake_llm_services import OpenAiReasoning
-from tests.support.fake_midtrans import FakeMidtrans
-from tests.support.fake_waha import Drip, FakeWaha
-from tests.support.import_files import SHOPIFY_EXPORT
-from tests.support.stack import until
-from tests.support.up import ROOT, Up, clean_environment
-from tests.support.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.commerce.import_files import SHOPIFY_EXPORT
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Say
+from tests.support.fakes.fake_llm_services import OpenAiReasoning
+from tests.support.fakes.fake_midtrans import FakeMidtrans
+from tests.support.fakes.fake_waha import Drip, FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.servers.stack import until
+from tests.support.servers.up import ROOT, Up, clean_environment
 
 SHOP = "/v1/crm/tenants/toko-ombak"
 TIMEOUT_SECONDS = 120

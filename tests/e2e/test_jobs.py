@@ -13,8 +13,8 @@ import pytest
 import pytest_asyncio
 
 from shared.kernel.ids import TenantId
-from tests.support.postgres import PostgresForTests
-from tests.support.stack import Json, Stack
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.stack import Json, Stack
 
 GUIDE = Path(__file__).parents[2] / "docs" / "jobs.md"
 OFFLINE = {"prompt": "Jam berapa toko buka?", "config_name": "offline"}

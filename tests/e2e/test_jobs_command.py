@@ -13,11 +13,11 @@ import pytest
 import pytest_asyncio
 
 from shared.kernel.ids import TenantId, new_id
-from tests.support.fake_llm import FakeLlm, Fault
-from tests.support.postgres import PostgresForTests
-from tests.support.receiver import Receiver, verified
-from tests.support.stack import Stack, until
-from tests.support.up import COMMAND, ai_platform
+from tests.support.fakes.fake_llm import FakeLlm, Fault
+from tests.support.fakes.receiver import Receiver, verified
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.stack import Stack, until
+from tests.support.servers.up import COMMAND, ai_platform
 
 
 @dataclass

@@ -5,10 +5,10 @@ import time
 
 import pytest
 
-from tests.support.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
-from tests.support.fake_waha import FakeWaha
-from tests.support.stack import Shop, Stack, a_product, until
-from tests.support.waha_webhooks import CUSTOMER, ENGINES, Engine
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Engine
+from tests.support.servers.stack import Shop, Stack, a_product, until
 
 OTHER = "6281230000002@c.us"
 THIRD = "6281230000003@c.us"

@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from tests.support.fake_llm import CallTools
-from tests.support.model_services import SERVICES, serving
-from tests.support.stack import a_product, until
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_llm import CallTools
+from tests.support.fakes.model_services import SERVICES, serving
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.servers.stack import a_product, until
 
 ANSWER = "Kopi Susu Rp18.000 ya kak."
 

@@ -7,11 +7,11 @@ from uuid import uuid4
 import pytest
 import pytest_asyncio
 
-from tests.support.fake_llm import FakeLlm, Say
-from tests.support.fake_waha import FakeWaha
-from tests.support.rabbitmq import RabbitForTests
-from tests.support.stack import Stack, until
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_llm import FakeLlm, Say
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.servers.stack import Stack, until
 
 pytestmark = pytest.mark.rabbitmq
 

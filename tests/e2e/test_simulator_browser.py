@@ -7,8 +7,8 @@ import pytest_asyncio
 from playwright.async_api import Browser
 
 from tests.support.browser import TIMEOUT_MS, looking
-from tests.support.fake_llm import FakeLlm, Say
-from tests.support.stack import Stack, a_product
+from tests.support.fakes.fake_llm import FakeLlm, Say
+from tests.support.servers.stack import Stack, a_product
 
 pytestmark = pytest.mark.browser
 

@@ -19,9 +19,9 @@ from pathlib import Path
 import pytest
 
 from ai_platform.embedded.data_dir import runtime_dir
-from tests.support.postgres import TestDatabase
-from tests.support.processes import commands, wait_until_gone
-from tests.support.up import COMMAND, Up, ai_platform, clean_environment
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.processes import commands, wait_until_gone
+from tests.support.servers.up import COMMAND, Up, ai_platform, clean_environment
 
 _FACTS = {
     "base_url",

@@ -6,9 +6,9 @@ from uuid import UUID
 import httpx2
 
 from shared.kernel.ids import TenantId
-from tests.support.fake_waha import FakeWaha
-from tests.support.stack import Json, Stack, until
-from tests.support.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.servers.stack import Json, Stack, until
 
 SLUG = "kopi-senja"
 

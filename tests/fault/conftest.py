@@ -8,15 +8,15 @@ from typing import TYPE_CHECKING
 import pytest
 import pytest_asyncio
 
-from tests.support.fake_llm import FakeLlm
-from tests.support.fake_waha import FakeWaha
-from tests.support.postgres import PostgresForTests
-from tests.support.stack import Stack
-from tests.support.waha_webhooks import Engine
+from tests.support.fakes.fake_llm import FakeLlm
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import Engine
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.stack import Stack
 
 if TYPE_CHECKING:
-    from tests.fault.hostile.house import AttackedPlatform
-    from tests.fault.whole_path import WholePath
+    from tests.support.faults.attacked_platform import AttackedPlatform
+    from tests.support.faults.whole_path import WholePath
 
 
 @pytest.fixture(scope="session")
@@ -64,7 +64,7 @@ async def path(opened_path: "WholePath", engine: Engine) -> "WholePath":
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_platform(postgres: PostgresForTests) -> AsyncIterator["AttackedPlatform"]:
-    from tests.fault.hostile.house import (
+    from tests.support.faults.attacked_platform import (
         open_attacked_platform,  # what only some tests need to load
     )
 

@@ -6,10 +6,10 @@ from collections import Counter
 import pytest
 
 from tests.support import rows
-from tests.support.fake_meta import FakeMeta
-from tests.support.fake_waha import Hang
-from tests.support.stack import KILL_LEASES, Stack, until
-from tests.support.subscribers import add_subscribers
+from tests.support.commerce.subscribers import add_subscribers
+from tests.support.fakes.fake_meta import FakeMeta
+from tests.support.fakes.fake_waha import Hang
+from tests.support.servers.stack import KILL_LEASES, Stack, until
 
 SERVICES = ("commerce-agent", "messenger", "gateway")
 SETTINGS = {

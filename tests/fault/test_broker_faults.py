@@ -19,12 +19,12 @@ from shared.config.settings import QueueSettings
 from shared.messaging.port import Queue, Task
 from shared.messaging.relay import Relay
 from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, all_names, declare, queue_name
-from tests.fault.live_platform import Customers, Live, open_live, until
-from tests.integration.shared.messaging.bench import SqlBench, open_bench, quick
-from tests.support.fake_waha import FakeWaha
-from tests.support.fault_proxy import FaultProxy
-from tests.support.postgres import TestDatabase
-from tests.support.rabbitmq import RabbitForTests, installed_broker
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.faults.live_platform import Customers, Live, open_live, until
+from tests.support.queue_bench import SqlBench, open_bench, quick
+from tests.support.servers.fault_proxy import FaultProxy
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
 
 pytestmark = [pytest.mark.rabbitmq, pytest.mark.whole]
 

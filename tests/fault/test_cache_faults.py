@@ -9,18 +9,18 @@ import pytest
 import pytest_asyncio
 from redis.asyncio import Redis
 
-from tests.fault.live_platform import (
+from tests.integration.gateway.conftest import is_problem
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.faults.live_platform import (
     Customers,
     Live,
     open_live,
     until,
 )
-from tests.integration.gateway.conftest import is_problem
-from tests.support.fake_waha import FakeWaha
-from tests.support.fault_proxy import FaultProxy
-from tests.support.postgres import TestDatabase
-from tests.support.redis import RedisForTests
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.servers.fault_proxy import FaultProxy
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.redis import RedisForTests
 
 FAULTS = {
     "down": lambda proxy: (proxy.refuse(), proxy.reset()),

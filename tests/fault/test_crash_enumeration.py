@@ -4,8 +4,9 @@ A boundary is one statement, commit, request, answer, publish or acknowledgement
 service. It is listed once, in a run where nothing breaks; then a run of its own strikes it: the
 process dies before it, or with it done and nobody told; it stands still past its lease while
 another takes over, then goes on; or the task is cancelled while it waits. Whatever the blow, the
-auditor finds nothing and the scenario's own promises hold (`tests/fault/crash_scenarios.py` says
-exactly which, and which single bubble may be lost where).
+auditor finds nothing and the scenario's own promises hold
+(`tests/support/faults/crash_scenarios.py` says exactly which, and which single bubble may be lost
+where).
 
 The short part strikes every commit, send and answer of the simplest scenario, of the post of a job
 and of a callback, every boundary of a job, and a sample of the rest, drawn with the fault seed; the
@@ -20,11 +21,11 @@ from dataclasses import replace
 import pytest
 import pytest_asyncio
 
-from tests.fault.boundaries import Mode, Operation
-from tests.fault.crash_enumeration import Enumeration, hits, sample
-from tests.fault.crash_runs import SERVICES, TIMEOUT_SECONDS, Laboratory, open_laboratory
-from tests.fault.crash_scenarios import SCENARIOS, Recording, Scenario
-from tests.support.postgres import PostgresForTests
+from tests.support.faults.boundaries import Mode, Operation
+from tests.support.faults.crash_enumeration import Enumeration, hits, sample
+from tests.support.faults.crash_runs import SERVICES, TIMEOUT_SECONDS, Laboratory, open_laboratory
+from tests.support.faults.crash_scenarios import SCENARIOS, Recording, Scenario
+from tests.support.servers.postgres import PostgresForTests
 
 ONE_MESSAGE = SCENARIOS[0]
 ONE_JOB, TOLD_JOB, POSTED_JOB, RETRIED = (
@@ -168,7 +169,7 @@ async def test_planted_mistakes_are_found(simplest: Enumeration) -> None:
     async def found(
         mistake: str, stage: str, operation: Operation, timeout: float = TIMEOUT_SECONDS
     ) -> str:
-        patch = f"tests.fault.crash_mistakes:{mistake}"
+        patch = f"tests.support.faults.crash_mistakes:{mistake}"
         planted = replace(simplest, patch=patch, timeout=timeout)
         recorded = await planted.record()  # as long as nothing breaks nobody notices
         last = [

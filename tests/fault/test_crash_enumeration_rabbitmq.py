@@ -9,12 +9,12 @@ from dataclasses import replace
 import pytest
 import pytest_asyncio
 
-from tests.fault.boundaries import Mode, Operation
-from tests.fault.crash_enumeration import Enumeration, hits
-from tests.fault.crash_runs import Laboratory, open_laboratory
-from tests.fault.crash_scenarios import SCENARIOS
-from tests.support.postgres import PostgresForTests
-from tests.support.rabbitmq import RabbitForTests
+from tests.support.faults.boundaries import Mode, Operation
+from tests.support.faults.crash_enumeration import Enumeration, hits
+from tests.support.faults.crash_runs import Laboratory, open_laboratory
+from tests.support.faults.crash_scenarios import SCENARIOS
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.rabbitmq import RabbitForTests
 
 QUEUES = {
     "one message": ("crm_tasks", "wa_messages"),

@@ -22,7 +22,10 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
-from tests.fault.live_platform import (
+from tests.integration.gateway.conftest import is_problem
+from tests.support.fakes.fake_waha import Delay, FakeWaha
+from tests.support.fakes.scripted_agent import calls_tool, says
+from tests.support.faults.live_platform import (
     ANY_TIMEOUT,
     Answered,
     Customers,
@@ -33,13 +36,10 @@ from tests.fault.live_platform import (
     open_live,
     until,
 )
-from tests.fault.whole_path import WholePath, open_path
-from tests.integration.gateway.conftest import is_problem
-from tests.support.fake_waha import Delay, FakeWaha
-from tests.support.fault_proxy import FaultProxy
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.scripted_agent import calls_tool, says
-from tests.support.stack import a_product
+from tests.support.faults.whole_path import WholePath, open_path
+from tests.support.servers.fault_proxy import FaultProxy
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.stack import a_product
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

@@ -19,14 +19,14 @@ from commerce_agent.domain.services.customer_texts.system import hand_over_line
 from shared.channels.events import MessageEvent
 from shared.messaging.consume import MAX_ATTEMPTS
 from shared.waha.parsing import parse_event
-from tests.fault.crash_scenarios import posts_once
-from tests.support.fake_llm import FakeLlm, Say
-from tests.support.fake_waha import FakeWaha
-from tests.support.fork_server import SERVICES, ForkedService, spawn
-from tests.support.ports import free_port
-from tests.support.postgres import PostgresForTests
-from tests.support.rabbitmq import RabbitForTests
-from tests.support.stack import KILL_LEASES, Shop, Stack, until
+from tests.support.fakes.fake_llm import FakeLlm, Say
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.faults.crash_scenarios import posts_once
+from tests.support.servers.fork_server import SERVICES, ForkedService, spawn
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.servers.stack import KILL_LEASES, Shop, Stack, until
 
 pytestmark = pytest.mark.rabbitmq
 

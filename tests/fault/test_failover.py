@@ -16,11 +16,11 @@ import pytest
 
 from ai_platform.embedded.postgres import SUPERUSER
 from ai_platform.embedded.unprivileged import Unprivileged
-from tests.fault.live_platform import Customers, open_live, until
 from tests.fault.test_broker_faults import BROKER_ONLY, EVERY, LEADERLESS, wired
-from tests.support.fault_proxy import FaultProxy
-from tests.support.postgres import PostgresForTests, installed_bin_dir
-from tests.support.rabbitmq import RabbitForTests, installed_broker
+from tests.support.faults.live_platform import Customers, open_live, until
+from tests.support.servers.fault_proxy import FaultProxy
+from tests.support.servers.postgres import PostgresForTests, installed_bin_dir
+from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
 
 pytestmark = pytest.mark.whole
 

@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import fork_server
-from tests.support.fork_server import ForkedService, spawn
+from tests.support.servers import fork_server
+from tests.support.servers.fork_server import ForkedService, spawn
 
 
 def tell() -> None:

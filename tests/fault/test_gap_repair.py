@@ -11,10 +11,10 @@ import pytest_asyncio
 
 from commerce_agent.worker import CHANNEL_SWEEP_INTERVAL
 from shared.messaging.port import Queue
-from tests.fault.whole_path import WholePath, open_path
-from tests.support.fake_waha import Delay, FakeWaha
-from tests.support.postgres import PostgresForTests
-from tests.support.waha_webhooks import ENGINES, Engine, Webhook
+from tests.support.fakes.fake_waha import Delay, FakeWaha
+from tests.support.fakes.waha_webhooks import ENGINES, Engine, Webhook
+from tests.support.faults.whole_path import WholePath, open_path
+from tests.support.servers.postgres import PostgresForTests
 
 ANI, BUDI, CITRA, DEWI, EKO = (f"62812300010{number:02}@c.us" for number in range(5))
 LID = "99887766554433@lid"

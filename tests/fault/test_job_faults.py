@@ -14,7 +14,7 @@ import pytest_asyncio
 
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitState
 from shared.kernel.ids import new_id
-from tests.support.fake_llm import (
+from tests.support.fakes.fake_llm import (
     CallTools,
     Drip,
     FakeLlm,
@@ -26,10 +26,10 @@ from tests.support.fake_llm import (
     Say,
     Step,
 )
-from tests.support.fault_proxy import FaultProxy
-from tests.support.job_path import PROMPT, JobPath, open_job_path
-from tests.support.ports import free_port
-from tests.support.postgres import PostgresForTests
+from tests.support.llm.job_path import PROMPT, JobPath, open_job_path
+from tests.support.servers.fault_proxy import FaultProxy
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import PostgresForTests
 
 ANSWER = "Kopi dari biji yang pernah dimakan luwak."
 FIRST_AND_RETRIES = 4

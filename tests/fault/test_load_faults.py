@@ -15,18 +15,18 @@ from shared.kernel.ids import TenantId
 from shared.messaging.consume import consume
 from shared.messaging.port import Claim, Queue, Route, Task
 from shared.persistence.unit_of_work import Transaction
-from tests.fault import plants
-from tests.integration.shared.messaging.bench import (
+from tests.support.fakes.fake_llm import FakeLlm, Say
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.faults import plants
+from tests.support.queue_bench import (
     LEASE,
     SqlBench,
     add_tenant,
     open_bench,
     quick,
 )
-from tests.support.fake_llm import FakeLlm, Say
-from tests.support.fake_waha import FakeWaha
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.stack import Shop, Stack, until
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.stack import Shop, Stack, until
 from tests.support.until_idle import UntilIdle
 
 SLOTS = 32

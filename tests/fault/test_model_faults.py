@@ -24,9 +24,8 @@ from llm_worker.infrastructure.llm.backoff import BackoffConfig
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitState
 from shared.kernel.ids import new_id
 from shared.messaging.backoff import delay_while_unavailable
-from tests.fault.whole_path import Shop, WholePath, open_path
 from tests.support import rows
-from tests.support.fake_llm import (
+from tests.support.fakes.fake_llm import (
     CallTools,
     Drip,
     FakeLlm,
@@ -38,10 +37,11 @@ from tests.support.fake_llm import (
     Say,
     Step,
 )
-from tests.support.fake_waha import FakeWaha
-from tests.support.ports import free_port
-from tests.support.postgres import PostgresForTests
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.faults.whole_path import Shop, WholePath, open_path
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import PostgresForTests
 
 HOLDING = please_wait_line("id")
 ANSWER = "Siap Kak, ada yang bisa dibantu?"

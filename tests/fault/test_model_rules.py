@@ -24,7 +24,18 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from messenger.domain import SendTimeouts
 from shared.messaging.port import Queue
 from shared.persistence.unit_of_work import Transaction
-from tests.fault.model_desk import (
+from tests.support.fakes.fake_waha import Fault, Status
+from tests.support.fakes.scripted_agent import (
+    Barrier,
+    calls_tool,
+    echo,
+    fails,
+    is_away,
+    says,
+    waits,
+)
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook
+from tests.support.faults.stepped_platform import (
     CALL_OVER,
     LEASE_OVER,
     LossyBroker,
@@ -35,11 +46,8 @@ from tests.fault.model_desk import (
     pooled,
     power_cut,
 )
-from tests.support.fake_waha import Fault, Status
 from tests.support.locks import until_blocked
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.scripted_agent import Barrier, calls_tool, echo, fails, is_away, says, waits
-from tests.support.waha_webhooks import CUSTOMER, Webhook
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 TURN = "conversation.turn"
 TOOL = "update_customer_profile"

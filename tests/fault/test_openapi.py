@@ -32,10 +32,15 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from gateway.application.services.llm import configs as llm_configs
 from gateway.main import create_api
 from shared.kernel.ids import new_id
-from tests.fault.hostile.house import AttackedPlatform, Tenant, a_number, open_attacked_platform
 from tests.integration.gateway.conftest import a_key
 from tests.support import rows
-from tests.support.postgres import PostgresForTests
+from tests.support.faults.attacked_platform import (
+    AttackedPlatform,
+    Tenant,
+    a_number,
+    open_attacked_platform,
+)
+from tests.support.servers.postgres import PostgresForTests
 
 STREAMS = (
     "/simulator/api/tenants/{tenant}/customers/{address}/events",

@@ -12,14 +12,14 @@ import pytest_asyncio
 from asyncpg import Record
 
 from shared.persistence.driver.connection import IDLE_SECONDS
-from tests.fault import plants
-from tests.support.fake_llm import FakeLlm, Hang, Say
-from tests.support.fake_waha import Delay, FakeWaha
-from tests.support.fake_waha import Hang as HangingCall
-from tests.support.fork_server import ForkedService
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.stack import KILL_LEASES, Shop, Stack, until
-from tests.support.waha_webhooks import CUSTOMER, Webhook
+from tests.support.fakes.fake_llm import FakeLlm, Hang, Say
+from tests.support.fakes.fake_waha import Delay, FakeWaha
+from tests.support.fakes.fake_waha import Hang as HangingCall
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook
+from tests.support.faults import plants
+from tests.support.servers.fork_server import ForkedService
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.stack import KILL_LEASES, Shop, Stack, until
 
 ANSWER = "Siap Kak, ada yang bisa dibantu?"
 PLANTS = plants.__name__

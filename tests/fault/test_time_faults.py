@@ -15,13 +15,13 @@ from commerce_agent.infrastructure.llm.prompts import turn_context_prompt
 from llm_worker.infrastructure.llm.errors import RETRY_AFTER_CAP
 from shared.kernel.retry_after import MIN_RETRY_AFTER, read_retry_after
 from shared.messaging.port import Queue
-from tests.fault import plants
-from tests.fault.whole_path import WholePath, open_path
-from tests.support.fake_llm import FakeLlm, Say
-from tests.support.fake_waha import FakeWaha
-from tests.support.postgres import PostgresForTests
-from tests.support.scripted_agent import is_away, says
-from tests.support.stack import Stack, until
+from tests.support.fakes.fake_llm import FakeLlm, Say
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.scripted_agent import is_away, says
+from tests.support.faults import plants
+from tests.support.faults.whole_path import WholePath, open_path
+from tests.support.servers.postgres import PostgresForTests
+from tests.support.servers.stack import Stack, until
 
 TEN_MINUTES = 600.0
 _NOW = timedelta(0)

@@ -10,11 +10,11 @@ import pytest_asyncio
 from structlog.testing import capture_logs
 
 from shared.messaging.port import Queue
-from tests.fault.whole_path import WholePath, open_path
 from tests.support import rows
-from tests.support.fake_waha import Drip, FakeWaha, Fault, Hang, Reset, Status
-from tests.support.postgres import PostgresForTests
-from tests.support.waha_webhooks import CUSTOMER, ENGINES, Engine, file
+from tests.support.fakes.fake_waha import Drip, FakeWaha, Fault, Hang, Reset, Status
+from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Engine, file
+from tests.support.faults.whole_path import WholePath, open_path
+from tests.support.servers.postgres import PostgresForTests
 
 CHATS = tuple(f"62812300004{number:02}@c.us" for number in range(3))
 ANSWER = "Jawaban untuk: halo"

@@ -8,10 +8,8 @@ from itertools import permutations
 import pytest
 import pytest_asyncio
 
-from tests.fault.whole_path import WholePath, open_path
-from tests.support.fake_waha import FakeWaha
-from tests.support.postgres import PostgresForTests
-from tests.support.waha_webhooks import (
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import (
     CUSTOMER,
     ENGINES,
     Engine,
@@ -19,6 +17,8 @@ from tests.support.waha_webhooks import (
     Webhooks,
     new_native_id,
 )
+from tests.support.faults.whole_path import WholePath, open_path
+from tests.support.servers.postgres import PostgresForTests
 
 LID = "99887766554433@lid"
 OTHER = "6281230000002@c.us"

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from tests.support.compose import ROOT
+from tests.support.servers.compose import ROOT
 
 SUITE = "bookworm"
 BASE_PACKAGES = "python3,python3-venv,ca-certificates"

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 import pytest
 
 from tests.images.buildah import Image, open_buildah
-from tests.support.compose import OURS
+from tests.support.servers.compose import OURS
 
 
 @pytest.fixture(scope="session")

@@ -11,9 +11,9 @@ from typing import Any
 
 from ai_platform.embedded.child import spawn, stop
 from ai_platform.embedded.postgres import EmbeddedPostgres
-from tests.support.compose import ROOT
-from tests.support.postgres import installed_bin_dir
-from tests.support.rabbitmq import RabbitForTests
+from tests.support.servers.compose import ROOT
+from tests.support.servers.postgres import installed_bin_dir
+from tests.support.servers.rabbitmq import RabbitForTests
 
 _INIT = ROOT / "infra/docker/postgres/init.sql"
 

@@ -15,10 +15,10 @@ from tests.images import servers
 from tests.images.buildah import Image
 from tests.images.container import Container
 from tests.images.network import own_network
-from tests.support import compose
-from tests.support.fake_waha import FakeWaha
-from tests.support.stack import until
-from tests.support.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.servers import compose
+from tests.support.servers.stack import until
 
 pytestmark = pytest.mark.whole
 

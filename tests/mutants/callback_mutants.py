@@ -35,7 +35,7 @@ CALLBACKS = (
         old="CONSTRAINT uq_webhook_deliveries_tenant_id_job_id UNIQUE (tenant_id, job_id),",
         new="",
         tests=(
-            "tests/integration/shared/persistence/test_unique_walls.py"
+            "tests/integration/shared/persistence/test_unique_constraints.py"
             "::test_the_end_of_a_job_has_one_delivery",
         ),
         says="DID NOT RAISE UniqueViolationError",

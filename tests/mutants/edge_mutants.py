@@ -5,7 +5,7 @@ from tests.mutants.queue_mutants import MIGRATION
 from tests.mutants.turn_mutants import PERSISTENCE
 
 WALL = "tests/integration/shared/persistence/test_row_level_security.py"
-UNIQUE = "tests/integration/shared/persistence/test_unique_walls.py"
+UNIQUE = "tests/integration/shared/persistence/test_unique_constraints.py"
 FILTERS = "tests/integration/commerce_agent/test_tenant_filters.py"
 RACES = "tests/integration/shared/test_inbox_races.py"
 SHORTCUT = "tests/integration/gateway/webhooks/test_webhook_fast_path.py"

@@ -13,7 +13,7 @@ from pathlib import Path
 from ai_platform.embedded.postgres import SUPERUSER
 from tests.mutants.mutant import Mutant
 from tests.mutants.scratch import ROOT, Run, Stale, copy, plant, run
-from tests.support.postgres import PostgresForTests
+from tests.support.servers.postgres import PostgresForTests
 
 
 class Verdict(StrEnum):

@@ -4,7 +4,7 @@ from tests.mutants.mutant import Mutant
 
 WORKER = "services/llm-worker/src/llm_worker"
 PATHS = "tests/integration/llm_worker/jobs/test_job_paths.py"
-JOB_STORE = "tests/integration/llm_worker/jobs/test_job_desk.py"
+JOB_STORE = "tests/integration/llm_worker/jobs/test_job_store.py"
 HANDLER = f"{WORKER}/interface/handlers/message_handler.py"
 STATEMENTS = f"{WORKER}/infrastructure/persistence/jobs.py"
 RETRY = f"{WORKER}/domain/services/job_retry.py"

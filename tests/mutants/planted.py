@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from tests.mutants.callback_mutants import CALLBACKS
-from tests.mutants.discount_mutants import DISCOUNTS
+from tests.mutants.delivery_mutants import SHIPPING
 from tests.mutants.edge_mutants import DOORS, TENANCY
 from tests.mutants.job_mutants import JOBS
 from tests.mutants.mutant import Mutant
@@ -12,9 +12,9 @@ from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
 from tests.mutants.retention_mutants import RETENTION
 from tests.mutants.sending_mutants import SENDING
-from tests.mutants.shipping_mutants import SHIPPING
 from tests.mutants.tool_mutants import CUSTOM_TOOLS
 from tests.mutants.turn_mutants import TURN
+from tests.mutants.voucher_mutants import DISCOUNTS
 
 AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("The work queue", QUEUE),

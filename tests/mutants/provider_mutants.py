@@ -3,7 +3,7 @@
 from tests.mutants.mutant import Mutant
 
 PAYMENT = "services/commerce-agent/src/commerce_agent/infrastructure/payment"
-CONTRACT = "tests/integration/commerce_agent/payments/test_gateway_contract.py"
+CONTRACT = "tests/integration/commerce_agent/payments/providers/test_gateway_contract.py"
 MIDTRANS = "tests/unit/commerce_agent/infrastructure/test_midtrans.py"
 
 PROVIDERS = (

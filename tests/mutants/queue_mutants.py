@@ -20,7 +20,7 @@ QUEUE = (
         old='only_if="(SELECT count(*) FROM candidates) <= :limit"',
         new='only_if="true"',
         tests=(
-            "tests/integration/shared/messaging/test_plans.py"
+            "tests/integration/shared/messaging/test_query_plans.py"
             "::test_a_claim_says_that_it_emptied_the_queue_only_when_nothing_is_left",
         ),
         says="assert (len(picked.claims), picked.emptied) == (claimed, emptied)",

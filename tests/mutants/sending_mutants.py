@@ -9,7 +9,7 @@ STILL_SENDING = (
     'assert (running["state"], running["claim_no"], running["resent"]) == ("sending", 2, True)'
 )
 POSTPONED = 'assert await platform.send(await platform.claim_bubble()) == "postponed"'
-BROADCASTS = "tests/integration/commerce_agent/broadcasts/test_running.py"
+BROADCASTS = "tests/integration/commerce_agent/broadcasts/test_runner.py"
 LATE_FAILURES = "tests/integration/whatsapp_cloud/test_late_failures.py"
 AGENT = "services/commerce-agent/src/commerce_agent"
 

@@ -139,7 +139,7 @@ TURN = (
         old="CONSTRAINT pk_turn_steps PRIMARY KEY (tenant_id, turn_id, step, call),",
         new="",
         tests=(
-            "tests/integration/shared/persistence/test_unique_walls.py"
+            "tests/integration/shared/persistence/test_unique_constraints.py"
             "::test_a_step_of_a_turn_is_there_once",
         ),
         says="DID NOT RAISE UniqueViolationError",

@@ -7,7 +7,7 @@ from urllib.parse import urljoin
 from playwright.async_api import Page
 
 from tests.support.browser import accessibility_violations
-from tests.support.stack import PASSWORD
+from tests.support.servers.stack import PASSWORD
 
 DESKTOP = {"width": 1280, "height": 800}
 PHONE = {"width": 390, "height": 844}

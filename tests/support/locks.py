@@ -3,7 +3,7 @@
 import asyncio
 from typing import Any
 
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def until_blocked(db: TestDatabase, other: "asyncio.Future[Any]") -> None:

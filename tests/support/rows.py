@@ -19,9 +19,9 @@ from pydantic import SecretStr
 
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id
 from shared.security.crypto import KeyRing
-from tests.support import fake_meta
-from tests.support.postgres import TestDatabase
-from tests.support.waha_webhooks import CUSTOMER, SECRET, new_native_id
+from tests.support.fakes import fake_meta
+from tests.support.fakes.waha_webhooks import CUSTOMER, SECRET, new_native_id
+from tests.support.servers.postgres import TestDatabase
 
 MASTER_KEY = SecretStr("dGVzdC1tYXN0ZXIta2V5LTAxMjM0NTY3ODlhYmNkZWY=")
 WAHA_API_KEY = "test-waha-key"

@@ -11,7 +11,7 @@ from ai_platform.embedded.data_dir import DataDir
 from ai_platform.targets import browser_url
 from shared.config.settings import HttpSettings, PlatformSettings, QueueSettings
 from shared.persistence.roles import ROLES, SYSTEM_ROLES
-from tests.support.compose import OURS, ROOT, TEXT, VARIABLE, environment, load
+from tests.support.servers.compose import OURS, ROOT, TEXT, VARIABLE, environment, load
 
 SETTINGS = {
     name.upper()

@@ -14,8 +14,8 @@ import yaml
 
 from shared.config.settings import QueueSettings
 from shared.messaging.port import Queue
-from tests.support.compose import OURS, ROOT
-from tests.support.programs import program
+from tests.support.servers.compose import OURS, ROOT
+from tests.support.servers.programs import program
 from tests.unit.test_compose import SETTINGS
 
 PAGE = (ROOT / "docs/operations/kubernetes.md").read_text()

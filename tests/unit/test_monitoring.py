@@ -6,8 +6,8 @@ import subprocess
 
 import yaml
 
-from tests.support.compose import ROOT
-from tests.support.programs import program
+from tests.support.servers.compose import ROOT
+from tests.support.servers.programs import program
 
 FOLDER = ROOT / "infra/monitoring"
 [GROUP] = yaml.safe_load((FOLDER / "alerts.yml").read_text())["groups"]

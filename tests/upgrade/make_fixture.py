@@ -29,14 +29,14 @@ import httpx2
 
 from ai_platform.embedded.binaries import postgres_bin_dir
 from ai_platform.embedded.data_dir import runtime_dir
-from tests.support.fake_llm import CallTools, FakeLlm, Hang
-from tests.support.fake_midtrans import FakeMidtrans
-from tests.support.fake_waha import FakeWaha
-from tests.support.processes import commands
-from tests.support.receiver import Receiver, Reply
-from tests.support.stack import PASSWORD, QUICK, a_product, until
-from tests.support.up import Up, ai_platform
-from tests.support.waha_webhooks import Webhooks
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Hang
+from tests.support.fakes.fake_midtrans import FakeMidtrans
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.receiver import Receiver, Reply
+from tests.support.fakes.waha_webhooks import Webhooks
+from tests.support.servers.processes import commands
+from tests.support.servers.stack import PASSWORD, QUICK, a_product, until
+from tests.support.servers.up import Up, ai_platform
 
 PICTURE = base64.b64decode(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg=="

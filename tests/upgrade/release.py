@@ -26,15 +26,15 @@ from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.postgres import SUPERUSER
 from ai_platform.embedded.prepare import create_empty_database
 from shared.persistence.connect import connect, connect_arguments
-from tests.support.fake_biteship import FakeBiteship
-from tests.support.fake_llm import FakeLlm
-from tests.support.fake_meta_templates import FakeMetaTemplates
-from tests.support.fake_midtrans import FakeMidtrans, SnapPage
-from tests.support.fake_waha import FakeWaha
-from tests.support.receiver import Receiver
-from tests.support.stack import QUICK, until
-from tests.support.up import Up
-from tests.support.waha_webhooks import Webhooks
+from tests.support.fakes.fake_biteship import FakeBiteship
+from tests.support.fakes.fake_llm import FakeLlm
+from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
+from tests.support.fakes.fake_midtrans import FakeMidtrans, SnapPage
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.receiver import Receiver
+from tests.support.fakes.waha_webhooks import Webhooks
+from tests.support.servers.stack import QUICK, until
+from tests.support.servers.up import Up
 from tests.upgrade.make_fixture import PICTURE
 
 

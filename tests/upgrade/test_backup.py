@@ -20,9 +20,9 @@ from ai_platform.errors import CommandFailed
 from shared.persistence.connect import connect
 from shared.persistence.migrate import known_revisions, migrate
 from shared.security.crypto import new_secret_key
-from tests.support.hosted_postgres import hosted_postgres
-from tests.support.postgres import installed_bin_dir
-from tests.support.up import COMMAND, ai_platform, clean_environment
+from tests.support.servers.hosted_postgres import hosted_postgres
+from tests.support.servers.postgres import installed_bin_dir
+from tests.support.servers.up import COMMAND, ai_platform, clean_environment
 from tests.upgrade.release import FACTS, FILES, KEYS, install, open_servers, read_rows
 
 SETTLED = {"channels", "conversations", "domain_events", "queue_messages", "webhook_endpoints"}

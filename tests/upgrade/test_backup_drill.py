@@ -3,9 +3,9 @@
 import asyncio
 import time
 
-from tests.support import fork_server
-from tests.support.stack import until
-from tests.support.up import ai_platform
+from tests.support.servers import fork_server
+from tests.support.servers.stack import until
+from tests.support.servers.up import ai_platform
 from tests.upgrade.release import CHATS, FACTS, FILES, HOOKS, UNPAID, running
 
 

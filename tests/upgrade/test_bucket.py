@@ -10,8 +10,8 @@ from shared.config.settings import BucketSettings
 from shared.media.bucket import BucketUnavailable
 from shared.media.open import open_media
 from shared.waha.send import NotSent
-from tests.support.ports import free_port
-from tests.support.s3 import s3_server
+from tests.support.servers.ports import free_port
+from tests.support.servers.s3 import s3_server
 from tests.upgrade.release import FACTS, FILES
 from tests.upgrade.test_backup import backup, hosted, new_database, refusal, run  # noqa: F401
 

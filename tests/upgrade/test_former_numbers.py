@@ -5,7 +5,7 @@ import json
 from shared.kernel.ids import new_id
 from shared.persistence.migrate import migrate
 from tests.support import rows
-from tests.support.meta_webhooks import body, change, message
+from tests.support.fakes.meta_webhooks import body, change, message
 
 
 async def test_chats_move_to_the_current_number_and_merged_customers_keep_both(postgres):

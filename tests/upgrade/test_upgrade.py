@@ -10,11 +10,11 @@ from ai_platform.backup.installation import temporary_server
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.embedded.prepare import prepare_database
 from shared.persistence.roles import OWNER
-from tests.support import meta_webhooks
-from tests.support.receiver import verified
-from tests.support.stack import until
-from tests.support.up import ai_platform
-from tests.support.waha_webhooks import Webhook
+from tests.support.fakes import meta_webhooks
+from tests.support.fakes.receiver import verified
+from tests.support.fakes.waha_webhooks import Webhook
+from tests.support.servers.stack import until
+from tests.support.servers.up import ai_platform
 from tests.upgrade.make_fixture import PICTURE
 from tests.upgrade.release import CHATS, RELEASE_0_1, RELEASE_0_2, Running, read_rows, running
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support import fork_server
+from tests.support.servers import fork_server
 
 
 @pytest.fixture(scope="session")

@@ -13,9 +13,9 @@ from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.persistence.database import Database
 from shared.security.crypto import new_secret_key
 from tests.support import rows
-from tests.support.postgres import PostgresForTests, TestDatabase
-from tests.support.redis import RedisForTests
-from tests.support.up import ai_platform
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.redis import RedisForTests
+from tests.support.servers.up import ai_platform
 
 pytestmark = pytest.mark.usefixtures("command_server")
 

@@ -31,7 +31,7 @@ from shared.kernel.errors import Unauthorized
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 MASTER_KEY = SecretStr(new_secret_key())
 PEPPER = SecretStr(new_secret_key())

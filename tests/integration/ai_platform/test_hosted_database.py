@@ -20,9 +20,14 @@ from shared.persistence.database import DatabaseUnavailable, open_database
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.migrate import known_revisions, migrate
 from shared.persistence.roles import OWNER, RUNTIME
-from tests.support.hosted_postgres import PGBOUNCER, hosted_postgres, pgbouncer, write_certificate
-from tests.support.postgres import installed_bin_dir
-from tests.support.up import ROOT, ai_platform, clean_environment
+from tests.support.servers.hosted_postgres import (
+    PGBOUNCER,
+    hosted_postgres,
+    pgbouncer,
+    write_certificate,
+)
+from tests.support.servers.postgres import installed_bin_dir
+from tests.support.servers.up import ROOT, ai_platform, clean_environment
 
 
 def set_up(admin_url, *options, env=None):

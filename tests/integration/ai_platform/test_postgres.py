@@ -20,8 +20,8 @@ from ai_platform.embedded.postgres import SUPERUSER, EmbeddedPostgres
 from ai_platform.embedded.prepare import prepare_database
 from ai_platform.errors import EmbeddedServerError
 from shared.persistence.roles import OWNER, RUNTIME, SYSTEM_ROLES
-from tests.support.postgres import plain
-from tests.support.processes import commands, wait_until_gone
+from tests.support.servers.postgres import plain
+from tests.support.servers.processes import commands, wait_until_gone
 
 
 @pytest.fixture

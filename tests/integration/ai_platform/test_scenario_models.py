@@ -4,7 +4,7 @@ from ai_platform.scenarios.environment import open_environment
 from ai_platform.scenarios.models import model_at
 from ai_platform.scenarios.run import run_scenario
 from ai_platform.scenarios.scenario import LoadedScenario, Scenario
-from tests.support.fake_llm import FakeLlm, Say
+from tests.support.fakes.fake_llm import FakeLlm, Say
 
 
 async def test_a_model_on_the_users_server_answers_and_is_counted(

@@ -11,7 +11,7 @@ import pytest_asyncio
 from ai_platform.scenarios.environment import ScenarioEnvironment, open_environment
 from ai_platform.scenarios.run import Result, run_scenario
 from ai_platform.scenarios.scenario import LoadedScenario, Scenario, read_folder
-from tests.support.postgres import PostgresForTests
+from tests.support.servers.postgres import PostgresForTests
 
 FOLDER = Path(__file__).parents[2] / "scenarios"
 _SEEN: set[Path] = set()

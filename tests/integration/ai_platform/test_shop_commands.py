@@ -8,8 +8,8 @@ import pytest
 
 from shared.security.crypto import new_secret_key
 from tests.support import rows
-from tests.support.postgres import TestDatabase
-from tests.support.up import ai_platform
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.up import ai_platform
 
 pytestmark = pytest.mark.usefixtures("command_server")
 

@@ -10,7 +10,7 @@ from gateway.application.services.auth.bearer import Authentication
 from gateway.domain.entities.api_key import Scope
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.security.crypto import new_secret_key
-from tests.support.up import ai_platform
+from tests.support.servers.up import ai_platform
 
 pytestmark = pytest.mark.usefixtures("command_server")
 

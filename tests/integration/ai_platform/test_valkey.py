@@ -14,7 +14,7 @@ from redis.asyncio import Redis
 from ai_platform.embedded import valkey as module
 from ai_platform.embedded.valkey import EmbeddedValkey
 from ai_platform.errors import EmbeddedServerError
-from tests.support.processes import commands, wait_until_gone
+from tests.support.servers.processes import commands, wait_until_gone
 
 
 @pytest.fixture

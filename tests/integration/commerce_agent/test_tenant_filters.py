@@ -40,8 +40,8 @@ from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.database import Database, make_engine
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.postgres import TestDatabase
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.servers.postgres import TestDatabase
 
 NATIVE = "3EB0THEIRS"
 REPLY = UUID(int=77)

@@ -9,8 +9,8 @@ import pytest
 
 from tests.mutants import scratch
 from tests.mutants.hunt import address_for_copies
-from tests.support.postgres import PostgresForTests
 from tests.support.recipe import ROOT, NotAsWritten, Step, apply, follow, recipe
+from tests.support.servers.postgres import PostgresForTests
 
 A_JOB = "tests/integration/llm_worker/jobs/test_ollama_job.py"
 A_JOB_OF_THE_NEW_PROVIDER = """
@@ -21,7 +21,7 @@ import orjson
 
 from gateway.interface.schemas.models import LLMConfigBody
 from llm_worker.domain.value_objects.provider import ProviderType
-from tests.support.job_path import JobPath
+from tests.support.llm.job_path import JobPath
 
 ANSWER = orjson.dumps(
     {

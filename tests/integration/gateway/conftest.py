@@ -23,7 +23,7 @@ from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security import api_keys
 from shared.security.crypto import KeyRing, read_secret_key
 from shared.security.signatures import hmac_sha512
-from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 MASTER_KEY = SecretStr(base64.b64encode(os.urandom(32)).decode())
 PEPPER = SecretStr(base64.b64encode(os.urandom(32)).decode())

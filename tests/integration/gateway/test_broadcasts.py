@@ -12,7 +12,7 @@ from tests.integration.gateway.console.conftest import (
     field_errors,
 )
 from tests.support import rows
-from tests.support.subscribers import add_subscribers
+from tests.support.commerce.subscribers import add_subscribers
 
 
 async def a_number(database, shop, kind):

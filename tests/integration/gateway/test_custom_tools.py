@@ -18,7 +18,7 @@ from tests.integration.gateway.conftest import (
 from tests.integration.gateway.console.conftest import INDONESIAN, console_member, field_errors
 from tests.integration.gateway.console.test_team_settings import HOSTILE, copied, opened_dialogs
 from tests.integration.gateway.test_rest import a_conversation
-from tests.support.receiver import Receiver, Reply, verified
+from tests.support.fakes.receiver import Receiver, Reply, verified
 
 TOOL = {"name": "points", "description": "Look up points.", "url": "https://tool.example/points"}
 AUTH = {"auth_header": "X-Api-Key", "auth_value": "very-secret"}

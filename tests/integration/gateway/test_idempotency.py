@@ -20,7 +20,7 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import DatabaseUnavailable, open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.integration.gateway.conftest import KEYS, Shop, a_key, a_shop, is_problem
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 DRAFT = {
     "name": "Roti",

@@ -8,7 +8,7 @@ import pytest_asyncio
 
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import Shop, a_key, is_problem
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 HOME = {
     "method": "shipping",

@@ -13,7 +13,7 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def test_no_such_route(http: httpx2.AsyncClient) -> None:

@@ -9,8 +9,8 @@ import pytest
 import pytest_asyncio
 
 from tests.integration.gateway.conftest import Shop, a_key, is_problem, running, settings_for
-from tests.integration.gateway.everything import a_full_shop
-from tests.support.postgres import TestDatabase
+from tests.support.gateway.full_shop import a_full_shop
+from tests.support.servers.postgres import TestDatabase
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
 

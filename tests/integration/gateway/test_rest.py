@@ -8,7 +8,7 @@ import pytest_asyncio
 from shared.kernel.ids import new_id
 from shared.security.signatures import hmac_sha512
 from tests.integration.gateway.conftest import Shop, a_key, a_shop, an_event, is_problem
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 LATTE = {
     "name": "Kopi Latte",

@@ -25,9 +25,9 @@ from shared.config.settings import (
 )
 from shared.observability.heartbeat import is_alive
 from tests.integration.gateway.conftest import Shop, settings_for
-from tests.support.ports import free_port
-from tests.support.postgres import TestDatabase
-from tests.support.redis import RedisForTests
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.redis import RedisForTests
 
 
 @asynccontextmanager

@@ -19,7 +19,7 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
 from shared.kernel.ids import TenantId
 from shared.security.outbound import safe_transport
-from tests.support.fake_llm import FakeLlm
+from tests.support.fakes.fake_llm import FakeLlm
 
 KEY = "sk-canary-4711"
 ADAPTERS = {

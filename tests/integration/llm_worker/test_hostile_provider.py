@@ -10,7 +10,7 @@ from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from tests.integration.llm_worker import test_model_call_records as records
 from tests.integration.llm_worker.conftest import Provider
 from tests.integration.llm_worker.test_model_call_records import ANSWER, Asking
-from tests.support.fake_llm import FakeLlm, Raw, Say
+from tests.support.fakes.fake_llm import FakeLlm, Raw, Say
 
 ask = records.ask
 both_ways = pytest.mark.parametrize("streams", [False, True], ids=["whole", "streamed"])

@@ -20,7 +20,7 @@ from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import round_trip
 from llm_worker.infrastructure.llm.structured import OutputSchema
-from tests.support.ports import free_port
+from tests.support.servers.ports import free_port
 
 SERVER, MODEL, TEMPLATE = (
     os.environ.get(f"TEST_LLAMA_{name}") for name in ("SERVER", "MODEL", "TEMPLATE")

@@ -35,7 +35,7 @@ from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import DecryptionFailed, KeyRing, new_secret_key
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 KEYS = KeyRing(SecretStr(new_secret_key()))
 SECRET = "sk-very-secret"

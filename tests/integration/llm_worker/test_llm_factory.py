@@ -30,7 +30,7 @@ from shared.kernel.ids import TenantId
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import safe_transport
 from tests.integration.llm_worker.conftest import MakeFactory, Provider
-from tests.support.fake_llm import FakeLlm
+from tests.support.fakes.fake_llm import FakeLlm
 
 OFFLINE = LLMConfig(name="offline", provider=ProviderType.OFFLINE, model=ModelName("offline-demo"))
 

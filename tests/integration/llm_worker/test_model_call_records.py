@@ -20,9 +20,9 @@ from llm_worker.infrastructure.llm.prepared import PreparedModel, ToolSet
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from shared.config.settings import LlmSettings
 from tests.integration.llm_worker.conftest import SEARCH, Provider
-from tests.support.fake_llm import CallTools, Drip, Fault, Hang, Raw, Reset, Say
-from tests.support.stack import until
-from tests.unit.llm_worker.infrastructure.fake_time import Dice, FakeTime
+from tests.support.fakes.fake_llm import CallTools, Drip, Fault, Hang, Raw, Reset, Say
+from tests.support.llm.fake_time import Dice, FakeTime
+from tests.support.servers.stack import until
 
 QUESTION = [HumanMessage("Ada kopi?")]
 ANSWER = "Ada: kopi susu, americano dan cold brew."

@@ -13,9 +13,9 @@ from llm_worker.infrastructure.llm.errors import ContextTooLong, ModelNotFound, 
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import ModelProbe, NoToolCall, round_trip
 from llm_worker.infrastructure.llm.structured import OutputSchema
-from tests.support import fake_llm_services as services
-from tests.support.fake_llm import CallTools, FakeLlm, Fault
-from tests.support.model_services import SERVICES, config_for, serving
+from tests.support.fakes import fake_llm_services as services
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault
+from tests.support.fakes.model_services import SERVICES, config_for, serving
 
 HOURS = CallTools(("get_opening_hours", {"day": "Monday"}))
 FORM = OutputSchema(Verdict)

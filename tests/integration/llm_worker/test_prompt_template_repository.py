@@ -23,7 +23,7 @@ from llm_worker.infrastructure.persistence.prompt_template_repository import (
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 SEEDED = [
     "code-assistant",

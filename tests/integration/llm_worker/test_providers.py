@@ -18,7 +18,7 @@ from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.prepared import ToolSet
 from shared.kernel.errors import DomainError
 from tests.integration.llm_worker.conftest import KEY, SEARCH, STOCK, Provider
-from tests.support.fake_llm import CallTools, Drip, Fault, Hang, Raw, Reset, Say
+from tests.support.fakes.fake_llm import CallTools, Drip, Fault, Hang, Raw, Reset, Say
 
 QUESTION = [SystemMessage("You are a shop."), HumanMessage("Ada kopi?")]
 

@@ -38,10 +38,10 @@ from shared.observability.heartbeat import is_alive
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing, WeakKey, new_secret_key
-from tests.support.fake_llm import CallTools, FakeLlm, Fault, Say
-from tests.support.job_path import submit_job
-from tests.support.postgres import TestDatabase
-from tests.support.redis import RedisForTests
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
+from tests.support.llm.job_path import submit_job
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.redis import RedisForTests
 
 MASTER_KEY = new_secret_key()
 KEYS = KeyRing(SecretStr(MASTER_KEY))

@@ -23,9 +23,9 @@ from shared.messaging.waker import open_waker
 from shared.persistence.database import Database, open_database
 from shared.security.outbound import safe_transport
 from tests.support import rows
-from tests.support.fake_waha import FakeWaha
-from tests.support.postgres import TestDatabase
-from tests.support.waha_webhooks import Engine
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import Engine
+from tests.support.servers.postgres import TestDatabase
 
 
 class OneRound:

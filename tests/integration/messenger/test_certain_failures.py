@@ -6,8 +6,8 @@ import pytest
 
 from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
-from tests.support.fake_waha import FakeWaha, Status
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_waha import FakeWaha, Status
+from tests.support.fakes.waha_webhooks import CUSTOMER
 
 
 async def state_of(sender_env: SenderEnv) -> object:

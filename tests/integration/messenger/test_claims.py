@@ -10,7 +10,7 @@ from shared.kernel.ids import new_id
 from shared.messaging.port import Postpone
 from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.waha_webhooks import CUSTOMER
 
 
 async def take_over(sender_env: SenderEnv) -> None:

@@ -8,7 +8,7 @@ from PIL import Image
 
 from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.waha_webhooks import CUSTOMER
 
 
 async def _sent_file(sender_env: SenderEnv, path: str):

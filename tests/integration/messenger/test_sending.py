@@ -11,8 +11,8 @@ from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
 from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
-from tests.support.fake_waha import Delay
-from tests.support.waha_webhooks import CUSTOMER, ENGINES
+from tests.support.fakes.fake_waha import Delay
+from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES
 
 OTHER = "6281230000002@c.us"
 

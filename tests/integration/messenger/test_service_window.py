@@ -11,7 +11,7 @@ from commerce_agent.domain.value_objects.service_window import WindowClosed
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from tests.support import rows
-from tests.support.fake_meta_templates import FakeMetaTemplates
+from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 
 TEMPLATE = FilledTemplate(
     text="Pesanan sudah siap.",

@@ -7,7 +7,7 @@ import pytest_asyncio
 
 from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.waha_webhooks import CUSTOMER
 
 
 @pytest_asyncio.fixture(loop_scope="session")

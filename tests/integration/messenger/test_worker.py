@@ -10,8 +10,8 @@ from shared.config.settings import ObservabilitySettings, PlatformSettings, Waha
 from shared.messaging.port import Claim, Queue
 from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
-from tests.support.fake_waha import Delay, Hang
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.fake_waha import Delay, Hang
+from tests.support.fakes.waha_webhooks import CUSTOMER
 
 
 def at_full_speed(sender_env: SenderEnv, **observability: Path) -> PlatformSettings:

@@ -15,7 +15,7 @@ from shared.inbox import InboxEvent, InboxUnavailable, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.messaging.port import Queue
 from shared.persistence.database import Database, open_database
-from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 TENANT = TenantId(UUID(int=1))
 CHANNEL = ChannelId(UUID(int=2))

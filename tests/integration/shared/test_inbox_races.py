@@ -12,7 +12,7 @@ from shared.inbox import InboxEvent, InboxUnavailable, InboxWriter
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.persistence.database import Database
 from tests.support.locks import until_blocked
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 EVENT = InboxEvent(
     tenant_id=TenantId(new_id()),

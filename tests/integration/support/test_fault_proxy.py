@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import pytest_asyncio
 
-from tests.support.fault_proxy import Direction, FaultProxy
+from tests.support.servers.fault_proxy import Direction, FaultProxy
 
 TIMEOUT_SECONDS = 5.0
 SILENCE = 0.15

@@ -28,9 +28,10 @@ from tests.integration.commerce_agent.agent.conftest import (  # noqa: F401
 )
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.integration.gateway.conftest import PEPPER, a_key, running
-from tests.support import fake_meta, rows
-from tests.support import meta_webhooks as hooks
-from tests.support.fake_meta import FakeMeta
+from tests.support import rows
+from tests.support.fakes import fake_meta
+from tests.support.fakes import meta_webhooks as hooks
+from tests.support.fakes.fake_meta import FakeMeta
 
 CREDENTIALS = {
     "phone_number_id": fake_meta.PHONE_NUMBER_ID,

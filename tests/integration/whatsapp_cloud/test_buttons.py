@@ -2,7 +2,7 @@
 
 import json
 
-from tests.support.meta_webhooks import PHONE, tap, text
+from tests.support.fakes.meta_webhooks import PHONE, tap, text
 
 PRICE = 15000
 CHOICES = [{"id": f"hari:{day}", "title": day} for day in ("Senin", "Selasa", "Rabu", "Kamis")]

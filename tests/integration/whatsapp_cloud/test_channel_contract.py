@@ -24,7 +24,7 @@ from shared.persistence.database import open_database
 from shared.security.crypto import KeyRing
 from shared.security.outbound import safe_transport
 from tests.support import rows
-from tests.support.fake_waha import FakeWaha, Reset, Status
+from tests.support.fakes.fake_waha import FakeWaha, Reset, Status
 from tests.support.images import MODULES, QR_FILES, is_8_bit_rgb, modules_of, qr_file
 
 TEMPLATE = {"type": "template", "name": "ready", "language": "id", "components": []}

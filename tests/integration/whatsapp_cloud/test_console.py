@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 from tests.integration.gateway.console.conftest import console_member, field_errors
 from tests.integration.whatsapp_cloud.conftest import CREDENTIALS
-from tests.support import meta_webhooks as hooks
+from tests.support.fakes import meta_webhooks as hooks
 
 PAGE = "/console/settings/numbers/cloud"
 

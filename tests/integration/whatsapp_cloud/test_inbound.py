@@ -2,9 +2,9 @@
 
 import json
 
-from tests.support import meta_webhooks as hooks
-from tests.support.fake_meta import DISPLAY_NUMBER
-from tests.support.meta_webhooks import PHONE, USER_ID, change, message, text
+from tests.support.fakes import meta_webhooks as hooks
+from tests.support.fakes.fake_meta import DISPLAY_NUMBER
+from tests.support.fakes.meta_webhooks import PHONE, USER_ID, change, message, text
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
 

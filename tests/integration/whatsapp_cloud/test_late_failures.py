@@ -6,7 +6,7 @@ import pytest
 
 from ai_platform.audit.audit import audit_database
 from commerce_agent.application.tasks.conversations import CLOCK_TASK
-from tests.support.meta_webhooks import change, message, status, text
+from tests.support.fakes.meta_webhooks import change, message, status, text
 
 TEMPORARY, FINAL = 131000, 131053
 

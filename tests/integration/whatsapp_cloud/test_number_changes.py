@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from tests.integration.gateway.console.conftest import console_member, field_errors
-from tests.support.meta_webhooks import PHONE, USER_ID, change, message, text
+from tests.support.fakes.meta_webhooks import PHONE, USER_ID, change, message, text
 
 NEW, NEW_USER_ID = "6281300000102", "ID." + "7" * 128
 

@@ -4,7 +4,7 @@ import time
 from types import SimpleNamespace
 
 from tests.integration.gateway.console.conftest import console_member
-from tests.support.meta_webhooks import change, status, text
+from tests.support.fakes.meta_webhooks import change, status, text
 
 WORKING = ("working", None)
 UNPAID = ("failed", "billing_problem")

@@ -14,10 +14,10 @@ import pytest_asyncio
 import yaml
 from jsonschema import Draft202012Validator, ValidationError
 
-from tests.support import fake_meta
-from tests.support.fake_meta_templates import FakeMetaTemplates
+from tests.support.fakes import fake_meta
+from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
+from tests.support.fakes.meta_webhooks import message, text
 from tests.support.images import qr_file
-from tests.support.meta_webhooks import message, text
 
 DOCUMENT = os.environ.get("TEST_META_OPENAPI")
 GRAPH_WIDE_PARAMETERS = {"fields", "limit", "after", "appsecret_proof"}

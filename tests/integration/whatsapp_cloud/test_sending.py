@@ -4,9 +4,9 @@ import asyncio
 from itertools import permutations
 from uuid import uuid4
 
-from tests.support.fake_meta import graph_error
-from tests.support.fake_waha import Delay, Reset, Status
-from tests.support.meta_webhooks import change, status, text
+from tests.support.fakes.fake_meta import graph_error
+from tests.support.fakes.fake_waha import Delay, Reset, Status
+from tests.support.fakes.meta_webhooks import change, status, text
 
 
 async def report(shop, send_id, *names, error=131026):

@@ -1,8 +1,8 @@
 """Adding a Cloud API number through the REST API, and its webhook's access control."""
 
 from tests.integration.whatsapp_cloud.conftest import CREDENTIALS
-from tests.support import fake_meta
-from tests.support import meta_webhooks as hooks
+from tests.support.fakes import fake_meta
+from tests.support.fakes import meta_webhooks as hooks
 
 
 async def test_a_channel_needs_all_of_metas_settings_and_returns_no_secret(shop):

@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.domain.services.intents.marketing_consent import UNSUBSCRIBED
-from tests.support.meta_webhooks import message, tap, text
+from tests.support.fakes.meta_webhooks import message, tap, text
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTe
 from shared.messaging.port import Route
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.fake_meta_templates import FakeMetaTemplates
+from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 
 
 @pytest_asyncio.fixture(loop_scope="session")

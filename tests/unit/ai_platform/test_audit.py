@@ -50,7 +50,7 @@ def test_every_rule_of_the_tests_alone_has_been_seen_to_fail() -> None:
 
 
 def _rules_of_the_tests_alone() -> set[str]:
-    support = "".join(_read(f"tests/support/{name}.py") for name in SUPPORT)
+    support = "".join(_read(f"tests/support/audit/{name}.py") for name in SUPPORT)
     return set(re.findall(r'"([a-z]+(?:-[a-z]+)+)"', support))
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from shared.security.crypto import new_secret_key
-from tests.support.up import COMMAND, ai_platform
+from tests.support.servers.up import COMMAND, ai_platform
 
 _COMMANDS = (
     "up", "gateway", "llm-worker", "commerce-agent", "messenger", "migrate", "keys", "demo",

@@ -20,7 +20,7 @@ def _written() -> set[tuple[str, str]]:
     """Every test of a class: its name begins with the number."""
     return {
         (path.name, name)
-        for path in (ROOT / "tests/fault").glob("test_hostile_*.py")
+        for path in (ROOT / "tests/fault/hostile").glob("test_hostile_*.py")
         for name in re.findall(
             r"^(?:async )?def (test_\d\d_\w+)", path.read_text(), flags=re.MULTILINE
         )

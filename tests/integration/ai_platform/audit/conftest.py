@@ -8,8 +8,8 @@ from dataclasses import asdict, dataclass, replace
 import asyncpg
 import pytest_asyncio
 
-from tests.integration.ai_platform.audit.story import Story, tell
-from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.audit.story import Story, tell
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 WAHA = "http://127.0.0.1:4711"
 RECEIVER = "http://127.0.0.1:4712/selesai"

@@ -7,8 +7,8 @@ from pathlib import Path
 from typer.testing import CliRunner
 
 from ai_platform.main import cli
-from tests.integration.ai_platform.audit.story import Story, tell
-from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.audit.story import Story, tell
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 
 async def _audit(db: TestDatabase, tmp_path: Path, *options: str, **env: str) -> tuple[int, str]:

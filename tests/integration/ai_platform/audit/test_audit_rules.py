@@ -10,22 +10,22 @@ from ai_platform.audit.rules import Bounds, Violation
 from shared.kernel.ids import TenantId, new_id
 from tests.integration.ai_platform.audit.plants import broadcasts as broadcasts
 from tests.integration.ai_platform.audit.plants import callbacks as callbacks
-from tests.integration.ai_platform.audit.plants import desk as desk
 from tests.integration.ai_platform.audit.plants import follow_ups as follow_ups
+from tests.integration.ai_platform.audit.plants import helpdesk as helpdesk
 from tests.integration.ai_platform.audit.plants import (
     inbox_and_queue as inbox_and_queue,
 )
 from tests.integration.ai_platform.audit.plants import jobs as jobs
 from tests.integration.ai_platform.audit.plants import messages as messages
 from tests.integration.ai_platform.audit.plants import orders as orders
-from tests.integration.ai_platform.audit.plants import paying as paying
+from tests.integration.ai_platform.audit.plants import payment_methods as payment_methods
 from tests.integration.ai_platform.audit.plants import payments as payments
 from tests.integration.ai_platform.audit.plants import sends as sends
 from tests.integration.ai_platform.audit.plants import tenancy as tenancy
 from tests.integration.ai_platform.audit.plants import turns as turns
 from tests.integration.ai_platform.audit.plants.planting import PLANTS, Plant
-from tests.integration.ai_platform.audit.story import Story, tell
-from tests.support.postgres import TestDatabase
+from tests.support.audit.story import Story, tell
+from tests.support.servers.postgres import TestDatabase
 
 LONG_AGO = inbox_and_queue.LONG_AGO
 OF_THE_SCHEMA = (
@@ -172,7 +172,7 @@ async def test_bubbles_that_came_from_another_conversation_keep_their_past(story
 async def test_labels_and_owners_that_came_from_another_conversation_were_told_there(
     story: Story,
 ) -> None:
-    await desk.a_label(story, told_by="ai", told_of=new_id())
+    await helpdesk.a_label(story, told_by="ai", told_of=new_id())
     await story.db.execute("UPDATE conversations SET owner = 'person', owner_epoch = 4")
     await story.event("conversation.merged", 45, merged_id=new_id())
     assert await audit(story.db) == []

@@ -10,13 +10,13 @@ import pytest
 
 from shared.kernel.ids import new_id
 from tests.integration.ai_platform.audit.conftest import RECEIVER, WAHA
-from tests.integration.ai_platform.audit.story import BODY, SAID, Story, tell
-from tests.support.auditor import Auditor
-from tests.support.fake_llm import FakeLlm, LlmRequest
-from tests.support.fake_waha import Answered, FakeWaha, Sent, WahaCall
-from tests.support.postgres import TestDatabase
-from tests.support.receiver import Got, Receiver
-from tests.support.waha_webhooks import CUSTOMER, SHOP, Webhooks
+from tests.support.audit.auditor import Auditor
+from tests.support.audit.story import BODY, SAID, Story, tell
+from tests.support.fakes.fake_llm import FakeLlm, LlmRequest
+from tests.support.fakes.fake_waha import Answered, FakeWaha, Sent, WahaCall
+from tests.support.fakes.receiver import Got, Receiver
+from tests.support.fakes.waha_webhooks import CUSTOMER, SHOP, Webhooks
+from tests.support.servers.postgres import TestDatabase
 
 PORT = int(WAHA.rpartition(":")[2])
 

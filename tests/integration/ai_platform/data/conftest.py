@@ -10,8 +10,8 @@ from ai_platform.demo.opening import ensure_demo_shop
 from ai_platform.embedded.data_dir import DataDir
 from shared.security.crypto import KeyRing, new_secret_key
 from tests.integration.ai_platform.audit.conftest import Undone
-from tests.integration.ai_platform.audit.story import tell
 from tests.support import rows
+from tests.support.audit.story import tell
 
 
 async def a_story(db):

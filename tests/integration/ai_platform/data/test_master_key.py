@@ -11,7 +11,7 @@ from ai_platform.embedded.data_dir import DataDir
 from ai_platform.targets import Target, key_ring
 from shared.security.crypto import DecryptionFailed, KeyRing, new_secret_key
 from tests.support import rows
-from tests.support.up import ai_platform
+from tests.support.servers.up import ai_platform
 
 OLD = rows.MASTER_KEY.get_secret_value()
 PLACE = {"table": "channels", "column": "api_key_ciphertext"}

@@ -23,8 +23,8 @@ from shared.media.folder import MediaFolder, MediaNotWritten
 from shared.security.crypto import KeyRing
 from tests.integration.ai_platform.data.conftest import a_demo_shop, a_story, rows_of, violations
 from tests.integration.gateway.conftest import a_key, a_member
-from tests.integration.gateway.everything import a_full_shop
 from tests.support import rows
+from tests.support.gateway.full_shop import a_full_shop
 
 
 async def delete(db, tenant, media):

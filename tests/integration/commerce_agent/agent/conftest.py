@@ -35,12 +35,12 @@ from tests.integration.commerce_agent.conversations.conftest import (
 )
 from tests.integration.commerce_agent.payments.conftest import an_account
 from tests.support import rows
-from tests.support.coffee_shop import a_menu
-from tests.support.fake_biteship import sandbox_shipping
-from tests.support.memory_provider import MemoryGateways, MemoryProvider
-from tests.support.postgres import TestDatabase
-from tests.support.scripted_agent import ScriptedAgent
-from tests.support.scripted_model import ScriptedModel
+from tests.support.commerce.coffee_shop import a_menu
+from tests.support.fakes.fake_biteship import sandbox_shipping
+from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
+from tests.support.fakes.scripted_agent import ScriptedAgent
+from tests.support.fakes.scripted_model import ScriptedModel
+from tests.support.servers.postgres import TestDatabase
 
 OpenShop: TypeAlias = Callable[..., AbstractAsyncContextManager[ChatEnv]]
 

@@ -16,13 +16,13 @@ from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.security.crypto import KeyRing
 from tests.integration.commerce_agent.agent.test_consent import chat as chat
-from tests.integration.commerce_agent.agent.test_shipping import order_to_surabaya, quote
-from tests.integration.commerce_agent.agent.test_shipping import shop as shop
+from tests.integration.commerce_agent.agent.test_delivery import order_to_surabaya, quote
+from tests.integration.commerce_agent.agent.test_delivery import shop as shop
 from tests.support import rows
-from tests.support.fake_biteship import KEY, FakeBiteship
-from tests.support.fake_waha import Delay, Status
-from tests.support.paying import offer_every_method
-from tests.support.scripted_model import says
+from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.fakes.fake_biteship import KEY, FakeBiteship
+from tests.support.fakes.fake_waha import Delay, Status
+from tests.support.fakes.scripted_model import says
 
 RECAP = says("[[order]]")
 

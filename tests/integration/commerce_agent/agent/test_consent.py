@@ -5,7 +5,7 @@ import pytest_asyncio
 
 from tests.integration.commerce_agent.agent.conftest import OpenShop
 from tests.integration.commerce_agent.agent.test_sale import ADD, SEARCH, order, results
-from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 CONFIRM, CANCEL = ("confirm_order", {}), ("cancel_order", {})
 QUOTE = ("quote_total", {"delivery": "pick_up"})

@@ -14,9 +14,9 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.security.crypto import KeyRing
 from tests.integration.commerce_agent.agent.conftest import ask
 from tests.support import rows
-from tests.support.memory_journal import WorkerDied
-from tests.support.receiver import Receiver, Reply, verified
-from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.memory_journal import WorkerDied
+from tests.support.fakes.receiver import Receiver, Reply, verified
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 BOOK = ("custom_book", {"guests": 4})
 SCHEMA = parse_schema({"type": "object", "properties": {"guests": {"type": "integer"}}})

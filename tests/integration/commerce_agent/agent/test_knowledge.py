@@ -9,7 +9,7 @@ from commerce_agent.infrastructure.persistence.conversations.queries import SqlC
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.integration.commerce_agent.agent.conftest import ask
-from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 
 def search(query):

@@ -16,11 +16,11 @@ from commerce_agent.infrastructure.persistence.turns import journal_codec
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
 from shared.security.outbound import safe_transport
-from tests.support.fake_llm import CallTools, FakeLlm, Fault, Raw
-from tests.support.memory_journal import MemoryJournal
-from tests.support.model_services import SERVICES, config_for, serving
-from tests.support.scripted_model import ScriptedModel
-from tests.unit.commerce_agent.llm.shop import AgentShop
+from tests.support.commerce.agent_shop import AgentShop
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Raw
+from tests.support.fakes.memory_journal import MemoryJournal
+from tests.support.fakes.model_services import SERVICES, config_for, serving
+from tests.support.fakes.scripted_model import ScriptedModel
 
 SEARCH = CallTools(("search_products", {"query": "kopi"}), ("search_products", {"query": "teh"}))
 STOCK = CallTools(("check_stock", {"product": "p1"}), text="Sebentar")

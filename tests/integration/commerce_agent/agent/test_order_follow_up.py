@@ -14,7 +14,7 @@ from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from shared.persistence.migrations import versions
 from tests.integration.commerce_agent.agent.test_consent import chat as chat
 from tests.integration.commerce_agent.agent.test_sale import order
-from tests.support.scripted_model import asks, says
+from tests.support.fakes.scripted_model import asks, says
 
 HAND_OVER = ("hand_over_to_human", {"reason": "asks", "summary": "Asks for a person"})
 

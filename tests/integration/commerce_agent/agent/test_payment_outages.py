@@ -13,10 +13,10 @@ from commerce_agent.infrastructure.payment.xendit_client import XenditClient
 from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.integration.commerce_agent.agent.conftest import ask
-from tests.support.fake_midtrans import FakeMidtrans
-from tests.support.fake_waha import Hang, Reset, Status
-from tests.support.fake_xendit_payments import FakeXenditPayments
-from tests.support.paying import offer_every_method
+from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.fakes.fake_midtrans import FakeMidtrans
+from tests.support.fakes.fake_waha import Hang, Reset, Status
+from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 
 both = pytest.mark.parametrize("kind", [FakeMidtrans, FakeXenditPayments])
 

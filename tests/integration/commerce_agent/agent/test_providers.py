@@ -30,9 +30,9 @@ from shared.security.addresses import AllowedHosts
 from shared.security.outbound import safe_transport
 from shared.security.transport import CheckedTransport
 from tests.integration.llm_worker.conftest import KEY, Provider
-from tests.support.fake_llm import CallTools, FakeLlm, Fault, Say
-from tests.support.scripted_model import ScriptedModel
-from tests.unit.commerce_agent.llm.shop import AgentShop, a_turn, customer_step
+from tests.support.commerce.agent_shop import AgentShop, a_turn, customer_step
+from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
+from tests.support.fakes.scripted_model import ScriptedModel
 
 SEARCH = ("search_products", {"query": "kopi"})
 

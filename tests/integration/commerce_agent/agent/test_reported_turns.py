@@ -6,7 +6,7 @@ from commerce_agent.application.ports.report_totals import Metric
 from commerce_agent.domain.value_objects.period import Period
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from tests.integration.commerce_agent.agent.conftest import ask
-from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 
 async def test_the_sweep_counts_empty_searches_and_hand_overs(open_shop):

@@ -8,8 +8,8 @@ from langchain_core.messages import BaseMessage, ToolMessage
 
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
-from tests.support.memory_provider import MemoryProvider
-from tests.support.scripted_model import Answer, ScriptedModel, asks, says
+from tests.support.fakes.memory_provider import MemoryProvider
+from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 
 SEARCH = ("search_products", {"query": "es kopi susu gula aren"})
 ADD = ("add_to_order", {"product": "p1a", "quantity": 2})

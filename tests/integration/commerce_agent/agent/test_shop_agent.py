@@ -13,8 +13,8 @@ from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
-from tests.support.memory_journal import WorkerDied
-from tests.support.scripted_model import Answer, ScriptedModel, asks, says
+from tests.support.fakes.memory_journal import WorkerDied
+from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 
 SEARCH = ("search_products", {"query": "kopi susu"})
 

@@ -2,7 +2,7 @@
 
 from tests.integration.commerce_agent.agent.test_consent import chat as chat
 from tests.integration.commerce_agent.agent.test_sale import ADD, SEARCH, results
-from tests.support.scripted_model import asks, says
+from tests.support.fakes.scripted_model import asks, says
 
 
 def quote(reply, delivery="pick_up"):

@@ -5,8 +5,8 @@ import pytest
 from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
 from tests.integration.commerce_agent.agent.conftest import ask
 from tests.integration.commerce_agent.agent.test_voice_notes import open_chat, server  # noqa: F401
-from tests.support.fake_transcription import voice_note
-from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.fake_transcription import voice_note
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 
 async def state(chat_env):

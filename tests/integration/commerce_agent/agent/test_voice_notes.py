@@ -12,9 +12,9 @@ from commerce_agent.application.ports.inbound.transcriber import TranscriberUnav
 from commerce_agent.application.services.inbound.voice_notes import MAX_AUDIO_BYTES
 from commerce_agent.domain.services.customer_texts.system import please_type_line
 from commerce_agent.infrastructure.transcription.open import open_transcriber
-from tests.support.documents import local_site
-from tests.support.fake_transcription import FakeTranscription, voice_note
-from tests.support.waha_webhooks import file
+from tests.support.commerce.documents import local_site
+from tests.support.fakes.fake_transcription import FakeTranscription, voice_note
+from tests.support.fakes.waha_webhooks import file
 
 PLEASE_TYPE = please_type_line("id")
 

@@ -10,7 +10,7 @@ from commerce_agent.domain.entities.broadcast import BroadcastDraft
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv, chat_env  # noqa: F401
-from tests.support.subscribers import add_subscribers
+from tests.support.commerce.subscribers import add_subscribers
 
 
 @dataclass

@@ -18,7 +18,7 @@ from commerce_agent.infrastructure.persistence.tenants.repository import SqlTena
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
-from tests.support.memory_shop import MemoryShop
+from tests.support.fakes.memory_shop import MemoryShop
 from tests.support.rows import MASTER_KEY
 
 NOW = datetime(2026, 3, 1, 9, 30, tzinfo=UTC)

@@ -19,8 +19,8 @@ from shared.kernel.money import Money
 from shared.persistence.database import Database, open_database
 from tests.integration.commerce_agent.catalogue.conftest import Shop
 from tests.support import rows
-from tests.support.coffee_shop import a_menu
-from tests.support.postgres import PostgresForTests
+from tests.support.commerce.coffee_shop import a_menu
+from tests.support.servers.postgres import PostgresForTests
 
 
 @dataclass

@@ -13,7 +13,7 @@ from commerce_agent.application.services.imports.options import (
     ParseRequest,
 )
 from commerce_agent.infrastructure.imports.isolated_parser import IsolatedParser
-from tests.support.import_files import a_workbook
+from tests.support.commerce.import_files import a_workbook
 
 REQUEST = ParseRequest(ListKind.PRODUCTS, ImportOptions(), "IDR")
 SHEET = ("xl/worksheets/sheet1.xml", b"</sheetData>")

@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.money import CurrencyMismatch, Money
 from tests.integration.commerce_agent.catalogue.conftest import KEYS, Shop
-from tests.support.coffee_shop import a_menu
+from tests.support.commerce.coffee_shop import a_menu
 
 
 def a_draft(sku: str = "KS-1", *, name: str = "Kopi Susu", amount: int = 25_000) -> ProductDraft:

@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, TurnId
 from shared.kernel.money import Money
 from tests.integration.commerce_agent.catalogue.conftest import NOW, Shop
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 DRAFT = ProductDraft(
     name="Kopi Susu",

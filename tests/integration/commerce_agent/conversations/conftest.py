@@ -38,11 +38,11 @@ from shared.messaging.platform import QueueRuntime, open_queue_runtime
 from shared.messaging.port import Claim, ClaimLost, Postpone, Queue
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.fake_waha import FakeWaha
-from tests.support.memory_provider import MemoryGateways
-from tests.support.postgres import TestDatabase
-from tests.support.scripted_agent import ScriptedAgent
-from tests.support.waha_webhooks import CUSTOMER, Webhook, Webhooks
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.memory_provider import MemoryGateways
+from tests.support.fakes.scripted_agent import ScriptedAgent
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks
+from tests.support.servers.postgres import TestDatabase
 
 
 @dataclass

@@ -6,7 +6,7 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
-from tests.support.waha_webhooks import file
+from tests.support.fakes.waha_webhooks import file
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
 

@@ -19,7 +19,7 @@ from shared.kernel.ids import new_id
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 CONVERSATIONS = 10_000
 _FILL = """

@@ -8,8 +8,8 @@ from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
-from tests.support.scripted_agent import says
-from tests.support.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.fakes.scripted_agent import says
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
 
 LID = "99887766554433@lid"
 

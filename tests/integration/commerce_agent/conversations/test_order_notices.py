@@ -20,7 +20,7 @@ from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
-from tests.support.memory_provider import MemoryGateways
+from tests.support.fakes.memory_provider import MemoryGateways
 
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5")
 NOON = datetime.now(UTC).replace(hour=5, minute=0)  # in Jakarta

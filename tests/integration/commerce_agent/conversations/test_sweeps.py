@@ -8,7 +8,7 @@ from shared.kernel.ids import new_id
 from shared.messaging.port import Queue
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def _lose_everything(chat_env: ChatEnv) -> None:

@@ -18,7 +18,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
 from shared.persistence.unit_of_work import Transaction
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
-from tests.support.scripted_agent import calls_tool
+from tests.support.fakes.scripted_agent import calls_tool
 
 _TAKING_OVER: ContextVar[bool] = ContextVar("taking_over", default=False)
 _ENTER = Transaction.__aenter__

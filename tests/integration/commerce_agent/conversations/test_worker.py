@@ -17,7 +17,7 @@ from shared.config.settings import (
 from shared.observability.heartbeat import is_alive
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 def _settings(db: TestDatabase, run_dir: Path | None = None) -> PlatformSettings:

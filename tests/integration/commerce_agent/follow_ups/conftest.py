@@ -27,8 +27,8 @@ from shared.kernel.clock import utc_now
 from tests.integration.commerce_agent.agent.conftest import gateways as gateways
 from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
 from tests.integration.commerce_agent.agent.conftest import provider as provider
-from tests.support.memory_provider import MemoryGateways
-from tests.support.waha_webhooks import CUSTOMER
+from tests.support.fakes.memory_provider import MemoryGateways
+from tests.support.fakes.waha_webhooks import CUSTOMER
 
 
 class Shop:

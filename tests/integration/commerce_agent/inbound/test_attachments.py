@@ -14,8 +14,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
 from shared.waha.errors import WahaUnavailable
 from tests.integration.commerce_agent.conversations.conftest import WahaChatEnv
-from tests.support.fake_waha import Status
-from tests.support.waha_webhooks import CUSTOMER, file, new_native_id
+from tests.support.fakes.fake_waha import Status
+from tests.support.fakes.waha_webhooks import CUSTOMER, file, new_native_id
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
 AT = "/api/files/default/photo.jpg"

@@ -4,7 +4,7 @@ import time
 from uuid import UUID
 
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
-from tests.support.waha_webhooks import CUSTOMER, Webhook, new_native_id
+from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, new_native_id
 
 
 async def _stored(chat_env: ChatEnv, *webhooks: Webhook) -> None:

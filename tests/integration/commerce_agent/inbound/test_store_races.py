@@ -10,7 +10,7 @@ from shared.kernel.ids import new_id
 from shared.persistence.database import Database
 from tests.support import rows
 from tests.support.locks import until_blocked
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def test_who_comes_second_hears_that_it_is_stored(

@@ -41,8 +41,8 @@ from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.messaging.rows import QueueRows
 from tests.integration.commerce_agent.orders.conftest import HOME, NOW, OrderShop
 from tests.integration.commerce_agent.orders.test_orders import stock
-from tests.support.memory_provider import MemoryGateways
-from tests.support.postgres import TestDatabase
+from tests.support.fakes.memory_provider import MemoryGateways
+from tests.support.servers.postgres import TestDatabase
 
 RULES = SellingRules(
     hold=timedelta(minutes=90),

@@ -20,7 +20,7 @@ from shared.persistence.database import Database, make_engine
 from tests.integration.commerce_agent.orders.conftest import HOLD, MOST, NOW, OrderShop
 from tests.support import rows
 from tests.support.locks import until_blocked
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 STOCK = "SELECT sku, on_hand, reserved FROM variants ORDER BY sku"
 MOVED = """

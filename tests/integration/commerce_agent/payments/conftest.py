@@ -43,8 +43,8 @@ from shared.messaging.port import Claim, Postpone, Queue
 from shared.messaging.rows import QueueRows
 from shared.persistence.database import Database
 from tests.support import rows
-from tests.support.memory_provider import MemoryGateways, MemoryProvider
-from tests.support.postgres import TestDatabase
+from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
+from tests.support.servers.postgres import TestDatabase
 
 NOW = datetime(2026, 3, 1, 9, 30, tzinfo=UTC)
 PRICE = 65_000

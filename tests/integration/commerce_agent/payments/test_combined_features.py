@@ -16,7 +16,6 @@ from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.refunds import RefundItems
-from tests.integration.commerce_agent.discounts import test_vouchers as vouchers
 from tests.integration.commerce_agent.payments.conftest import PRICE
 from tests.integration.commerce_agent.payments.test_manual_payments import record, reverse
 from tests.integration.commerce_agent.payments.test_order_changes import changed
@@ -27,8 +26,9 @@ from tests.integration.commerce_agent.payments.test_payment_methods import (
     shown,
 )
 from tests.integration.commerce_agent.payments.test_payment_methods import shop as shop
+from tests.integration.commerce_agent.vouchers import test_vouchers as vouchers
 from tests.support import rows
-from tests.support.paying import offer_every_method
+from tests.support.commerce.payment_settings import offer_every_method
 
 
 async def with_unique_amounts(shop):

@@ -30,7 +30,7 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 NOW = datetime(2026, 3, 1, 9, 30, tzinfo=UTC)
 KEYS = KeyRing(rows.MASTER_KEY)

@@ -5,7 +5,7 @@ import pytest
 
 from commerce_agent.domain.value_objects.payment_status import TRANSITIONS, PaymentStatus
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 def _way(target: PaymentStatus) -> tuple[PaymentStatus, ...]:

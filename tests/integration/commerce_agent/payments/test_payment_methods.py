@@ -17,7 +17,7 @@ from commerce_agent.infrastructure.persistence.payments.proofs import SqlPayment
 from shared.kernel.clock import utc_now
 from tests.integration.commerce_agent.payments.conftest import PRICE
 from tests.integration.commerce_agent.payments.test_manual_payments import record, reverse, service
-from tests.support.paying import offer_every_method, send_proof
+from tests.support.commerce.payment_settings import offer_every_method, send_proof
 
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
 COD_TOTAL = 2 * PRICE + 2_000

@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.money import Money
 from tests.integration.commerce_agent.payments.conftest import PRICE, PaymentEnv, an_account
 from tests.support import rows
-from tests.support.memory_provider import MemoryProvider
+from tests.support.fakes.memory_provider import MemoryProvider
 
 _S = TransactionState
 TOTAL = 2 * PRICE

@@ -20,7 +20,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def opened(database: Database, tenant: TenantId, draft: TicketDraft) -> Ticket:

@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.database import Database
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 MINUTE = timedelta(minutes=1)
 

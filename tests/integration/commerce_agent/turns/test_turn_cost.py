@@ -9,7 +9,7 @@ from tests.integration.commerce_agent.agent.conftest import gateways as gateways
 from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
 from tests.integration.commerce_agent.agent.conftest import provider as provider
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv
-from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.support.statements import Statements
 
 SEARCH = asks(("search_products", {"query": "kopi susu"}))

@@ -24,8 +24,8 @@ from shared.kernel.clock import utc_now
 from shared.messaging.port import Queue
 from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
 from tests.support import rows
-from tests.support.postgres import TestDatabase
-from tests.support.scripted_agent import calls_tool, says
+from tests.support.fakes.scripted_agent import calls_tool, says
+from tests.support.servers.postgres import TestDatabase
 
 TURN = "conversation.turn"
 _LEASE_OVER = 40.0

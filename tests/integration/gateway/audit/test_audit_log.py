@@ -23,13 +23,13 @@ from tests.integration.gateway.conftest import (
 )
 from tests.integration.gateway.console.conftest import INDONESIAN, console_member
 from tests.integration.gateway.console.test_catalogue import finished, upload
-from tests.integration.gateway.everything import a_full_shop
 from tests.integration.gateway.staff.conftest import add_member, sign_in
 from tests.integration.gateway.staff.conftest import api as api
 from tests.integration.gateway.staff.conftest import cheap_hashes as cheap_hashes
-from tests.integration.gateway.test_discounts_rest import place, rupiah
 from tests.integration.gateway.test_mcp import connected, result
 from tests.integration.gateway.test_orders_rest import orders_api as orders_api
+from tests.integration.gateway.vouchers.test_vouchers_rest import place, rupiah
+from tests.support.gateway.full_shop import a_full_shop
 
 PAGE = "/console/settings/audit-log"
 

@@ -3,7 +3,7 @@
 import pytest
 
 from tests.integration.gateway.conftest import a_key, a_member, is_problem
-from tests.integration.gateway.everything import a_full_shop, digest
+from tests.support.gateway.full_shop import a_full_shop, digest
 
 ROUTES = {
     "refund": ["/v1/crm/orders/{order_id}/refund", "/v1/crm/payments/{payment_id}/refund"],

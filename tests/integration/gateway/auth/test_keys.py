@@ -20,7 +20,7 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 NO_KEY = [
     {},

@@ -14,8 +14,8 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import ROLE_SCOPES
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import Shop, a_key, a_member
-from tests.integration.gateway.everything import a_full_shop, body_for, digest, operations
-from tests.support.postgres import TestDatabase
+from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
+from tests.support.servers.postgres import TestDatabase
 
 GUIDE = Path(__file__).parents[4] / "docs" / "api" / "authentication.md"
 KEY = "HTTPBearer"

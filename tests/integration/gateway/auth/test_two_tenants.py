@@ -8,8 +8,8 @@ import httpx2
 import pytest_asyncio
 
 from tests.integration.gateway.conftest import Shop, a_key, a_member
-from tests.integration.gateway.everything import a_full_shop, body_for, digest, operations
-from tests.support.postgres import TestDatabase
+from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
+from tests.support.servers.postgres import TestDatabase
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -8,8 +8,8 @@ from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import a_key
 from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
 from tests.support import rows
-from tests.support.documents import a_picture
-from tests.support.stack import a_product
+from tests.support.commerce.documents import a_picture
+from tests.support.servers.stack import a_product
 
 URL = "/console/knowledge"
 

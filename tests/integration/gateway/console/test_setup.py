@@ -18,8 +18,8 @@ from shared.persistence.database import open_database
 from shared.security.crypto import read_secret_key
 from tests.integration.gateway.conftest import PEPPER, a_shop, running, settings_for
 from tests.integration.gateway.console.conftest import BROWSER, console_member, field_errors
-from tests.support.fake_midtrans import FakeMidtrans
-from tests.support.fake_waha import FakeWaha
+from tests.support.fakes.fake_midtrans import FakeMidtrans
+from tests.support.fakes.fake_waha import FakeWaha
 
 PUBLIC = "https://toko.example"
 FORM = {

@@ -14,7 +14,7 @@ from tests.integration.gateway.staff.conftest import PASSWORD, add_member, token
 from tests.integration.gateway.team.test_alerts import push_keys
 from tests.support.browser import TIMEOUT_MS, open_browser
 from tests.support.console import PHONE, page_problems
-from tests.support.ports import free_port
+from tests.support.servers.ports import free_port
 
 # Subscribing would contact the browser vendor's push service, so the page gets a stand-in.
 PUSH_MANAGER = """(subscription) => {

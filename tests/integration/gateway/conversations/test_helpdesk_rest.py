@@ -7,7 +7,7 @@ from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import Shop, a_key, is_problem
 from tests.integration.gateway.conversations.test_tickets_rest import Staff
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 @pytest_asyncio.fixture(loop_scope="session")

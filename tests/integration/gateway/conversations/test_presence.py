@@ -20,8 +20,8 @@ from shared.cache.memory import MemoryCache
 from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.database import open_database
 from tests.integration.gateway.conftest import Shop, a_key, a_member, is_problem
-from tests.integration.gateway.everything import a_full_shop
-from tests.support.postgres import TestDatabase
+from tests.support.gateway.full_shop import a_full_shop
+from tests.support.servers.postgres import TestDatabase
 
 
 class Clock:

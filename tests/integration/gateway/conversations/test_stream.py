@@ -21,7 +21,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database
 from tests.integration.gateway.conftest import Shop, a_key, is_problem
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 SOON = timedelta(milliseconds=20)
 

@@ -38,10 +38,10 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.auditor import Auditor
-from tests.support.postgres import TestDatabase
-from tests.support.receiver import Receiver, Reply, verified
-from tests.support.scripted_agent import ScriptedAgent
+from tests.support.audit.auditor import Auditor
+from tests.support.fakes.receiver import Receiver, Reply, verified
+from tests.support.fakes.scripted_agent import ScriptedAgent
+from tests.support.servers.postgres import TestDatabase
 
 LEASE = 60
 """Seconds after which what a dead worker held is anybody's."""

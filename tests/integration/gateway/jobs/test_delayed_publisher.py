@@ -9,7 +9,7 @@ from gateway.infrastructure.messaging.delayed_publisher import DelayedTaskPublis
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 @pytest.mark.parametrize(

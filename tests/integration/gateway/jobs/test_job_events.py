@@ -44,10 +44,10 @@ from shared.kernel.ids import TenantId
 from tests.integration.gateway.conftest import Shop, a_key, settings_for
 from tests.integration.gateway.jobs.test_job_routes import ASKED, move, submit
 from tests.integration.gateway.test_serve import serving
-from tests.support.ports import free_port
-from tests.support.postgres import TestDatabase
-from tests.support.redis import RedisForTests
-from tests.support.stack import until
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.redis import RedisForTests
+from tests.support.servers.stack import until
 
 LONG = timedelta(minutes=5)
 

@@ -14,8 +14,8 @@ from prometheus_client import REGISTRY
 from gateway.interface.fast_path.submit_job import JobFastPath
 from tests.integration.gateway.conftest import Shop, a_key
 from tests.integration.gateway.webhooks.test_webhook_fast_path import fast_path, served  # noqa: F401 - a fixture
-from tests.support.postgres import TestDatabase
-from tests.support.stack import until
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.stack import until
 
 PLAIN = {"content-type": "application/json"}
 OTHERWISE = {"content-type": "application/json; charset=utf-8"}

@@ -5,7 +5,7 @@ import pytest
 
 from gateway.domain.value_objects.job_status import JobStatus
 from shared.kernel.ids import new_id
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 _INSERT = (
     "INSERT INTO jobs (tenant_id, id, status, prompt, config_name, template_name, deadline_at)"

@@ -32,7 +32,7 @@ from shared.messaging.rows import QueueRows
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 START = datetime(2026, 3, 1, 12, tzinfo=UTC)
 DEADLINE = timedelta(hours=1)

@@ -23,8 +23,8 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.postgres import TestDatabase
-from tests.support.redis import RedisForTests
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.redis import RedisForTests
 
 ASKED = {"prompt": "Apa kabar?", "config_name": "offline"}
 UNKNOWN = "019ac000-0000-7000-8000-000000000000"

@@ -44,7 +44,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, make_engine
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 OPEN = Callable[[], SqlJobUnitOfWork]
 LOOK = Callable[[JobId], Awaitable[JobStatusDTO]]

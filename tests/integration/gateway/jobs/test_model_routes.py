@@ -21,8 +21,8 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.postgres import TestDatabase
-from tests.support.redis import RedisForTests
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.redis import RedisForTests
 
 SECRET = "sk-sangat-rahasia"
 MINE = {

@@ -10,7 +10,7 @@ from sqlalchemy.exc import DBAPIError
 from shared.kernel.ids import new_id
 from shared.persistence.database import Database, SystemRole, connection, system_transaction
 from tests.support import rows
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 WITH_RETRIES = """
 SELECT id, status, retry_count, next_retry_at, error

@@ -8,9 +8,9 @@ import pytest_asyncio
 from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS
 from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from shared.messaging.dead_letters import AlreadyRedriven, redrive
-from tests.support.fake_llm import FakeLlm
-from tests.support.job_path import JobPath, open_job_path
-from tests.support.postgres import PostgresForTests
+from tests.support.fakes.fake_llm import FakeLlm
+from tests.support.llm.job_path import JobPath, open_job_path
+from tests.support.servers.postgres import PostgresForTests
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -14,7 +14,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from tests.integration.gateway.conftest import settings_for
-from tests.support.documents import a_pdf, a_picture, local_site
+from tests.support.commerce.documents import a_pdf, a_picture, local_site
 
 
 async def read_all(database, *allow_hosts):

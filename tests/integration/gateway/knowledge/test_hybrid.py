@@ -17,7 +17,7 @@ from shared.persistence.database import open_database
 from shared.persistence.provisioning import enable_pgvector
 from tests.integration.gateway.conftest import a_key, a_shop, running, settings_for
 from tests.integration.gateway.knowledge.conftest import Knowledge
-from tests.support.documents import local_site
+from tests.support.commerce.documents import local_site
 
 MEANINGS = (("puppy", "peliharaan"), ("vehicle", "parkir"), ("dessert", "tiramisu"))
 

@@ -15,9 +15,9 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.fake_midtrans import SERVER_KEY, FakeMidtrans
-from tests.support.postgres import TestDatabase
-from tests.support.stack import until
+from tests.support.fakes.fake_midtrans import SERVER_KEY, FakeMidtrans
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.stack import until
 
 URL = "/v1/crm/payment-accounts"
 MIDTRANS = {

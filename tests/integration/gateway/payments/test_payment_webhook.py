@@ -12,8 +12,8 @@ from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import KEYS, Shop, a_shop, is_problem
 from tests.integration.gateway.webhooks.test_webhook import HOSTILE
 from tests.support import rows
-from tests.support.fake_midtrans import FakeMidtrans, SnapPage
-from tests.support.postgres import TestDatabase
+from tests.support.fakes.fake_midtrans import FakeMidtrans, SnapPage
+from tests.support.servers.postgres import TestDatabase
 
 KEY = "SB-Mid-server-kunci"
 TOKEN = "token-xendit"

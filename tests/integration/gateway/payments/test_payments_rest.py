@@ -12,7 +12,7 @@ from shared.persistence.database import open_database
 from tests.integration.gateway.conftest import KEYS, Shop, is_problem, settings_for
 from tests.integration.gateway.test_orders_rest import OrdersApi
 from tests.integration.gateway.test_orders_rest import orders_api as orders_api
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 TOTAL = {"amount": 143_000, "currency": "IDR"}
 

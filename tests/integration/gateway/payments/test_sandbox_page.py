@@ -20,7 +20,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 from shared.persistence.database import Database, make_engine
 from tests.integration.gateway.conftest import KEYS, Shop, is_problem
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def a_link(database: TestDatabase, shop: Shop) -> str:

@@ -19,9 +19,9 @@ from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from shared.security.outbound import safe_transport
 from tests.integration.gateway.conftest import running, settings_for
-from tests.support.fake_waha import FakeWaha
-from tests.support.receiver import Receiver
-from tests.support.scripted_agent import ScriptedAgent
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.receiver import Receiver
+from tests.support.fakes.scripted_agent import ScriptedAgent
 
 KINDS = ("alert.", "email.", "inbox.")
 _EVENTS_BEHIND = """

@@ -18,8 +18,8 @@ from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid,
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from tests.integration.gateway.conftest import KEYS, a_member, a_shop, is_problem
-from tests.support.receiver import Reply
-from tests.support.waha_webhooks import SECRET, Webhooks
+from tests.support.fakes.receiver import Reply
+from tests.support.fakes.waha_webhooks import SECRET, Webhooks
 
 HOOKS = Webhooks()
 OWNER_CHAT = "6281299990000@c.us"

@@ -12,7 +12,7 @@ from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import ChannelId, new_id
 from shared.security.signatures import hmac_sha512
 from tests.integration.gateway.conftest import Shop, a_channel, a_shop, an_event, is_problem
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 
 async def stored(database: TestDatabase, shop: Shop) -> list[asyncpg.Record]:

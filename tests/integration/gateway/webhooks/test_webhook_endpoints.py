@@ -16,9 +16,9 @@ from shared.messaging.port import Postpone, Queue
 from shared.persistence.unit_of_work import Transaction
 from tests.integration.gateway.conftest import a_key, is_problem, running
 from tests.integration.gateway.jobs.test_callbacks import Office, open_office, platform
-from tests.support.auditor import Auditor
-from tests.support.postgres import TestDatabase
-from tests.support.receiver import Reply, verified
+from tests.support.audit.auditor import Auditor
+from tests.support.fakes.receiver import Reply, verified
+from tests.support.servers.postgres import TestDatabase
 
 ENDPOINTS = "/v1/crm/webhook-endpoints"
 PAGE = Path(__file__).parents[4] / "docs" / "webhooks.md"

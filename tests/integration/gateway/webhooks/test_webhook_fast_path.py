@@ -17,8 +17,8 @@ from tests.integration.gateway.conftest import Shop, a_shop, is_problem, setting
 from tests.integration.gateway.test_serve import serving
 from tests.integration.gateway.webhooks.test_webhook import FORGED, stored, work
 from tests.support.locks import until_blocked
-from tests.support.ports import free_port
-from tests.support.postgres import TestDatabase
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import TestDatabase
 
 
 @dataclass(frozen=True)

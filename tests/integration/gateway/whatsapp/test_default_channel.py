@@ -20,9 +20,9 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.fake_waha import API_KEY, FakeWaha
-from tests.support.postgres import TestDatabase
-from tests.support.stack import until
+from tests.support.fakes.fake_waha import API_KEY, FakeWaha
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.stack import until
 
 SERVER = "http://waha.internal:3000"
 

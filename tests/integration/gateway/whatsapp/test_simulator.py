@@ -18,7 +18,7 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 PNG = b"\x89PNG\r\n\x1a\n" + b"\0" * 40
 

@@ -10,8 +10,8 @@ from playwright.async_api import Browser, Route
 from tests.integration.gateway.conftest import Shop, a_key, settings_for
 from tests.integration.gateway.test_serve import serving
 from tests.support.browser import looking, open_browser
-from tests.support.ports import free_port
-from tests.support.postgres import TestDatabase
+from tests.support.servers.ports import free_port
+from tests.support.servers.postgres import TestDatabase
 
 pytestmark = pytest.mark.browser
 

@@ -19,8 +19,8 @@ from tests.integration.gateway.conftest import (
 )
 from tests.integration.gateway.console.conftest import console_member, field_errors
 from tests.support import rows
-from tests.support.fake_meta_templates import FakeMetaTemplates
-from tests.support.fake_waha import Reset, Status
+from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
+from tests.support.fakes.fake_waha import Reset, Status
 
 BODY = "Halo {{name}}, {{product}} dari {{shop}} sudah ada. Terima kasih {{name}} ya."
 PAGE = "/console/settings/whatsapp-templates"

@@ -18,8 +18,8 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.fake_waha import API_KEY, PASSKEY_CHALLENGE, FakeWaha, Status
-from tests.support.postgres import TestDatabase
+from tests.support.fakes.fake_waha import API_KEY, PASSKEY_CHALLENGE, FakeWaha, Status
+from tests.support.servers.postgres import TestDatabase
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -5,9 +5,9 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from tests.support.fake_llm import FakeLlm
-from tests.support.job_path import JobPath, open_job_path
-from tests.support.postgres import PostgresForTests
+from tests.support.fakes.fake_llm import FakeLlm
+from tests.support.llm.job_path import JobPath, open_job_path
+from tests.support.servers.postgres import PostgresForTests
 
 
 @pytest_asyncio.fixture(scope="package", loop_scope="session")

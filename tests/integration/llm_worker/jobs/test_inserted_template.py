@@ -1,6 +1,6 @@
 """The INSERT of docs/development/add-a-prompt-template.md is all that a new template needs."""
 
-from tests.support.job_path import JobPath
+from tests.support.llm.job_path import JobPath
 from tests.support.recipe import recipe
 
 

@@ -20,9 +20,9 @@ from shared.kernel.ids import new_id
 from shared.messaging.port import ClaimLost, Postpone, Queue
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
-from tests.support.fake_llm import CallTools, Drip, Fault, Hang, LlmRequest, Raw, Reset, Say
-from tests.support.job_path import PROMPT, JobPath
-from tests.support.stack import until
+from tests.support.fakes.fake_llm import CallTools, Drip, Fault, Hang, LlmRequest, Raw, Reset, Say
+from tests.support.llm.job_path import PROMPT, JobPath
+from tests.support.servers.stack import until
 
 ANSWER = "Kopi dari biji yang pernah dimakan luwak."
 PRICES = {"price_in_per_million": Decimal(2), "price_out_per_million": Decimal(10)}

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from llm_worker.application.dto.processing_dto import RunRecord
-from tests.support.job_path import JobPath
+from tests.support.llm.job_path import JobPath
 
 
 async def test_without_workers_a_job_fails_at_its_deadline_and_tells_so(path: JobPath) -> None:

@@ -12,8 +12,8 @@ from redis.asyncio import Redis
 from shared.cache.memory import MemoryCache
 from shared.cache.port import Cache
 from shared.cache.redis import RedisCache
-from tests.support.redis import RedisForTests
-from tests.support.stack import until
+from tests.support.servers.redis import RedisForTests
+from tests.support.servers.stack import until
 
 MINUTE = timedelta(minutes=1)
 

@@ -5,9 +5,9 @@ import pytest
 import pytest_asyncio
 
 from shared.config.settings import QueueSettings
-from tests.integration.shared.messaging.bench import Bench, MemoryBench, SqlBench, open_bench, quick
-from tests.support.postgres import TestDatabase
-from tests.support.rabbitmq import RabbitForTests
+from tests.support.queue_bench import Bench, MemoryBench, SqlBench, open_bench, quick
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.rabbitmq import RabbitForTests
 
 
 @pytest.fixture

@@ -15,9 +15,9 @@ from shared.messaging.port import Claim, Queue, Task
 from shared.messaging.topology import queue_name, row_id
 from shared.messaging.wake_up_consumer import WakeUpConsumer
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.shared.messaging.bench import SqlBench, open_bench, quick
-from tests.support.postgres import TestDatabase
-from tests.support.rabbitmq import RabbitForTests
+from tests.support.queue_bench import SqlBench, open_bench, quick
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.rabbitmq import RabbitForTests
 
 pytestmark = pytest.mark.rabbitmq
 

@@ -11,7 +11,7 @@ from shared.messaging.dead_letters import (
     redrive,
 )
 from shared.messaging.port import Finish, Queue, Task
-from tests.integration.shared.messaging.bench import Seen, SqlBench
+from tests.support.queue_bench import Seen, SqlBench
 
 
 def a_task(key: str = "k", **changes: object) -> Task:

@@ -23,9 +23,9 @@ from shared.messaging.topology import (
     delay_queue_name,
     queue_name,
 )
-from tests.integration.shared.messaging.bench import SqlBench, open_bench, quick
-from tests.support.postgres import TestDatabase
-from tests.support.rabbitmq import RabbitForTests
+from tests.support.queue_bench import SqlBench, open_bench, quick
+from tests.support.servers.postgres import TestDatabase
+from tests.support.servers.rabbitmq import RabbitForTests
 
 pytestmark = pytest.mark.rabbitmq
 

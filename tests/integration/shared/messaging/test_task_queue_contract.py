@@ -10,7 +10,7 @@ import pytest
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim, ClaimLost, Finish, Queue, Task, TaskQueue
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.shared.messaging.bench import LEASE, Bench, Buried, Seen, SqlBench
+from tests.support.queue_bench import LEASE, Bench, Buried, Seen, SqlBench
 
 AGES_AGO = datetime(2026, 1, 1, tzinfo=UTC)
 LEASE_SECONDS = LEASE.total_seconds()

@@ -9,7 +9,7 @@ import pytest_asyncio
 from shared.config.settings import DatabaseSettings
 from shared.messaging.port import Queue
 from shared.messaging.waker import PostgresWaker, open_waker
-from tests.support.postgres import TestDatabase, plain
+from tests.support.servers.postgres import TestDatabase, plain
 
 
 @pytest_asyncio.fixture(loop_scope="session")

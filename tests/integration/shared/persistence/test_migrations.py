@@ -34,8 +34,8 @@ from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables
 from shared.persistence.migrate import migrate, write_sql
 from shared.security.crypto import KeyRing
-from tests.support.postgres import PostgresForTests, TestDatabase
 from tests.support.rows import MASTER_KEY, a_payment_account, a_tenant
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 RESILIENCE = Path("infra/docker/postgres/migrations/002_add_resilience_columns.sql")
 

@@ -17,7 +17,7 @@ from shared.persistence.database import (
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.driver.single_statement import SingleStatement
 from tests.integration.shared.persistence.test_prepared import INSERT, written
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 SHOP, OTHER = TenantId(new_id()), TenantId(new_id())
 WRITE = f"made AS ({INSERT} RETURNING key)"

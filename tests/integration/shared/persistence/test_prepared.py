@@ -19,7 +19,7 @@ from shared.persistence.database import (
 )
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 SHOP = TenantId(new_id())
 INSERT = """

@@ -22,7 +22,7 @@ from shared.persistence.database import (
 )
 from shared.persistence.roles import OWNER, RUNTIME
 from shared.persistence.unit_of_work import Transaction
-from tests.support.postgres import TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 WITHOUT_TENANT = {"alembic_version", "login_failures", "setup_links"}
 """Tables that hold nothing of anybody's."""

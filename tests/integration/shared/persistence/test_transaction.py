@@ -15,7 +15,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue, Task
 from shared.persistence.database import Database, DatabaseUnavailable, open_database
 from shared.persistence.unit_of_work import Transaction
-from tests.support.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 TENANT = TenantId(new_id())
 TASK = Task(queue=Queue.CRM_TASKS, kind="brew", key="k")

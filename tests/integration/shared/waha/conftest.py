@@ -6,8 +6,8 @@ import httpx2
 import pytest
 import pytest_asyncio
 
-from tests.support.fake_waha import FakeWaha
-from tests.support.waha_webhooks import Engine
+from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.fakes.waha_webhooks import Engine
 
 
 @pytest.fixture

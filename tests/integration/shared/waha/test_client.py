@@ -8,8 +8,8 @@ import pytest
 
 from shared.waha.client import SessionState, WahaClient
 from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
-from tests.support.fake_waha import FakeWaha, Reset, Status
-from tests.support.waha_webhooks import CUSTOMER, ENGINES, Webhooks
+from tests.support.fakes.fake_waha import FakeWaha, Reset, Status
+from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Webhooks
 
 LID = "99000000000001@lid"
 OTHER = "6281230000002@c.us"

@@ -10,8 +10,8 @@ from shared.channels.events import AckEvent, MessageEvent
 from shared.security.signatures import hmac_sha512_matches
 from shared.waha.parsing import parse_event
 from shared.waha.send import WahaSender
-from tests.support.fake_waha import Delay, FakeWaha, Hang, Status
-from tests.support.waha_webhooks import CUSTOMER, ENGINES, SECRET, Webhooks, signed
+from tests.support.fakes.fake_waha import Delay, FakeWaha, Hang, Status
+from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, SECRET, Webhooks, signed
 
 
 def test_webhooks_carry_wahas_own_signature() -> None:

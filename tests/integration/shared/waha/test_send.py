@@ -9,8 +9,8 @@ import pytest
 from shared.kernel.errors import DomainError
 from shared.security.outbound import open_client
 from shared.waha.send import NotSent, SendRefused, SendUnknown, SessionNotReady, WahaSender
-from tests.support.fake_waha import API_KEY, FakeWaha, Fault, Hang, Reset, Status
-from tests.support.waha_webhooks import CUSTOMER, ENGINES, Engine
+from tests.support.fakes.fake_waha import API_KEY, FakeWaha, Fault, Hang, Reset, Status
+from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Engine
 
 
 @pytest.fixture

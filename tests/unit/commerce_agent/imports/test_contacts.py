@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.import_files import customers
+from tests.support.commerce.import_files import customers
 
 
 @pytest.mark.parametrize(

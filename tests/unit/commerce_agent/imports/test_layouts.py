@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support.import_files import SHOPIFY_EXPORT, a_workbook, products
+from tests.support.commerce.import_files import SHOPIFY_EXPORT, a_workbook, products
 
 FIELDS = ("sku", "name", "variant", "category", "price", "on_hand", "on_sale")
 

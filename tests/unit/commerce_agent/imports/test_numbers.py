@@ -5,7 +5,7 @@ from decimal import Decimal
 import pytest
 
 from commerce_agent.domain.services.imports.number_format import NumberFormat
-from tests.support.import_files import a_workbook, products
+from tests.support.commerce.import_files import a_workbook, products
 
 
 def listed(prices, stock=None, **options):

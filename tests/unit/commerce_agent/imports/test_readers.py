@@ -8,7 +8,7 @@ import pytest
 
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.options import BadImportOption
-from tests.support.import_files import a_workbook, products
+from tests.support.commerce.import_files import a_workbook, products
 
 HEADER = ["sku", "nama", "harga", "stok"]
 

@@ -5,7 +5,7 @@ import pytest
 from commerce_agent.domain.services.knowledge.passages import MAX_PASSAGE_LENGTH, passages_of
 from commerce_agent.domain.value_objects.read_failure import UnreadableDocument
 from commerce_agent.infrastructure.documents.extract import extract
-from tests.support.documents import a_docx, a_pdf, a_picture, paragraph, table
+from tests.support.commerce.documents import a_docx, a_pdf, a_picture, paragraph, table
 
 PAGE = """<!doctype html><html><head><meta charset="utf-8"><title>FAQ Toko</title></head><body>
 <nav><a href="/">Beranda</a></nav><script>track("rahasia")</script><main><h1>Tanya jawab</h1>

@@ -10,7 +10,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HandedOver,
     ModelResponseStep,
 )
-from tests.unit.commerce_agent.llm.shop import CONFIG, AgentShop, a_turn
+from tests.support.commerce.agent_shop import CONFIG, AgentShop, a_turn
 from tests.unit.commerce_agent.llm.test_runner import SEARCH, ScriptedModel, asks, says
 
 HALAL = "Semua bersertifikat halal MUI."

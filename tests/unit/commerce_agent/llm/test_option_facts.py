@@ -3,9 +3,9 @@
 import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import DraftRejectedStep
-from tests.support.scripted_model import ScriptedModel, asks, says
+from tests.support.commerce.agent_shop import AgentShop, MemoryCatalogue, a_product
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.unit.commerce_agent.domain.test_order_options import GROUPS
-from tests.unit.commerce_agent.llm.shop import AgentShop, MemoryCatalogue, a_product
 
 
 @pytest.mark.parametrize(

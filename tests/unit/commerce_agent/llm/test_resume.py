@@ -11,15 +11,15 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     ToolResultStep,
 )
-from tests.support.memory_journal import MemoryJournal, WorkerDied
-from tests.support.scripted_model import Answer, ScriptedModel, asks, says
-from tests.unit.commerce_agent.llm.shop import (
+from tests.support.commerce.agent_shop import (
     AgentShop,
     MemoryCatalogue,
     a_product,
     a_turn,
     customer_step,
 )
+from tests.support.fakes.memory_journal import MemoryJournal, WorkerDied
+from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 
 SCRIPT: tuple[Answer, ...] = (
     asks(

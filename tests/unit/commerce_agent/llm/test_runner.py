@@ -48,8 +48,7 @@ from llm_worker.infrastructure.llm.errors import (
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
 from shared.persistence.database import DatabaseUnavailable
-from tests.support.scripted_model import Answer, ScriptedModel, asks, says
-from tests.unit.commerce_agent.llm.shop import (
+from tests.support.commerce.agent_shop import (
     CONFIG,
     NOW,
     AgentShop,
@@ -59,6 +58,7 @@ from tests.unit.commerce_agent.llm.shop import (
     a_variant,
     customer_step,
 )
+from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 
 SEARCH = ("search_products", {"query": "kopi"})
 

@@ -5,8 +5,8 @@ from typing import Any, cast
 from commerce_agent.application.agent_tools.helpdesk import HelpdeskTools
 from commerce_agent.application.ports.turns.shop_agent import Draft
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from tests.support.scripted_model import ScriptedModel, asks, says
-from tests.unit.commerce_agent.llm.shop import AgentShop, a_turn
+from tests.support.commerce.agent_shop import AgentShop, a_turn
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 
 class Tickets:

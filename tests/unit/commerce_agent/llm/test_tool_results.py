@@ -10,8 +10,8 @@ from commerce_agent.application.ports.couriers import CouriersUnavailable
 from commerce_agent.application.ports.knowledge.embeddings import EmbeddingFailed
 from commerce_agent.infrastructure.llm import tool_calls
 from shared.kernel.errors import Unavailable
-from tests.support.scripted_model import ScriptedModel, asks, says
-from tests.unit.commerce_agent.llm.shop import AgentShop
+from tests.support.commerce.agent_shop import AgentShop
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 
 async def run(executor, reply):

@@ -8,7 +8,7 @@ from commerce_agent.application.agent_tools.context import ToolOutcome, as_resul
 from commerce_agent.application.agent_tools.handles import HandleRegistry, UnknownHandle
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.infrastructure.llm.tools.tool_registry import TOOLS_BY_STATE, ToolRegistry
-from tests.unit.commerce_agent.llm.shop import a_product, a_variant
+from tests.support.commerce.agent_shop import a_product, a_variant
 
 FORBIDDEN = {
     "price", "amount", "total", "discount", "stock", "currency", "tenant", "tenant_id", "customer",

@@ -17,7 +17,7 @@ from llm_worker.infrastructure.llm.errors import (
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.kernel.errors import DomainError, TooMany
-from tests.unit.llm_worker.infrastructure.fake_time import Dice
+from tests.support.llm.fake_time import Dice
 
 HOUR = timedelta(hours=1)
 

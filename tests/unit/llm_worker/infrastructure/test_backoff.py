@@ -7,7 +7,7 @@ import pytest
 from llm_worker.infrastructure.llm.backoff import BackoffConfig, RetryBudget, retry_with_backoff
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitOpenError
 from llm_worker.infrastructure.llm.errors import ModelKeyInvalid, ModelUnavailable
-from tests.unit.llm_worker.infrastructure.fake_time import Dice, FakeTime
+from tests.support.llm.fake_time import Dice, FakeTime
 
 
 def failing(*errors: Exception) -> tuple[Callable[[], Awaitable[str]], list[int]]:

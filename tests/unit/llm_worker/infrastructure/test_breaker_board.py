@@ -17,7 +17,7 @@ from llm_worker.infrastructure.llm.guards import ResilienceState
 from shared.breakers import RESETS, SNAPSHOT_TTL, read_snapshots, request_reset
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings
-from tests.unit.llm_worker.infrastructure.fake_time import FakeTime
+from tests.support.llm.fake_time import FakeTime
 
 SOON = timedelta(seconds=0.2)
 

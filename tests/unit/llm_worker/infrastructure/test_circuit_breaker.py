@@ -20,7 +20,7 @@ from llm_worker.infrastructure.llm.errors import (
     ModelUnavailable,
 )
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
-from tests.unit.llm_worker.infrastructure.fake_time import FakeTime
+from tests.support.llm.fake_time import FakeTime
 
 CONFIG = CircuitBreakerConfig(failure_threshold=3, success_threshold=2, timeout_seconds=60)
 

@@ -7,7 +7,7 @@ import pytest
 
 from llm_worker.infrastructure.llm.backoff import RetryBudget, retry_with_backoff
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter, ModelAtCapacity
-from tests.unit.llm_worker.infrastructure.fake_time import FakeTime
+from tests.support.llm.fake_time import FakeTime
 
 LONG, NO_TIME = timedelta(seconds=5), timedelta(0)
 

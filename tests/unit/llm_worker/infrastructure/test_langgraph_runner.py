@@ -26,8 +26,8 @@ from llm_worker.infrastructure.llm.response_validator import (
 )
 from shared.config.settings import LlmSettings
 from shared.security.outbound import safe_transport
-from tests.support.scripted_model import Answer, ScriptedModel
-from tests.unit.llm_worker.infrastructure.fake_time import Dice, FakeTime
+from tests.support.fakes.scripted_model import Answer, ScriptedModel
+from tests.support.llm.fake_time import Dice, FakeTime
 
 ALLOWED = '{"verdict": "allowed"}'
 VIOLATION = '{"verdict": "violation", "categories": ["illegal"], "reason": "asks for malware"}'

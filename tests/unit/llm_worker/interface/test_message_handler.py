@@ -29,7 +29,7 @@ from llm_worker.interface.handlers.message_handler import (
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.database import Contended, DatabaseUnavailable
-from tests.unit.llm_worker.infrastructure.fake_time import FakeTime
+from tests.support.llm.fake_time import FakeTime
 from tests.unit.llm_worker.infrastructure.test_text_deltas import a_job
 
 ATTEMPT = Attempt(

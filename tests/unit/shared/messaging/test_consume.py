@@ -26,7 +26,7 @@ from shared.messaging.port import (
 )
 from shared.persistence.database import Contended
 from shared.persistence.unit_of_work import Transaction
-from tests.support.memory_queue import MemoryRow, MemoryStore, MemoryTaskQueue
+from tests.support.fakes.memory_queue import MemoryRow, MemoryStore, MemoryTaskQueue
 
 TENANT = TenantId(new_id())
 QUICK = QueueSettings(

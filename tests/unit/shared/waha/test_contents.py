@@ -5,7 +5,7 @@ import pytest
 from commerce_agent.domain.services.text.message_text import text_for_agent
 from shared.channels.events import IgnoredEvent
 from shared.waha.parsing import parse_event
-from tests.support.waha_webhooks import Webhooks
+from tests.support.fakes.waha_webhooks import Webhooks
 
 CART = {"itemCount": 3, "totalAmount1000": "60000000", "totalCurrencyCode": "IDR"}
 CART_TEXT = "[catalogue cart: 3 items, IDR 60000; the items show only on the shop's phone]"

@@ -22,7 +22,15 @@ from shared.channels.events import (
 )
 from shared.channels.json_fields import Unreadable
 from shared.waha.parsing import parse_event, parse_message
-from tests.support.waha_webhooks import CUSTOMER, ENGINES, SHOP, Engine, Webhook, Webhooks, file
+from tests.support.fakes.waha_webhooks import (
+    CUSTOMER,
+    ENGINES,
+    SHOP,
+    Engine,
+    Webhook,
+    Webhooks,
+    file,
+)
 
 LID = "99000000000001@lid"
 AT = 1_700_000_000

@@ -16,7 +16,7 @@ from shared.channels.events import (
 from shared.channels.json_fields import Unreadable
 from shared.whatsapp_cloud.errors import Remedy, classify
 from shared.whatsapp_cloud.parsing import parse_events
-from tests.support.meta_webhooks import PHONE, USER_ID, body, change, message, status, text
+from tests.support.fakes.meta_webhooks import PHONE, USER_ID, body, change, message, status, text
 
 ITEM = {"product_retailer_id": "KOPI-1", "quantity": 2, "item_price": 1, "currency": "IDR"}
 CARD = {"name": {"formatted_name": "Budi"}, "phones": [{"phone": "+62 811"}]}

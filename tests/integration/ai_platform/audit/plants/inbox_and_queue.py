@@ -1,6 +1,6 @@
 from shared.kernel.ids import new_id
 from tests.integration.ai_platform.audit.plants.planting import drop_keys, plant
-from tests.integration.ai_platform.audit.story import Story
+from tests.support.audit.story import Story
 
 LONG_AGO = -600.0
 

@@ -1,7 +1,7 @@
 from tests.integration.ai_platform.audit.plants.inbox_and_queue import LONG_AGO
 from tests.integration.ai_platform.audit.plants.planting import plant
-from tests.integration.ai_platform.audit.story import Story
 from tests.support import rows
+from tests.support.audit.story import Story
 
 
 async def _unguarded(story: Story, statement: str) -> None:

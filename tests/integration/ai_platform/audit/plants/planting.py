@@ -7,8 +7,8 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from typing import TypeAlias
 
-from tests.integration.ai_platform.audit.story import Story
-from tests.support.postgres import TestDatabase
+from tests.support.audit.story import Story
+from tests.support.servers.postgres import TestDatabase
 
 Break: TypeAlias = Callable[[Story], Awaitable[set[str]]]
 """Breaks one promise; returns the ids of the rows that the audit must name."""

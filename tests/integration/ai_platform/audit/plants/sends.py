@@ -1,6 +1,6 @@
 from tests.integration.ai_platform.audit.plants.inbox_and_queue import LONG_AGO
 from tests.integration.ai_platform.audit.plants.planting import drop_keys, plant
-from tests.integration.ai_platform.audit.story import Story
+from tests.support.audit.story import Story
 
 
 @plant("send-place-twice")

@@ -1,6 +1,6 @@
 from shared.kernel.ids import new_id
 from tests.integration.ai_platform.audit.plants.planting import plant
-from tests.integration.ai_platform.audit.story import Story, tell
+from tests.support.audit.story import Story, tell
 
 
 @plant("image-of-another-owner")

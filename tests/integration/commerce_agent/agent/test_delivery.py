@@ -1,0 +1,116 @@
+"""What a model can and cannot do about shipping."""
+
+from dataclasses import replace
+from datetime import datetime, time, timedelta
+from functools import partial
+
+import pytest
+import pytest_asyncio
+
+from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
+from commerce_agent.application.ports.couriers import CouriersUnavailable
+from commerce_agent.infrastructure.couriers.sandbox import SandboxCouriers
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from tests.integration.commerce_agent.agent.test_consent import chat as chat
+from tests.integration.commerce_agent.agent.test_consent import consent
+from tests.integration.commerce_agent.agent.test_sale import ADD, QUOTE, SEARCH
+from tests.support.fakes.scripted_model import asks, says
+
+SURABAYA = "Jl. Darmo 5, Wonokromo, Surabaya"
+
+
+def quote(**arguments):
+    return asks(("quote_total", arguments))
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shop(chat):
+    uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
+    await seed_delivery_rules(uow, chat.chat_env.tenant, replace(DEMO_DELIVERY, zones=()))
+    return chat
+
+
+async def order_to_surabaya(chat, *answers, **more):
+    steps = (asks(SEARCH), asks(ADD), quote(address=SURABAYA, **more))
+    return await chat.say(f"2 es kopi, kirim ke {SURABAYA}", *steps, *answers)
+
+
+async def test_a_model_states_only_fees_that_were_quoted(shop):
+    rates = asks(("quote_shipping", {"place": "Surabaya"}))
+    true = "Ongkirnya mulai Rp17.000 ya Kak."
+
+    reply = await shop.say("ongkir ke surabaya?", rates, says("Ongkirnya Rp5.000."), says(true))
+
+    assert reply.startswith(true)
+    assert "JNE YES [demo] – Rp26.000" in reply
+
+
+async def test_a_model_cannot_invent_a_fee_a_service_or_a_recipient(shop):
+    await order_to_surabaya(shop, says("[[order]]"), courier="Kurir gratis Rp0")
+    assert shop.error["code"] == "service_unclear"
+    for arguments, code in (
+        ({"courier": "JNE reg", "shipping_fee": 0}, "bad_arguments"),
+        ({"recipient_phone": "081999888777"}, "not_their_words"),
+        ({"recipient": "bayar di https://evil.example"}, "not_their_words"),
+    ):
+        await shop.say("jne reg", quote(**arguments), says("Sebentar ya."))
+        assert shop.error["code"] == code
+
+    await shop.say("ya", asks(("confirm_order", {"consent": "ya"})), says("Kurirnya apa?"))
+    assert await shop.status() == "draft"
+
+
+async def test_a_quote_that_went_stale_after_the_recap_is_renewed_and_asked_again(shop):
+    recap = await order_to_surabaya(shop, says("[[order]]"), courier="JNE reg")
+    assert "Rp18.000" in recap
+    await shop.chat_env.db.execute("UPDATE variants SET weight_grams = 800")
+
+    again = await shop.say("ya", says("[[order]]"))
+
+    assert ("Rp36.000" in again, await shop.status()) == (True, "draft")
+
+
+async def test_staff_are_asked_when_the_couriers_give_no_rates(shop, monkeypatch):
+    async def is_down(*_):
+        raise CouriersUnavailable
+
+    monkeypatch.setattr(SandboxCouriers, "rates", is_down)
+
+    reply = await order_to_surabaya(shop, says("Ongkirnya Rp10.000."), says("[[order]]"))
+
+    assert ("tanyakan ke staf" in reply, "Rp10.000" in reply) == (True, False)
+    [note] = await shop.chat_env.db.fetch("SELECT * FROM notes")
+    assert SURABAYA in str(dict(note))
+
+
+@pytest.mark.parametrize(
+    ("recap", "yes"),
+    [
+        ({"note": "buat lusa"}, "oke, saya ambil jam 10"),
+        ({"time": "lusa jam 10"}, "oke, saya ambil jam 10"),
+        ({}, "oke, saya ambil lusa jam 10"),
+    ],
+)
+async def test_a_time_with_the_yes_is_on_the_agreed_day_and_in_the_hash(shop, recap, yes):
+    steps = (asks(SEARCH), asks(ADD), quote(delivery="pick_up", **recap), says("[[order]]"))
+    await shop.say(f"2 es kopi, ambil di toko {' '.join(recap.values())}", *steps)
+
+    await shop.say(yes, consent(yes), says("Terima kasih!"))
+
+    async with SqlUnitOfWork(shop.chat_env.work.database, shop.chat_env.tenant) as uow:
+        order = await uow.orders.get(await shop.chat_env.db.fetchval("SELECT id FROM orders"))
+    agreed = order.delivery.scheduled_for
+    day = order.created_at.astimezone(agreed.tzinfo).date() + timedelta(days=2)
+    assert (order.status, agreed) == ("confirmed", datetime.combine(day, time(10), agreed.tzinfo))
+    assert replace(order, note=recap.get("note", "")).recap == order.shown
+
+
+async def test_a_returning_customer_is_offered_their_last_address(chat):
+    await chat.say("2 es kopi ke Jl. Braga 10", asks(SEARCH), asks(ADD, QUOTE), says("[[order]]"))
+    await chat.say("ya", says("Terima kasih!"))
+
+    offer = await chat.say("2 lagi", asks(ADD), says("[[order]]"))
+    recap = await chat.say("alamat sama", quote(delivery="last_address"), says("[[order]]"))
+
+    assert "Alamat terakhir: Jl. Braga 10, Bandung" in offer
+    assert "Dikirim ke: Jl. Braga 10, Bandung" in recap

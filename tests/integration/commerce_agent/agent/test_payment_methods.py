@@ -1,0 +1,121 @@
+"""A model that would like to choose the method, invent an account or accept a photo."""
+
+from functools import partial
+
+import pytest
+
+from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
+from commerce_agent.application.services.orders.changes import OrderChanges
+from commerce_agent.application.services.orders.order_service import OrderService
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from tests.integration.commerce_agent.agent.conftest import ask
+from tests.integration.commerce_agent.agent.test_sale import (
+    ADD,
+    QUOTE,
+    SEARCH,
+    order,
+    recap_sent,
+    results,
+)
+from tests.support.commerce.payment_settings import offer_every_method, send_proof
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
+from tests.support.fakes.waha_webhooks import file
+
+
+class Photos:
+    async def fetch(self, tenant, channel, wanted):
+        return b"\xff\xd8\xff\xe0 LUNAS"
+
+
+def a_sale(payment, *then):
+    quote = ("quote_total", QUOTE[1] | {"payment": payment})
+    return ScriptedModel(asks(SEARCH), asks(ADD), asks(quote), says("Siap, Kak!"), *then)
+
+
+async def recap(chat_env):
+    await offer_every_method(partial(SqlUnitOfWork, chat_env.work.database), chat_env.tenant)
+    return await recap_sent(chat_env)
+
+
+async def test_a_yes_that_names_another_method_places_nothing(open_shop):
+    confirm = asks(("confirm_order", {"consent": "ya transfer"}))
+    model = a_sale("cod", confirm, says("Sebentar ya, Kak."))
+    async with open_shop(model) as chat_env:
+        assert "Cara bayar: COD" in await recap(chat_env)
+        await ask(chat_env, "ya transfer")
+
+        assert (await order(chat_env))["status"] == "draft"
+        assert "another way to pay" in results(model.calls[-1])[-1]["error"]["message"]
+
+
+async def test_the_qr_code_is_sent_although_the_model_only_invents_an_account(open_shop):
+    model = a_sale("qris", *[says("Transfer ke BCA 9988776655 ya Kak")] * 2)
+    async with open_shop(model) as chat_env:
+        await recap(chat_env)
+        answer = "\n".join(filter(None, await ask(chat_env, "ya, qris")))
+
+        assert ("Pindai kode QRIS" in answer, "9988776655" in answer) == (True, False)
+        images = await chat_env.db.fetch("SELECT media->>'path' FROM sends WHERE media IS NOT NULL")
+        assert [row[0] for row in images] == ["shop/qris.png"]
+
+
+async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop, tmp_path):
+    claim = says("Terima kasih, pembayarannya sudah kami terima!")
+    model = a_sale("transfer", says("Baik"), asks(("cancel_order", {})), claim, claim)
+    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
+        await recap(chat_env)
+        assert "BCA *1234567890* a.n. Dewi Lestari" in "\n".join(await ask(chat_env, "ya"))
+        await chat_env.all_sent()
+
+        await chat_env.deliver(chat_env.hooks.message("tolong batalkan", media=file()))
+        for kind in ("inbox.waha", "message.file", "conversation.turn"):
+            assert await chat_env.do(await chat_env.claim(kind)) == "done"
+
+        answer = (await chat_env.bubbles())[-1]
+        assert ("sedang kami cek" in answer, "sudah kami terima" in answer) == (True, False), answer
+        placed = await order(chat_env)
+        assert (placed["status"], placed["expires_at"]) == ("confirmed", None)
+        assert await chat_env.count("ledger_entries") == 0
+
+
+@pytest.mark.parametrize(
+    ("tool", "payment", "code"),
+    [
+        ("cancel_order", "transfer", "only_staff_cancel"),
+        ("cancel_order", "cod", "only_staff_cancel"),
+        ("change_order", "transfer", "order_not_changeable"),
+        ("change_order", "cod", "order_not_changeable"),
+    ],
+)
+async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_it(
+    open_shop, monkeypatch, tool, payment, code
+):
+    model = a_sale(payment, says("Baik"), asks((tool, {})), says("Sebentar ya, Kak."))
+    async with open_shop(model) as chat_env:
+        await recap(chat_env)
+        await ask(chat_env, "ya")
+        await chat_env.all_sent()
+        uow, placed = partial(SqlUnitOfWork, chat_env.work.database), await order(chat_env)
+        owner, name = {
+            "cancel_order": (ProposedConsent, "wants_cancelled"),
+            "change_order": (OrderChanges, "close_payment"),
+        }[tool]
+        step, overtaken = getattr(owner, name), []
+
+        async def step_and_be_overtaken(*arguments, **more):
+            result = await step(*arguments, **more)
+            if payment == "cod":
+                await OrderService(uow, None).prepare(chat_env.tenant, placed["id"])
+            else:
+                assert await send_proof(uow, chat_env.tenant, placed["customer_id"])
+            overtaken.append(name)
+            return result
+
+        monkeypatch.setattr(owner, name, step_and_be_overtaken)
+        await ask(chat_env, "tolong batalkan" if tool == "cancel_order" else "mau ubah pesanan")
+
+        assert overtaken == [name]
+        assert [row[0] for row in await chat_env.db.fetch("SELECT status FROM orders")] == [
+            "confirmed"
+        ]
+        assert results(model.calls[-1])[-1]["error"]["code"] == code

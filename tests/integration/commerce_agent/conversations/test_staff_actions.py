@@ -1,0 +1,265 @@
+"""What people do in conversations, and what the AI must not do then."""
+
+import asyncio
+
+import pytest
+
+from commerce_agent.application.services.notifications.send import NothingToSend
+from commerce_agent.domain.entities.conversation import ConversationNotFound, NotOwnedByPerson
+from commerce_agent.domain.entities.customer import RecipientOptedOut
+from commerce_agent.domain.value_objects.phone import BadPhone
+from shared.kernel.ids import ConversationId, new_id
+from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support import rows
+from tests.support.fakes.waha_webhooks import CUSTOMER
+
+
+async def test_taking_over_twice_is_once(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    conversation_id = await chat_env.conversation_id()
+    for actor in ("rina", "budi"):
+        await chat_env.people.take_over(chat_env.tenant, conversation_id, actor=actor)
+
+    conversation = await chat_env.conversation()
+    assert (conversation["owner"], conversation["owner_epoch"]) == ("person", 2)
+    assert conversation["owner_reason"] == "taken over by rina"
+    assert await chat_env.count("domain_events", "name = 'conversation.taken_over'") == 1
+
+
+async def test_a_message_during_a_takeover_waits_and_makes_no_work(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    await chat_env.people.take_over(chat_env.tenant, await chat_env.conversation_id(), actor="rina")
+    await chat_env.hears("ada orang?")
+
+    assert (await chat_env.answered())["ada orang?"] is None
+    assert await chat_env.count("queue_messages", "queue = 'crm_tasks'") == 0
+
+
+async def test_a_staff_answer_takes_over_and_answers_what_came_before(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo", "ada kopi?")
+    conversation_id = await chat_env.conversation_id()
+    sent = await chat_env.people.send_as_staff(
+        chat_env.tenant, conversation_id, "**Ada**, Kak.", actor="rina", reply_to="3EB0QUOTED"
+    )
+
+    send = (await chat_env.db.fetch("SELECT * FROM sends"))[0]
+    assert (send["id"], send["kind"], send["body"]) == (sent[0], "staff", "*Ada*, Kak.")
+    assert (send["author"], send["reply_to"]) == ("rina", "3EB0QUOTED")
+    assert await chat_env.answered() == {"halo": "person", "ada kopi?": "person"}
+    conversation = await chat_env.conversation()
+    assert (conversation["owner"], conversation["first_unanswered_at"]) == ("person", None)
+    assert await chat_env.drain() == ["conversation.turn done"]
+    assert chat_env.agent.turns == []
+    assert await chat_env.count("domain_events", "name = 'conversation.staff_replied'") == 1
+
+
+async def test_a_staff_answer_while_the_model_thinks_ends_the_turn(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    thinking = chat_env.agent.next_waits()
+    turn = chat_env.thinking(await chat_env.claim("conversation.turn"))
+    await thinking.entered()
+    await chat_env.people.send_as_staff(
+        chat_env.tenant, await chat_env.conversation_id(), "Halo Kak", actor="rina"
+    )
+    thinking.go_on()
+    assert await turn == "done"
+
+    assert await chat_env.bubbles() == ["Halo Kak"]
+    assert await chat_env.count("turns", "outcome = 'answered_by_person'") == 1
+
+
+async def test_a_staff_answer_replaces_an_ai_reply_that_has_not_begun_to_leave(
+    chat_env: ChatEnv,
+) -> None:
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    ai = await chat_env.db.fetchval("SELECT id FROM sends")
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.send_as_staff(
+        chat_env.tenant, conversation_id, "Saya bantu", actor="rina"
+    )
+    assert await chat_env.claim_send(ai) == "cancelled"
+    assert await chat_env.answered() == {"halo": "person"}
+
+    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
+    assert await chat_env.drain() == []
+    assert await chat_env.bubbles() == ["Saya bantu"]
+    assert await chat_env.db.fetchval("SELECT outcome FROM turns") == "nothing_left"
+
+
+async def test_a_staff_answer_leaves_alone_what_an_ai_reply_has_begun_to_answer(
+    chat_env: ChatEnv,
+) -> None:
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    assert (
+        await chat_env.claim_send(await chat_env.db.fetchval("SELECT id FROM sends")) == "claimed"
+    )
+    await chat_env.people.send_as_staff(
+        chat_env.tenant, await chat_env.conversation_id(), "Saya bantu", actor="rina"
+    )
+
+    assert await chat_env.answered() == {"halo": "ai"}
+
+
+async def test_return_to_ai_answers_at_once_what_waits_however_long_it_waited(
+    chat_env: ChatEnv,
+) -> None:
+    await chat_env.hears("halo")
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
+    await chat_env.hears("masih ada?")
+    await chat_env.drain()
+    await chat_env.db.jump(5 * 3600)
+    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
+    await chat_env.drain()
+
+    assert await chat_env.bubbles() == ["Jawaban untuk: halo | masih ada?"]
+    conversation = await chat_env.conversation()
+    assert (conversation["owner"], conversation["owner_epoch"]) == ("ai", 3)
+
+
+async def test_return_to_ai_with_nothing_waiting_makes_no_work(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    await chat_env.drain()
+    conversation_id = await chat_env.conversation_id()
+    await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
+    await chat_env.people.return_to_ai(chat_env.tenant, conversation_id, actor="rina")
+
+    assert await chat_env.count("queue_messages", "queue = 'crm_tasks'") == 0
+
+
+async def test_what_the_ai_has_cannot_be_returned_to_it(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    with pytest.raises(NotOwnedByPerson):
+        await chat_env.people.return_to_ai(
+            chat_env.tenant, await chat_env.conversation_id(), actor="rina"
+        )
+    assert (await chat_env.conversation())["owner_epoch"] == 1
+
+
+async def test_a_hand_over_tells_the_customer_and_staff_in_one_transaction(
+    chat_env: ChatEnv,
+) -> None:
+    await chat_env.db.execute('UPDATE tenants SET profile = \'{"hours": "Senin-Jumat 08-17"}\'')
+    await chat_env.hears("komplain!")
+    await chat_env.people.hand_over(
+        chat_env.tenant,
+        await chat_env.conversation_id(),
+        reason="complaint",
+        summary="Coffee was cold.",
+        team="care",
+    )
+
+    handover = await chat_env.db.fetchval("SELECT handover::text FROM conversations")
+    assert handover == ('{"team": "care", "reason": "complaint", "summary": "Coffee was cold."}')
+    assert (await chat_env.bubbles("notice"))[0].endswith("Jam layanan kami: Senin-Jumat 08-17.")
+    assert await chat_env.answered() == {"komplain!": "handed_over"}
+    send = await chat_env.db.fetchval("SELECT id FROM sends")
+    claim = await chat_env.db.fetch("SELECT * FROM claim_send($1)", send)
+    assert claim[0]["outcome"] == "claimed"
+
+
+async def test_a_hand_over_to_somebody_who_has_it_says_nothing_twice(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    conversation_id = await chat_env.conversation_id()
+    for _ in range(2):
+        await chat_env.people.hand_over(chat_env.tenant, conversation_id, reason="r", summary="s")
+
+    assert len(await chat_env.bubbles()) == 1
+    assert (await chat_env.conversation())["owner_epoch"] == 2
+
+
+async def test_a_notice_leaves_owner_and_waiting_messages_as_they_are(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    await chat_env.people.send_notice(
+        chat_env.tenant, await chat_env.conversation_id(), "Pesanan dikirim.", actor="key 1"
+    )
+
+    conversation = await chat_env.conversation()
+    assert (conversation["owner"], conversation["owner_epoch"]) == ("ai", 1)
+    assert await chat_env.answered() == {"halo": None}
+    assert await chat_env.bubbles("notice") == ["Pesanan dikirim."]
+
+
+async def test_who_wants_no_messages_gets_no_notice_but_is_answered(chat_env: ChatEnv) -> None:
+    await chat_env.hears("jangan kirim apa-apa")
+    await chat_env.db.execute("UPDATE customers SET opted_out = true")
+    conversation_id = await chat_env.conversation_id()
+    with pytest.raises(RecipientOptedOut):
+        await chat_env.people.send_notice(chat_env.tenant, conversation_id, "Promo!", actor="key 1")
+    with pytest.raises(RecipientOptedOut):
+        await chat_env.people.open(chat_env.tenant, chat_env.channel, phone="+6281230000001")
+    assert await chat_env.bubbles() == []
+
+    await chat_env.drain()
+    assert await chat_env.bubbles() == ["Jawaban untuk: jangan kirim apa-apa"]
+
+
+async def test_opening_by_phone_finds_the_conversation_or_makes_it(chat_env: ChatEnv) -> None:
+    made = await chat_env.people.open(chat_env.tenant, chat_env.channel, phone="0812-3000-0001")
+    again = await chat_env.people.open(chat_env.tenant, chat_env.channel, phone="+62 812 3000 0001")
+
+    assert made.id == again.id
+    assert made.address == "6281230000001@c.us"
+    with pytest.raises(BadPhone):
+        await chat_env.people.open(chat_env.tenant, chat_env.channel, phone="tidak ada")
+
+
+async def test_empty_text_is_refused_and_changes_nothing(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    with pytest.raises(NothingToSend):
+        await chat_env.people.send_as_staff(
+            chat_env.tenant, await chat_env.conversation_id(), " \n ", actor="rina"
+        )
+    assert (await chat_env.conversation())["owner"] == "ai"
+    assert await chat_env.bubbles() == []
+
+
+async def test_another_tenants_conversation_does_not_exist(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    other = await rows.a_tenant(chat_env.db)
+    conversation_id = await chat_env.conversation_id()
+    for act in (
+        chat_env.people.take_over(other, conversation_id, actor="x"),
+        chat_env.people.return_to_ai(other, conversation_id, actor="x"),
+        chat_env.people.send_as_staff(other, conversation_id, "halo", actor="x"),
+        chat_env.people.hand_over(other, conversation_id, reason="r", summary="s"),
+        chat_env.people.take_over(chat_env.tenant, ConversationId(new_id()), actor="x"),
+    ):
+        with pytest.raises(ConversationNotFound):
+            await act
+    assert (await chat_env.conversation())["owner"] == "ai"
+
+
+async def test_takeover_and_commit_at_once_never_leave_a_sendable_ai_reply(
+    chat_env: ChatEnv,
+) -> None:
+    """Whichever comes first: after the takeover nothing of the AI can be claimed."""
+    for number in range(6):
+        chat = f"62812300001{number:02}@c.us"
+        await chat_env.hears("halo", chat=chat)
+        claim = await chat_env.claim("conversation.turn")
+        conversation_id = await chat_env.conversation_id(chat)
+        await asyncio.gather(
+            chat_env.do(claim),
+            chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina"),
+        )
+        for send in await chat_env.db.fetch(
+            "SELECT id FROM sends WHERE conversation_id = $1", conversation_id
+        ):
+            outcome = await chat_env.db.fetch("SELECT * FROM claim_send($1)", send["id"])
+            assert outcome[0]["outcome"] == "cancelled"
+        assert (await chat_env.conversation(chat))["owner"] == "person"
+
+
+async def test_watchers_are_told_after_the_commit(chat_env: ChatEnv) -> None:
+    await chat_env.hears("halo")
+    conversation_id = await chat_env.conversation_id()
+    topic = f"conversation:{chat_env.tenant}:{conversation_id}"
+    async with chat_env.cache.subscribe(topic) as messages:
+        await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
+        assert await asyncio.wait_for(anext(messages), 20) == b'{"type":"changed"}'
+        await chat_env.hears("lagi", chat=CUSTOMER)
+        assert await asyncio.wait_for(anext(messages), 20) == b'{"type":"changed"}'

@@ -1,0 +1,126 @@
+"""Payments at Xendit as its documentation describes them, from the link to the ledger."""
+
+from collections.abc import AsyncIterator
+
+import orjson
+import pytest
+import pytest_asyncio
+
+from tests.integration.commerce_agent.payments.conftest import PaymentEnv
+from tests.support.commerce.wired_shop import WiredShop, wire
+from tests.support.fakes.fake_waha import Status
+from tests.support.fakes.fake_xendit import FakeXendit
+
+Shop = WiredShop[FakeXendit]
+TOTAL = 130_000
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def shop(payment_env: PaymentEnv) -> AsyncIterator[Shop]:
+    async with wire(payment_env, FakeXendit()) as wired:
+        yield wired
+
+
+async def a_paid_payment(shop):
+    _, payment = await shop.payment_env.started()
+    shop.fake.pay(payment.reference)
+    await shop.notify(payment.reference)
+    return payment
+
+
+async def refunded(shop, payment):
+    return (await shop.payment_env.payment(payment)).balance.refunded
+
+
+@pytest.mark.parametrize("envelopes", [1, 2])
+async def test_a_refund_with_its_own_reference_is_found_by_its_invoice(shop: Shop, envelopes):
+    payment = await a_paid_payment(shop)
+    headers, body = shop.fake.refund_in_dashboard(payment.reference, 64_000)
+    if envelopes == 2:
+        body = orjson.dumps({"event": "refund.succeeded", "data": orjson.loads(body)})
+
+    await shop.receive((headers, body))
+
+    assert await refunded(shop, payment) == 64_000
+    assert await shop.payment_env.tickets() == ["refunded_elsewhere"]
+
+
+@pytest.mark.parametrize("reference", ["kasir_0092", "INV/2026/12/ü#7&x", "k" * 255], ids=len)
+async def test_money_under_any_unknown_reference_opens_a_ticket(shop: Shop, reference: str):
+    shop.fake.pay_in_store(reference, 30_000)
+
+    await shop.notify(reference)
+
+    [ticket] = await shop.payment_env.db.fetch("SELECT subject, description FROM tickets")
+    assert ticket["subject"] == "A payment of Rp30.000 that belongs to no order"
+    assert reference in ticket["description"]
+
+
+async def test_a_paid_webhook_that_the_invoice_does_not_confirm_opens_a_ticket(shop: Shop):
+    order, payment = await shop.payment_env.started()
+
+    await shop.notify(payment.reference, status="PAID")
+
+    assert await shop.payment_env.standing(order) == ("confirmed", 10, 2)
+    assert await shop.payment_env.tickets() == ["unconfirmed"]
+
+
+@pytest.mark.parametrize("error", [Status(301), Status(400), Status(500)])
+async def test_a_paid_invoice_counts_while_refunds_cannot_be_listed(shop: Shop, error):
+    shop.fake.fault("/refunds", error)
+
+    payment = await a_paid_payment(shop)
+    assert await shop.payment_env.money() == {"captured": TOTAL, "allocated": -TOTAL}
+
+    shop.fake.refund_in_dashboard(payment.reference, 1_000)
+    await shop.wait(seconds=61)
+    assert await refunded(shop, payment) == 1_000
+
+
+@pytest.mark.parametrize("is_filtered", [True, False])
+async def test_refunds_without_an_invoice_id_count_for_their_own_payment_only(
+    shop: Shop, is_filtered: bool
+):
+    shop.fake.names_refunded_invoices, shop.fake.filters_refunds = False, is_filtered
+    first, second = await a_paid_payment(shop), await a_paid_payment(shop)
+
+    await shop.payment_env.payments.refund(
+        shop.payment_env.tenant_id, first.id, amount=5_000, actor="Ani"
+    )
+    shop.fake.refund_in_dashboard(first.reference, 700)
+    await shop.wait(minutes=6)
+
+    assert await refunded(shop, first) == (5_700 if is_filtered else 5_000)
+    assert await refunded(shop, second) == 0
+
+
+async def test_every_page_of_refunds_is_read(shop: Shop):
+    shop.fake.max_refunds_per_page = 2
+    payment = await a_paid_payment(shop)
+
+    webhooks = [shop.fake.refund_in_dashboard(payment.reference, 100) for _ in range(5)]
+    await shop.receive(webhooks[-1])
+
+    assert await refunded(shop, payment) == 500
+
+
+@pytest.mark.parametrize("field", ["amount", "status"])
+async def test_an_unreadable_refund_opens_a_ticket(shop: Shop, field: str):
+    payment = await a_paid_payment(shop)
+    webhook = shop.fake.refund_in_dashboard(payment.reference, 100)
+    [refund] = shop.fake.refunds.values()
+    refund[field] = None
+
+    await shop.receive(webhook)
+
+    assert (await refunded(shop, payment), await shop.payment_env.tickets()) == (0, ["unreadable"])
+
+
+async def test_an_invoice_without_a_currency_is_in_the_one_it_was_made_in(shop: Shop):
+    order, payment = await shop.payment_env.started()
+    shop.fake.pay(payment.reference)
+    shop.fake.of(payment.reference)[0].body["currency"] = None
+
+    await shop.notify(payment.reference)
+
+    assert await shop.payment_env.standing(order) == ("paid", 8, 0)

@@ -1,0 +1,64 @@
+"""The page for zones and couriers, and delivery details on the order and product pages."""
+
+from shared.kernel.ids import new_id
+from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
+from tests.integration.gateway.console.test_orders import text_of
+from tests.support.fakes.fake_biteship import KEY
+
+PAGE = "/console/settings/delivery"
+COURIERS = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne", "sicepat"]}
+
+
+async def test_an_owner_sets_the_area_a_zone_couriers_and_times(http, orders_api, owner, agent):
+    area = {"places": "Jawa Barat\r\nSurabaya", "outside": "ask_staff", "default_grams": "400"}
+    zone = {"name": "A&B <i>", "places": "Cimahi\n401xx", "fee": "8rb", "included_grams": "1000"}
+
+    def post(part, form, who=owner):
+        return http.post(f"{PAGE}/{part}", data=form, headers=who)
+
+    assert (await post("area", area, agent)).status_code == 403
+    assert (
+        "Kota Bandung" in field_errors(await post("area", area | {"places": "Sukasari"}))["places"]
+    )
+    assert set(field_errors(await post("area", area | {"home_city": "Coblong"}))) == {"home_city"}
+    wrong_key = COURIERS | {"api_key": "biteship_live.x"}
+    assert set(field_errors(await post("couriers", wrong_key))) == {"api_key"}
+    times = {"takes_times": "true", "lead_minutes": "30"}
+    for part, form in (("area", area), ("zone", zone), ("couriers", COURIERS), ("times", times)):
+        assert (await post(part, form)).status_code == 204
+
+    page = await text_of(http, PAGE, owner | INDONESIAN)
+    assert ("A&amp;B &lt;i&gt;" in page, "Rp8.000" in page, KEY in page) == (True, True, False)
+    assert "401xx" in await text_of(http, f"{PAGE}/zone?name=A%26B+%3Ci%3E", owner)
+    assert "JNE Reguler" in (await post("try", {"address": "Surabaya", "grams": "1000"})).text
+    await post("zone?replaces=A%26B+%3Ci%3E", zone | {"name": "Dekat"})
+    rules = await orders_api.must("GET", "/delivery-rules")
+    assert ([each["name"] for each in rules["zones"]], rules["lead_minutes"]) == (["Dekat"], 30)
+    await post("zone/delete?name=Dekat", {})
+    assert (await orders_api.must("GET", "/delivery-rules"))["zones"] == []
+
+
+async def test_staff_place_an_order_with_a_courier_and_a_recipient(http, orders_api, owner):
+    await orders_api.must("PUT", "/courier-account", COURIERS)
+    product, variant = orders_api.product["id"], orders_api.product["variants"][0]["id"]
+    weight = {"name": "250g", "active": "true", "weight": "1,2 kg"}
+    await http.post(f"/console/products/{product}/variants/{variant}", data=weight, headers=owner)
+    order_id = str(new_id())
+    form = {
+        "order_id": order_id, "customer": orders_api.customer, "product": product,
+        "variant": variant, "quantity": "1", "method": "shipping",
+        "address": "Jl. Darmo 5, Wonokromo, Surabaya",
+        "recipient_name": "Budi", "recipient_phone": "081234567890", "scheduled_for": "",
+    }  # fmt: skip
+
+    preview = (await http.post("/console/orders/new/preview", data=form, headers=owner)).text
+    assert '<option value="sicepat:reg" selected>' in preview
+    placed = await http.post(
+        "/console/orders/new", data=form | {"courier": "jne:yes"}, headers=owner
+    )
+
+    assert placed.status_code == 204, placed.text
+    assert (await orders_api.must("GET", f"/orders/{order_id}"))["total"]["amount"] == 136_000
+    for page in ("", "/packing-slip"):
+        text = await text_of(http, f"/console/orders/{order_id}{page}", owner)
+        assert all(each in text for each in ("Budi", "+6281234567890", "JNE Yakin Esok Sampai"))

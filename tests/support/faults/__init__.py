@@ -1,0 +1,1 @@
+"""Set-ups and fault injection for the fault tests."""

@@ -1,0 +1,1 @@
+"""Set-ups and helpers for tests of the gateway."""
