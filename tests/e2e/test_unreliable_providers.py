@@ -2,7 +2,7 @@
 
 import asyncio
 
-from tests.integration.whatsapp_cloud.conftest import CREDENTIALS
+from tests.support.commerce.cloud_shop import CREDENTIALS
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.meta_webhooks import change, text
 from tests.support.fakes.unreliable_meta import FINAL, TEMPORARY, UnreliableMeta

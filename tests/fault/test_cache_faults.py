@@ -9,7 +9,6 @@ import pytest
 import pytest_asyncio
 from redis.asyncio import Redis
 
-from tests.integration.gateway.conftest import is_problem
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
 from tests.support.faults.live_platform import (
@@ -18,6 +17,7 @@ from tests.support.faults.live_platform import (
     open_live,
     until,
 )
+from tests.support.gateway.app import is_problem
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests

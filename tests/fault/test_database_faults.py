@@ -22,7 +22,6 @@ from commerce_agent.application.services.customers.customer_service import Custo
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
-from tests.integration.gateway.conftest import is_problem
 from tests.support.fakes.fake_waha import Delay, FakeWaha
 from tests.support.fakes.scripted_agent import calls_tool, says
 from tests.support.faults.live_platform import (
@@ -37,6 +36,7 @@ from tests.support.faults.live_platform import (
     until,
 )
 from tests.support.faults.whole_path import WholePath, open_path
+from tests.support.gateway.app import is_problem
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.stack import a_product

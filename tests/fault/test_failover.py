@@ -16,7 +16,7 @@ import pytest
 
 from ai_platform.embedded.postgres import SUPERUSER
 from ai_platform.embedded.unprivileged import Unprivileged
-from tests.fault.test_broker_faults import BROKER_ONLY, EVERY, LEADERLESS, wired
+from tests.support.faults.broker import BROKER_ONLY, EVERY, LEADERLESS, wired
 from tests.support.faults.live_platform import Customers, open_live, until
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import PostgresForTests, installed_bin_dir

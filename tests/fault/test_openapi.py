@@ -32,7 +32,6 @@ from commerce_agent.application.ports.imports.sheets import SheetFormat
 from gateway.application.services.llm import configs as llm_configs
 from gateway.main import create_api
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_key
 from tests.support import rows
 from tests.support.faults.attacked_platform import (
     AttackedPlatform,
@@ -40,6 +39,7 @@ from tests.support.faults.attacked_platform import (
     a_number,
     open_attacked_platform,
 )
+from tests.support.gateway.app import a_key
 from tests.support.servers.postgres import PostgresForTests
 
 STREAMS = (

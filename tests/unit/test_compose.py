@@ -9,15 +9,10 @@ import pytest
 
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.targets import browser_url
-from shared.config.settings import HttpSettings, PlatformSettings, QueueSettings
+from shared.config.settings import HttpSettings, QueueSettings
 from shared.persistence.roles import ROLES, SYSTEM_ROLES
-from tests.support.servers.compose import OURS, ROOT, TEXT, VARIABLE, environment, load
+from tests.support.servers.compose import OURS, ROOT, SETTINGS, TEXT, VARIABLE, environment, load
 
-SETTINGS = {
-    name.upper()
-    for group in PlatformSettings.model_fields.values()
-    for name in group.annotation.model_fields  # type: ignore[union-attr]
-}
 EXAMPLE = (ROOT / ".env.example").read_text()
 TOLD = dict(re.findall(r"^#(\w+)=(.*)$", EXAMPLE, re.MULTILINE))
 COMPOSE_ALONE = set(

@@ -14,9 +14,8 @@ import yaml
 
 from shared.config.settings import QueueSettings
 from shared.messaging.port import Queue
-from tests.support.servers.compose import OURS, ROOT
+from tests.support.servers.compose import OURS, ROOT, SETTINGS
 from tests.support.servers.programs import program
-from tests.unit.test_compose import SETTINGS
 
 PAGE = (ROOT / "docs/operations/kubernetes.md").read_text()
 FIRST, *FURTHER = re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL)

@@ -6,13 +6,11 @@ The others are on the page of original names, with a replacement that exists.
 import inspect
 import re
 from importlib import import_module
-from pathlib import Path
 from pkgutil import resolve_name
 
 import pytest
 
-ROOT = Path(__file__).parents[2]
-PAGE = (ROOT / "docs/development/original-names.md").read_text()
+from tests.support.original_names import PAGE, ROOT
 
 KEPT = {
     "gateway.domain.entities.job": ("Job",),

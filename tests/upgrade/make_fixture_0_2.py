@@ -17,11 +17,11 @@ from typing import Any
 import httpx2
 import pyotp
 
-from tests.integration.gateway.team.test_alerts import push_keys
 from tests.support.fakes import fake_meta, meta_webhooks
 from tests.support.fakes.fake_biteship import FakeBiteship
 from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 from tests.support.fakes.receiver import Receiver
+from tests.support.gateway.team import push_keys
 from tests.support.servers.stack import PASSWORD, a_product, until
 from tests.upgrade.make_fixture import PICTURE, Shop, installation
 

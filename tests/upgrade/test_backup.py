@@ -2,15 +2,12 @@
 
 import json
 import os
-import shutil
 import subprocess
-import tempfile
 import time
 import zipfile
 from pathlib import Path
 
 import pytest
-import pytest_asyncio
 from sqlalchemy.engine import make_url
 
 from ai_platform.backup.archive import write_archive
@@ -20,10 +17,12 @@ from ai_platform.errors import CommandFailed
 from shared.persistence.connect import connect
 from shared.persistence.migrate import known_revisions, migrate
 from shared.security.crypto import new_secret_key
-from tests.support.servers.hosted_postgres import hosted_postgres
-from tests.support.servers.postgres import installed_bin_dir
-from tests.support.servers.up import COMMAND, ai_platform, clean_environment
-from tests.upgrade.release import FACTS, FILES, KEYS, install, open_servers, read_rows
+from tests.support.backups import backup as backup
+from tests.support.backups import hosted as hosted
+from tests.support.backups import new_database as new_database
+from tests.support.backups import refusal, run
+from tests.support.servers.up import COMMAND, clean_environment
+from tests.upgrade.release import FACTS, FILES, KEYS, read_rows
 
 SETTLED = {"channels", "conversations", "domain_events", "queue_messages", "webhook_endpoints"}
 """Tables that each restore writes to."""
@@ -36,17 +35,6 @@ SCHEMA = """
         WHERE relnamespace = 'public'::regnamespace
     ) AS schema (line)
     """
-
-
-def run(*arguments, env=None):
-    return ai_platform(*map(str, arguments), env=env)
-
-
-def refusal(*arguments, env=None):
-    done = run(*arguments, env=env)
-    assert done.returncode == 1, done.stdout
-    assert "Traceback" not in done.stderr
-    return done.stderr
 
 
 def changed(backup, to, change):
@@ -66,42 +54,6 @@ async def value(url, query):
         return await connection.fetchval(query)
     finally:
         await connection.close()
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def backup():
-    """Of the embedded installation; ``no-keys.zip`` lies beside it."""
-    folder = Path(tempfile.mkdtemp(prefix="aip-pg-"))
-    folder.chmod(0o755)
-    async with open_servers() as servers:
-        await install(folder / "old", servers)
-    options = ("--data-dir", folder / "old")
-    assert run("backup", "--out", folder / "backup.zip", *options).returncode == 0
-    without = run("backup", "--out", folder / "no-keys.zip", "--no-keys", *options)
-    assert "are NOT in this file" in without.stdout
-    yield folder / "backup.zip"
-    shutil.rmtree(folder)
-
-
-@pytest.fixture(scope="module")
-def hosted():
-    with hosted_postgres(bin_dir=installed_bin_dir()) as server:
-        yield server
-
-
-@pytest.fixture
-def new_database(hosted, tmp_path):
-    """Set a database up without a superuser, and return the environment that names it."""
-
-    def make(name="first"):
-        passwords = {"DATABASE_OWNER_PASSWORD": "owner", "DATABASE_PASSWORD": "app"}
-        database = f"{tmp_path.name}_{name}"
-        done = run("database", "setup", hosted.admin_url, "--name", database, env=passwords)
-        urls = dict(line.split("=", 1) for line in done.stdout.splitlines())
-        places = {"MEDIA_DIR": str(tmp_path / name), "XDG_DATA_HOME": str(tmp_path)}
-        return urls | KEYS | places
-
-    return make
 
 
 def test_the_file_is_private_and_holds_the_keys_only_if_it_says_so(backup):

@@ -10,10 +10,14 @@ from shared.config.settings import BucketSettings
 from shared.media.bucket import BucketUnavailable
 from shared.media.open import open_media
 from shared.waha.send import NotSent
+from tests.support.backups import backup as backup
+from tests.support.backups import hosted as hosted
+from tests.support.backups import new_database as new_database
+from tests.support.backups import refusal as refusal
+from tests.support.backups import run as run
 from tests.support.servers.ports import free_port
 from tests.support.servers.s3 import s3_server
 from tests.upgrade.release import FACTS, FILES
-from tests.upgrade.test_backup import backup, hosted, new_database, refusal, run  # noqa: F401
 
 
 @pytest.fixture(scope="module")
@@ -82,8 +86,8 @@ async def test_files_stay_readable_and_erasable_until_they_are_moved(bucket, tmp
 
 
 async def test_a_backup_restores_into_a_bucket_and_is_taken_from_it(
-    backup,  # noqa: F811
-    new_database,  # noqa: F811
+    backup,
+    new_database,
     bucket,
     tmp_path,
 ):

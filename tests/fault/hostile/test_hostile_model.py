@@ -18,16 +18,16 @@ from hypothesis.stateful import (
     run_state_machine_as_test,
 )
 
-from tests.integration.commerce_agent.agent import conftest as agent
-from tests.integration.commerce_agent.agent.conftest import OpenShop
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
-from tests.integration.commerce_agent.payments.conftest import an_account
 from tests.support import rows
+from tests.support.commerce.agent import OpenShop
+from tests.support.commerce.agent import gateways as gateways
+from tests.support.commerce.agent import open_shop as open_shop
+from tests.support.commerce.agent import provider as provider
+from tests.support.commerce.chat import ChatEnv
+from tests.support.commerce.payments import an_account
 from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.fakes.scripted_model import ScriptedModel
 from tests.support.faults.hostile_shop import CANARIES, MENU, VOUCHER, Call, HostileShop, Move
-
-provider, gateways, open_shop = agent.provider, agent.gateways, agent.open_shop
 
 CHATS: Final = ("628111111111@c.us", "628222222222@c.us")
 ADDRESSES: Final = (

@@ -9,11 +9,11 @@ from commerce_agent.application.services.discounts.voucher_service import Vouche
 from commerce_agent.domain.entities.voucher import VoucherTerms
 from commerce_agent.domain.value_objects.adjustments import Discount
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.agent.conftest import gateways as gateways
-from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
-from tests.integration.commerce_agent.agent.conftest import provider as provider
-from tests.integration.commerce_agent.agent.test_sale import ADD, SEARCH, a_sale, order, recap_sent
+from tests.support.commerce.agent import OpenShop, ask
+from tests.support.commerce.agent import gateways as gateways
+from tests.support.commerce.agent import open_shop as open_shop
+from tests.support.commerce.agent import provider as provider
+from tests.support.commerce.sales import ADD, SEARCH, a_sale, order, recap_sent
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 CONFIRM = ("confirm_order", {})

@@ -49,12 +49,12 @@ from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
 from shared.waha.parsing import parse_event
-from tests.integration.gateway.conftest import PEPPER, running
 from tests.support import rows
 from tests.support.commerce.coffee_shop import a_menu
 from tests.support.fakes.waha_webhooks import file
 from tests.support.faults.attacked_platform import AttackedPlatform, a_number, as_json, is_refused
 from tests.support.faults.listener import EvilListener, evil_listener
+from tests.support.gateway.app import PEPPER, running
 
 
 @dataclass(frozen=True)

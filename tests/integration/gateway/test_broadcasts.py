@@ -4,15 +4,10 @@ from urllib.parse import unquote
 
 from commerce_agent.domain.services.customer_texts.order_notifications import UnknownPlaceholder
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_key
-from tests.integration.gateway.console.conftest import (
-    BROWSER,
-    INDONESIAN,
-    console_member,
-    field_errors,
-)
 from tests.support import rows
 from tests.support.commerce.subscribers import add_subscribers
+from tests.support.gateway.app import a_key
+from tests.support.gateway.console import BROWSER, INDONESIAN, console_member, field_errors
 
 
 async def a_number(database, shop, kind):

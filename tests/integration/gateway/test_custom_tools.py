@@ -7,18 +7,24 @@ import pytest
 import pytest_asyncio
 
 from shared.config.settings import SecuritySettings
-from tests.integration.gateway.conftest import (
+from tests.support.fakes.receiver import Receiver, Reply, verified
+from tests.support.gateway.app import (
     MASTER_KEY,
     PEPPER,
+    a_conversation,
     a_key,
     is_problem,
     running,
     settings_for,
 )
-from tests.integration.gateway.console.conftest import INDONESIAN, console_member, field_errors
-from tests.integration.gateway.console.test_team_settings import HOSTILE, copied, opened_dialogs
-from tests.integration.gateway.test_rest import a_conversation
-from tests.support.fakes.receiver import Receiver, Reply, verified
+from tests.support.gateway.console import (
+    HOSTILE,
+    INDONESIAN,
+    console_member,
+    copied,
+    field_errors,
+    opened_dialogs,
+)
 
 TOOL = {"name": "points", "description": "Look up points.", "url": "https://tool.example/points"}
 AUTH = {"auth_header": "X-Api-Key", "auth_value": "very-secret"}

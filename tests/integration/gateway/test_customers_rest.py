@@ -5,7 +5,7 @@ from typing import Any
 import httpx2
 import pytest_asyncio
 
-from tests.integration.gateway.conftest import Shop, a_key, is_problem
+from tests.support.gateway.app import Shop, a_key, is_problem
 from tests.support.servers.postgres import TestDatabase
 
 PEOPLE = "Nama,No HP,Alamat\nSari,0812-3456-789,Jl. Melati 5\nBudi,bukan nomor,\nAni,81234567891,\n"

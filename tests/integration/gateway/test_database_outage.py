@@ -2,14 +2,7 @@
 
 import asyncio
 
-from tests.integration.gateway.conftest import (
-    a_key,
-    a_shop,
-    an_event,
-    is_problem,
-    running,
-    settings_for,
-)
+from tests.support.gateway.app import a_key, a_shop, an_event, is_problem, running, settings_for
 from tests.support.servers.postgres import PostgresForTests
 
 

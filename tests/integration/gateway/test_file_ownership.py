@@ -7,8 +7,8 @@ import pytest
 import pytest_asyncio
 
 from shared.media.folder import MediaFolder
-from tests.integration.gateway.conftest import a_key, is_problem, running, settings_for
 from tests.support import rows
+from tests.support.gateway.app import a_key, is_problem, running, settings_for
 
 JPEG = b"\xff\xd8\xff\xe0 a photo"
 VARIANT = {"sku": "K-1", "price": {"amount": 89_000, "currency": "IDR"}}

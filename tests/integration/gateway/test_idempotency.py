@@ -19,7 +19,7 @@ from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from shared.kernel.ids import TenantId
 from shared.persistence.database import DatabaseUnavailable, open_database
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.gateway.conftest import KEYS, Shop, a_key, a_shop, is_problem
+from tests.support.gateway.app import KEYS, Shop, a_key, a_shop, is_problem
 from tests.support.servers.postgres import TestDatabase
 
 DRAFT = {

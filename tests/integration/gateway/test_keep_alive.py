@@ -9,7 +9,7 @@ import pytest
 from gateway.interface.http.protocol import BoundedHttp
 from gateway.main import serve
 from shared.config.settings import HttpSettings
-from tests.integration.gateway.conftest import settings_for
+from tests.support.gateway.app import settings_for
 
 
 def test_the_default_outlasts_caddys_two_minutes():

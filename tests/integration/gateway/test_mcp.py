@@ -1,41 +1,22 @@
 """The MCP server, through the SDK's own client."""
 
-from contextlib import asynccontextmanager
 from datetime import date, timedelta
 from typing import get_args
 
 import pytest
 import pytest_asyncio
-from mcp import Client
-from mcp.client.streamable_http import streamable_http_client
 
 from gateway.interface.mcp.tools import Report
-from tests.integration.gateway.conftest import a_key, a_shop, is_problem
-from tests.integration.gateway.test_orders_rest import orders_api  # noqa: F401
+from tests.support.gateway.app import a_key, a_shop, is_problem
+from tests.support.gateway.mcp import connected, result
+from tests.support.gateway.orders import orders_api as orders_api
 
 READS = {"list_orders", "get_order", "list_products", "list_customers", "get_report"}
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def staff(orders_api):  # noqa: F811
+async def staff(orders_api):
     return orders_api
-
-
-@asynccontextmanager
-async def connected(http, key, mode="auto"):
-    http.headers.update(key)
-    try:
-        transport = streamable_http_client("http://localhost:8000/mcp", http_client=http)
-        async with Client(transport, mode=mode) as client:
-            yield client
-    finally:
-        del http.headers["authorization"]
-
-
-async def result(client, tool, **arguments):
-    called = await client.call_tool(tool, arguments)
-    assert not called.is_error, called.content
-    return called.structured_content
 
 
 async def error(client, tool, **arguments):

@@ -5,9 +5,9 @@ import io
 
 from openpyxl import load_workbook
 
-from tests.integration.gateway.conftest import is_problem
-from tests.integration.gateway.test_orders_rest import HOME
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
+from tests.support.gateway.app import is_problem
+from tests.support.gateway.orders import HOME
+from tests.support.gateway.orders import orders_api as orders_api
 
 
 def placement(orders_api, customer, quantity=1, **delivery):

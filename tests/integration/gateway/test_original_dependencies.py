@@ -18,8 +18,8 @@ from shared.kernel.errors import Conflict
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.gateway.conftest import a_key, a_shop, running, settings_for
-from tests.unit.test_kept_names import PAGE
+from tests.support.gateway.app import a_key, a_shop, running, settings_for
+from tests.support.original_names import PAGE
 
 
 @pytest.fixture

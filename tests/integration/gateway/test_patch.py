@@ -1,6 +1,6 @@
 """PATCH keeps the nested fields that are left out."""
 
-from tests.integration.gateway.conftest import a_key
+from tests.support.gateway.app import a_key
 
 
 async def test_a_profile_changes_field_by_field(http, gateway_db, shop):

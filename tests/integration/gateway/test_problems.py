@@ -6,13 +6,7 @@ import httpx2
 import pytest
 from structlog.testing import capture_logs
 
-from tests.integration.gateway.conftest import (
-    Shop,
-    a_key,
-    is_problem,
-    running,
-    settings_for,
-)
+from tests.support.gateway.app import Shop, a_key, is_problem, running, settings_for
 from tests.support.servers.postgres import TestDatabase
 
 

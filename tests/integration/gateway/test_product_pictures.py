@@ -8,11 +8,9 @@ import httpx2
 import pytest
 import pytest_asyncio
 
-from tests.integration.gateway.conftest import Shop, a_key, is_problem, running, settings_for
+from tests.support.gateway.app import JPEG, Shop, a_key, is_problem, running, settings_for
 from tests.support.gateway.full_shop import a_full_shop
 from tests.support.servers.postgres import TestDatabase
-
-JPEG = b"\xff\xd8\xff\xe0 a photo"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

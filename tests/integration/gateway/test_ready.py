@@ -12,7 +12,7 @@ import httpx2
 
 from ai_platform.doctor.queues import check_queues
 from shared.config.settings import ObservabilitySettings, QueueSettings
-from tests.integration.gateway.conftest import is_problem, running, settings_for
+from tests.support.gateway.app import is_problem, running, settings_for
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
 

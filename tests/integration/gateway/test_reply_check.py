@@ -1,6 +1,6 @@
 """Choosing the model that checks replies."""
 
-from tests.integration.gateway.conftest import a_key, is_problem
+from tests.support.gateway.app import a_key, is_problem
 
 
 async def test_a_shop_switches_its_checking_model_on_and_off(http, shop, gateway_db):

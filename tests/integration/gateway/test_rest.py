@@ -7,7 +7,15 @@ import pytest_asyncio
 
 from shared.kernel.ids import new_id
 from shared.security.signatures import hmac_sha512
-from tests.integration.gateway.conftest import Shop, a_key, a_shop, an_event, is_problem
+from tests.support.gateway.app import (
+    Shop,
+    a_conversation,
+    a_customer,
+    a_key,
+    a_shop,
+    an_event,
+    is_problem,
+)
 from tests.support.servers.postgres import TestDatabase
 
 LATTE = {
@@ -371,30 +379,7 @@ async def test_customers_are_found_and_changed(
     )
 
 
-async def a_customer(database: TestDatabase, shop: Shop, name: str, phone: str) -> str:
-    row = await database.fetchval(
-        "INSERT INTO customers (tenant_id, id, name, phone)"
-        " VALUES ($1, gen_random_uuid(), $2, $3) RETURNING id::text",
-        shop.id,
-        name,
-        phone,
-    )
-    return str(row)
-
-
 # conversations
-
-
-async def a_conversation(database: TestDatabase, shop: Shop) -> str:
-    customer = await a_customer(database, shop, "Citra", "+6281298765432")
-    row = await database.fetchval(
-        "INSERT INTO conversations (tenant_id, id, channel_id, customer_id, address)"
-        " VALUES ($1, gen_random_uuid(), $2, $3, '6281298765432@c.us') RETURNING id::text",
-        shop.id,
-        shop.channel_id,
-        customer,
-    )
-    return str(row)
 
 
 async def test_staff_take_over_answer_and_give_back(

@@ -20,35 +20,13 @@ from shared.cache.open import open_cache
 from shared.config.settings import (
     CacheSettings,
     ObservabilitySettings,
-    PlatformSettings,
     SecuritySettings,
 )
 from shared.observability.heartbeat import is_alive
-from tests.integration.gateway.conftest import Shop, settings_for
+from tests.support.gateway.app import Shop, serving, settings_for
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
-
-
-@asynccontextmanager
-async def serving(settings: PlatformSettings) -> AsyncIterator[tuple[httpx2.AsyncClient, Any]]:
-    """The server in this loop; yields a client and the event that stops it."""
-    stop = asyncio.Event()
-    task = asyncio.create_task(serve(settings, stop))
-    url = f"http://127.0.0.1:{settings.http.http_port}"
-    try:
-        async with httpx2.AsyncClient(base_url=url, trust_env=False) as http:
-            async with asyncio.timeout(20):
-                while not task.done():
-                    with suppress(httpx2.TransportError):
-                        await http.get("/health")
-                        break
-                    await asyncio.sleep(0.05)
-            yield http, stop
-    finally:
-        stop.set()
-        async with asyncio.timeout(15):
-            await task
 
 
 @asynccontextmanager

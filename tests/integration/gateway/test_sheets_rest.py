@@ -2,8 +2,8 @@
 
 import httpx2
 
-from tests.integration.gateway.conftest import Shop, a_key, is_problem
 from tests.support.commerce.import_files import a_workbook
+from tests.support.gateway.app import Shop, a_key, is_problem
 from tests.support.servers.postgres import TestDatabase
 
 MENU = "SKU;Nama;Harga;Stok\n001;Teh Tarik;Rp 12.000;5\n002;Kopi;gratis;1\n"

@@ -3,9 +3,9 @@
 from commerce_agent.infrastructure.persistence.retention.sweeper import SqlRetention
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import a_key, an_event, is_problem
-from tests.integration.gateway.console.conftest import console_member
 from tests.support import rows
+from tests.support.gateway.app import a_key, an_event, is_problem
+from tests.support.gateway.console import console_member
 
 
 async def test_an_operator_suspends_and_resumes_a_shop(http, gateway_db, shop):

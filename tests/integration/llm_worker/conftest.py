@@ -1,81 +1,18 @@
 """Model servers over real HTTP, in the shape of each adapter."""
 
-from collections.abc import AsyncIterator, Callable
-from dataclasses import dataclass
+from collections.abc import AsyncIterator
 from datetime import timedelta
 from typing import Any
-from uuid import uuid4
 
 import pytest
 import pytest_asyncio
 from pydantic import SecretStr
 
-from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.domain.value_objects.api_key import ApiKey
-from llm_worker.domain.value_objects.model_name import ModelName
-from llm_worker.domain.value_objects.preset import Preset
-from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from shared.config.settings import LlmSettings
-from shared.kernel.ids import TenantId
 from shared.security.outbound import safe_transport
 from tests.support.fakes.fake_llm import FakeLlm
-
-KEY = "sk-canary-4711"
-ADAPTERS = {
-    "openai": ProviderType.OPENAI_COMPATIBLE,
-    "responses": ProviderType.OPENAI,
-    "anthropic": ProviderType.ANTHROPIC,
-}
-"""By the name of the API in the fake's ledger."""
-
-SEARCH = {
-    "type": "function",
-    "function": {
-        "name": "search_products",
-        "description": "Find products.",
-        "parameters": {
-            "type": "object",
-            "properties": {"query": {"type": "string"}},
-            "required": ["query"],
-        },
-    },
-}
-STOCK = {
-    "type": "function",
-    "function": {
-        "name": "check_stock",
-        "description": "Look up stock.",
-        "parameters": {
-            "type": "object",
-            "properties": {"product": {"type": "string"}},
-            "required": ["product"],
-        },
-    },
-}
-
-
-@dataclass(frozen=True)
-class Provider:
-    """A fake server and how it is configured."""
-
-    llm: FakeLlm
-    shape: str
-
-    def config(self, **changes: Any) -> LLMConfig:
-        is_openai = self.shape != "anthropic"
-        values: dict[str, Any] = {
-            "name": f"fake-{self.shape}",
-            "tenant_id": TenantId(uuid4()),
-            "provider": ADAPTERS[self.shape],
-            "base_url": self.llm.openai_url if is_openai else self.llm.anthropic_url,
-            "model": ModelName("fake-model"),
-            # away from OpenAI's address, the preset selects the Responses API for any model name
-            "preset": Preset.AZURE if self.shape == "responses" else None,
-            "api_key": ApiKey(KEY),
-            "timeout": timedelta(seconds=5),
-        }
-        return LLMConfig(**{**values, **changes})
+from tests.support.llm.providers import ADAPTERS, MakeFactory, Provider
 
 
 @pytest.fixture(params=ADAPTERS)
@@ -101,9 +38,6 @@ def settings() -> LlmSettings:
         anthropic_api_key=None,
         llm_retry_initial_delay=timedelta(milliseconds=1),
     )
-
-
-MakeFactory = Callable[..., LLMFactory]
 
 
 @pytest_asyncio.fixture

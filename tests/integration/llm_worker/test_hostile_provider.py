@@ -7,12 +7,11 @@ import pytest
 
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
-from tests.integration.llm_worker import test_model_call_records as records
-from tests.integration.llm_worker.conftest import Provider
-from tests.integration.llm_worker.test_model_call_records import ANSWER, Asking
 from tests.support.fakes.fake_llm import FakeLlm, Raw, Say
+from tests.support.llm.model_calls import ANSWER, Asking
+from tests.support.llm.model_calls import ask as ask
+from tests.support.llm.providers import Provider
 
-ask = records.ask
 both_ways = pytest.mark.parametrize("streams", [False, True], ids=["whole", "streamed"])
 
 TOO_MUCH = {

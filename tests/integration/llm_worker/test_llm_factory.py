@@ -29,8 +29,8 @@ from llm_worker.infrastructure.llm.prepared import ToolSet
 from shared.kernel.ids import TenantId
 from shared.security.addresses import AddressRefused
 from shared.security.outbound import safe_transport
-from tests.integration.llm_worker.conftest import MakeFactory, Provider
 from tests.support.fakes.fake_llm import FakeLlm
+from tests.support.llm.providers import MakeFactory, Provider
 
 OFFLINE = LLMConfig(name="offline", provider=ProviderType.OFFLINE, model=ModelName("offline-demo"))
 

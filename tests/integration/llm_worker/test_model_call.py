@@ -40,9 +40,9 @@ from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.config.settings import LlmSettings
 from shared.kernel.ids import TenantId
-from tests.integration.llm_worker.conftest import KEY, SEARCH, MakeFactory, Provider
 from tests.support.fakes.fake_llm import CallTools, Drip, FakeLlm, Fault, Hang, Raw, Reset, Say
 from tests.support.llm.fake_time import Dice, FakeTime
+from tests.support.llm.providers import KEY, SEARCH, MakeFactory, Provider
 from tests.support.servers.stack import until
 
 QUESTION = [HumanMessage("Ada kopi?")]

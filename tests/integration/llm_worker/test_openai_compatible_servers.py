@@ -9,8 +9,8 @@ from llm_worker.infrastructure.llm import errors
 from llm_worker.infrastructure.llm.completions import Completion, read_completion
 from llm_worker.infrastructure.llm.errors import as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
-from tests.integration.llm_worker.conftest import SEARCH, STOCK, Provider
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Raw, Say
+from tests.support.llm.providers import SEARCH, STOCK, Provider
 
 QUESTION = [HumanMessage("Ada kopi?")]
 NAMES = ("search_products", "check_stock")

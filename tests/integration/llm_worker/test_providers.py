@@ -17,8 +17,8 @@ from llm_worker.infrastructure.llm.errors import as_platform_error
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.prepared import ToolSet
 from shared.kernel.errors import DomainError
-from tests.integration.llm_worker.conftest import KEY, SEARCH, STOCK, Provider
 from tests.support.fakes.fake_llm import CallTools, Drip, Fault, Hang, Raw, Reset, Say
+from tests.support.llm.providers import KEY, SEARCH, STOCK, Provider
 
 QUESTION = [SystemMessage("You are a shop."), HumanMessage("Ada kopi?")]
 

@@ -4,10 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fakes.fake_waha import FakeWaha, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.messenger import SenderEnv
 
 
 async def state_of(sender_env: SenderEnv) -> object:

@@ -8,9 +8,9 @@ import pytest
 from messenger.bootstrap import make_routes
 from shared.kernel.ids import new_id
 from shared.messaging.port import Postpone
-from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.messenger import SenderEnv
 
 
 async def take_over(sender_env: SenderEnv) -> None:

@@ -6,9 +6,9 @@ from io import BytesIO
 import pytest
 from PIL import Image
 
-from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.messenger import SenderEnv
 
 
 async def _sent_file(sender_env: SenderEnv, path: str):

@@ -9,10 +9,10 @@ import pytest
 from commerce_agent.application.services.inbound.attachments import store_attachment
 from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
-from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fakes.fake_waha import Delay
 from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES
+from tests.support.messenger import SenderEnv
 
 OTHER = "6281230000002@c.us"
 

@@ -5,9 +5,9 @@ import json
 
 import pytest_asyncio
 
-from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.messenger import SenderEnv
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -11,10 +11,10 @@ from messenger.domain import SendState
 from messenger.infrastructure.sends import SqlSendRepository
 from shared.kernel.ids import SendId
 from shared.waha.send import WahaSender
-from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fakes.fake_waha import Fault, Hang, Reset, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
+from tests.support.messenger import SenderEnv
 
 
 async def sending(sender_env: SenderEnv, send_id: SendId, **columns: Any) -> None:

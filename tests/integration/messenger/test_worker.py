@@ -8,10 +8,10 @@ from random import Random
 from messenger.worker import serve
 from shared.config.settings import ObservabilitySettings, PlatformSettings, WahaSettings
 from shared.messaging.port import Claim, Queue
-from tests.integration.messenger.conftest import SenderEnv
 from tests.support import rows
 from tests.support.fakes.fake_waha import Delay, Hang
 from tests.support.fakes.waha_webhooks import CUSTOMER
+from tests.support.messenger import SenderEnv
 
 
 def at_full_speed(sender_env: SenderEnv, **observability: Path) -> PlatformSettings:

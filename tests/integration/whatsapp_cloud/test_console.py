@@ -3,9 +3,9 @@
 import re
 from types import SimpleNamespace
 
-from tests.integration.gateway.console.conftest import console_member, field_errors
-from tests.integration.whatsapp_cloud.conftest import CREDENTIALS
+from tests.support.commerce.cloud_shop import CREDENTIALS
 from tests.support.fakes import meta_webhooks as hooks
+from tests.support.gateway.console import console_member, field_errors
 
 PAGE = "/console/settings/numbers/cloud"
 

@@ -5,8 +5,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.integration.gateway.console.conftest import console_member, field_errors
 from tests.support.fakes.meta_webhooks import PHONE, USER_ID, change, message, text
+from tests.support.gateway.console import console_member, field_errors
 
 NEW, NEW_USER_ID = "6281300000102", "ID." + "7" * 128
 

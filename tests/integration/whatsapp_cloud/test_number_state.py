@@ -3,8 +3,8 @@
 import time
 from types import SimpleNamespace
 
-from tests.integration.gateway.console.conftest import console_member
 from tests.support.fakes.meta_webhooks import change, status, text
+from tests.support.gateway.console import console_member
 
 WORKING = ("working", None)
 UNPAID = ("failed", "billing_problem")

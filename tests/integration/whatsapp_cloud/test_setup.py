@@ -1,6 +1,6 @@
 """Adding a Cloud API number through the REST API, and its webhook's access control."""
 
-from tests.integration.whatsapp_cloud.conftest import CREDENTIALS
+from tests.support.commerce.cloud_shop import CREDENTIALS
 from tests.support.fakes import fake_meta
 from tests.support.fakes import meta_webhooks as hooks
 

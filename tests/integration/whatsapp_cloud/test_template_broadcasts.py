@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest_asyncio
 
-from tests.integration.gateway.console.conftest import console_member
-from tests.integration.whatsapp_cloud.conftest import CloudShop
 from tests.support import rows
+from tests.support.commerce.cloud_shop import CloudShop
 from tests.support.commerce.subscribers import add_subscribers
 from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 from tests.support.fakes.meta_webhooks import change, status, text
+from tests.support.gateway.console import console_member
 
 HOUR = 3600
 

@@ -223,3 +223,6 @@ class AgentShop:
 
 def _no_network() -> Any:
     raise AssertionError("a scripted model needs no network")
+
+
+SEARCH = ("search_products", {"query": "kopi"})

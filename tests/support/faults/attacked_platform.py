@@ -26,12 +26,12 @@ import structlog
 
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security import api_keys
-from tests.integration.gateway.conftest import PEPPER
 from tests.support import rows
 from tests.support.fakes.fake_llm import FakeLlm
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import Webhook, Webhooks, signed
 from tests.support.faults.whole_path import Shop, WholePath, open_path
+from tests.support.gateway.app import PEPPER
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 CPU_SECONDS = 1.0

@@ -37,8 +37,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv
 from tests.support.commerce.payment_settings import offer_every_method
 from tests.support.fakes.memory_journal import WorkerDied
 from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider

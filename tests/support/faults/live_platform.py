@@ -35,12 +35,12 @@ from shared.messaging.consume import consume
 from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from shared.security import api_keys
-from tests.integration.gateway.conftest import PEPPER, running
 from tests.support import rows
 from tests.support.audit.auditor import Auditor
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.scripted_agent import ScriptedAgent
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks
+from tests.support.gateway.app import PEPPER, running
 from tests.support.servers.postgres import TestDatabase
 
 TIMEOUT_SECONDS = 20.0

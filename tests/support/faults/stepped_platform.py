@@ -33,11 +33,11 @@ from shared.messaging.relay import Relay
 from shared.messaging.rows import QueueRows
 from shared.messaging.topology import row_id
 from shared.security.outbound import safe_transport
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
-from tests.integration.messenger.conftest import OneRound
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.scripted_agent import Barrier
+from tests.support.messenger import OneRound
 from tests.support.servers.postgres import TestDatabase, plain
 
 LEASE_OVER = 40.0

@@ -59,7 +59,6 @@ from shared.messaging.port import Queue, Route
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing
 from shared.security.outbound import safe_transport
-from tests.integration.gateway.conftest import PEPPER, running
 from tests.support import rows
 from tests.support.audit.auditor import Auditor
 from tests.support.fakes.fake_biteship import sandbox_shipping
@@ -68,6 +67,7 @@ from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.memory_provider import MemoryGateways
 from tests.support.fakes.scripted_agent import ScriptedAgent, echo
 from tests.support.fakes.waha_webhooks import CUSTOMER, Engine, Webhook, Webhooks
+from tests.support.gateway.app import PEPPER, running
 from tests.support.llm.fake_time import FakeTime
 from tests.support.servers.postgres import TestDatabase
 from tests.support.until_idle import UNHURRIED, UntilIdle

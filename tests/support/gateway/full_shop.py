@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefi
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import discount_row
 from commerce_agent.infrastructure.persistence.tenants.custom_tools import custom_tools_row
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import Shop, a_shop
+from tests.support.gateway.app import Shop, a_shop
 from tests.support.rows import a_payment
 from tests.support.servers.postgres import TestDatabase
 

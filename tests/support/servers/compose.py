@@ -7,6 +7,8 @@ from typing import Any
 
 import yaml
 
+from shared.config.settings import PlatformSettings
+
 ROOT = Path(__file__).parents[3]
 TEXT = (ROOT / "docker-compose.yml").read_text()
 VARIABLE = re.compile(r"\$\{([A-Z_]+)(?::([-?+])([^{}]*))?\}")
@@ -48,3 +50,10 @@ def environment(service: Mapping[str, Any], env: Mapping[str, str]) -> dict[str,
     from_file = env if "env_file" in service else {}
     own = {name: value or "" for name, value in service.get("environment", {}).items()}
     return {**from_file, **own}
+
+
+SETTINGS = {
+    name.upper()
+    for group in PlatformSettings.model_fields.values()
+    for name in group.annotation.model_fields  # type: ignore[union-attr]
+}

@@ -37,7 +37,7 @@ from llm_worker.infrastructure.llm.timeout import LLMTimeoutError, with_timeout
 from shared.config.settings import LlmSettings
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
-from tests.unit.test_kept_names import PAGE
+from tests.support.original_names import PAGE
 
 
 def a_running_job():

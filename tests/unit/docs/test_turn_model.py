@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 
-from tests.fault.test_turn_model import BUGS, RULES
+from tests.support.faults.spin_model import BUGS, RULES
 
 ROOT = Path(__file__).parents[3]
 MODEL = (ROOT / "docs/models/turn.pml").read_text()

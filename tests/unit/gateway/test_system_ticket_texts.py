@@ -10,7 +10,7 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.interface.formatting.tickets import ticket_description, ticket_subject
 from gateway.interface.i18n.translations import use_language
 from shared.kernel.ids import new_id
-from tests.unit.commerce_agent.domain.tickets.test_ticket import SLA
+from tests.support.commerce.entities import SLA
 
 AT = datetime(2026, 3, 1, tzinfo=UTC)
 

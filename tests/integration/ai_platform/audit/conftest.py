@@ -2,30 +2,13 @@
 so a test may also drop a constraint or stop the clock."""
 
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, replace
 
-import asyncpg
 import pytest_asyncio
 
+from tests.support.audit.databases import RECEIVER, WAHA, Undone
 from tests.support.audit.story import Story, tell
-from tests.support.servers.postgres import PostgresForTests, TestDatabase
-
-WAHA = "http://127.0.0.1:4711"
-RECEIVER = "http://127.0.0.1:4712/selesai"
-
-
-@dataclass(frozen=True)
-class Undone(TestDatabase):
-    """A database all of whose statements are one transaction that never commits."""
-
-    __test__ = False
-
-    connection: asyncpg.Connection
-
-    @asynccontextmanager
-    async def admin(self) -> AsyncIterator[asyncpg.Connection]:
-        yield self.connection
+from tests.support.servers.postgres import PostgresForTests
 
 
 @pytest_asyncio.fixture(scope="package", loop_scope="session")

@@ -9,8 +9,8 @@ from urllib.parse import urlsplit
 import pytest
 
 from shared.kernel.ids import new_id
-from tests.integration.ai_platform.audit.conftest import RECEIVER, WAHA
 from tests.support.audit.auditor import Auditor
+from tests.support.audit.databases import RECEIVER, WAHA
 from tests.support.audit.story import BODY, SAID, Story, tell
 from tests.support.fakes.fake_llm import FakeLlm, LlmRequest
 from tests.support.fakes.fake_waha import Answered, FakeWaha, Sent, WahaCall

@@ -19,8 +19,8 @@ from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.ids import new_id
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import KeyRing
-from tests.integration.ai_platform.data.conftest import a_demo_shop, rows_of, violations
 from tests.support import rows
+from tests.support.audit.databases import a_demo_shop, rows_of, violations
 from tests.support.audit.story import ASKED, BODY, SAID
 from tests.support.servers.up import ai_platform
 

@@ -21,9 +21,9 @@ from shared.kernel.audit_actor import ActorKind, AuditActor, Via, acting_as
 from shared.kernel.clock import utc_now
 from shared.media.folder import MediaFolder, MediaNotWritten
 from shared.security.crypto import KeyRing
-from tests.integration.ai_platform.data.conftest import a_demo_shop, a_story, rows_of, violations
-from tests.integration.gateway.conftest import a_key, a_member
 from tests.support import rows
+from tests.support.audit.databases import a_demo_shop, a_story, rows_of, violations
+from tests.support.gateway.app import a_key, a_member
 from tests.support.gateway.full_shop import a_full_shop
 
 

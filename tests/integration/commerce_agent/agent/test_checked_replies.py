@@ -1,8 +1,7 @@
 """The reply check over the real database: the orders that it reads, and what its model costs."""
 
-from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.agent.test_payment_messages import ordered, paid_for
-from tests.integration.commerce_agent.agent.test_sale import a_sale
+from tests.support.commerce.agent import OpenShop, ask
+from tests.support.commerce.sales import a_sale, ordered, paid_for
 from tests.support.fakes.memory_provider import MemoryProvider
 from tests.support.fakes.scripted_model import ScriptedModel, says
 

@@ -15,10 +15,10 @@ from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.agent.test_consent import chat as chat
-from tests.integration.commerce_agent.agent.test_delivery import order_to_surabaya, quote
-from tests.integration.commerce_agent.agent.test_delivery import shop as shop
 from tests.support import rows
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.delivery import order_to_surabaya, quote
+from tests.support.commerce.delivery import shop as shop
 from tests.support.commerce.payment_settings import offer_every_method
 from tests.support.fakes.fake_biteship import KEY, FakeBiteship
 from tests.support.fakes.fake_waha import Delay, Status

@@ -12,8 +12,8 @@ from commerce_agent.domain.value_objects.custom_tool import PREFIX, ToolDefiniti
 from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.agent.conftest import ask
 from tests.support import rows
+from tests.support.commerce.agent import ask
 from tests.support.fakes.memory_journal import WorkerDied
 from tests.support.fakes.receiver import Receiver, Reply, verified
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says

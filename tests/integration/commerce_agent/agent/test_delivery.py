@@ -2,37 +2,18 @@
 
 from dataclasses import replace
 from datetime import datetime, time, timedelta
-from functools import partial
 
 import pytest
-import pytest_asyncio
 
-from ai_platform.demo.delivery import DEMO_DELIVERY, seed_delivery_rules
 from commerce_agent.application.ports.couriers import CouriersUnavailable
 from commerce_agent.infrastructure.couriers.sandbox import SandboxCouriers
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.agent.test_consent import chat as chat
-from tests.integration.commerce_agent.agent.test_consent import consent
-from tests.integration.commerce_agent.agent.test_sale import ADD, QUOTE, SEARCH
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.consent import consent
+from tests.support.commerce.delivery import SURABAYA, order_to_surabaya, quote
+from tests.support.commerce.delivery import shop as shop
+from tests.support.commerce.sales import ADD, QUOTE, SEARCH
 from tests.support.fakes.scripted_model import asks, says
-
-SURABAYA = "Jl. Darmo 5, Wonokromo, Surabaya"
-
-
-def quote(**arguments):
-    return asks(("quote_total", arguments))
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def shop(chat):
-    uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
-    await seed_delivery_rules(uow, chat.chat_env.tenant, replace(DEMO_DELIVERY, zones=()))
-    return chat
-
-
-async def order_to_surabaya(chat, *answers, **more):
-    steps = (asks(SEARCH), asks(ADD), quote(address=SURABAYA, **more))
-    return await chat.say(f"2 es kopi, kirim ke {SURABAYA}", *steps, *answers)
 
 
 async def test_a_model_states_only_fees_that_were_quoted(shop):

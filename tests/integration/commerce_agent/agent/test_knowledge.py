@@ -8,7 +8,7 @@ from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifie
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.agent.conftest import ask
+from tests.support.commerce.agent import ask
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 

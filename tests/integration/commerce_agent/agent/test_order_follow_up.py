@@ -12,8 +12,8 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from shared.persistence.migrations import versions
-from tests.integration.commerce_agent.agent.test_consent import chat as chat
-from tests.integration.commerce_agent.agent.test_sale import order
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.sales import order
 from tests.support.fakes.scripted_model import asks, says
 
 HAND_OVER = ("hand_over_to_human", {"reason": "asks", "summary": "Asks for a person"})

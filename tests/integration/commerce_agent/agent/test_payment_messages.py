@@ -2,9 +2,7 @@
 
 import random
 from collections.abc import Sequence
-from datetime import time
 from functools import partial
-from typing import Any
 
 import pytest
 from langchain_core.messages import AIMessage, BaseMessage
@@ -12,13 +10,10 @@ from langchain_core.messages import AIMessage, BaseMessage
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.domain.value_objects.contact import QuietHours
-from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.agent.test_sale import a_sale, recap_sent, results
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.agent import OpenShop, ask
+from tests.support.commerce.sales import a_sale, checked, ordered, paid_for, recap_sent, results
 from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
@@ -29,34 +24,6 @@ def _block(seen: Sequence[BaseMessage]) -> AIMessage:
 
 def a_question_after_a_sale() -> ScriptedModel:
     return a_sale(says("Makasih"), asks(("check_payment_status", {})), _block)
-
-
-async def ordered(chat_env: ChatEnv) -> None:
-    """The customer has ordered for Rp50.000 and has a link; the shop has no quiet hours."""
-    async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
-        shop = await uow.tenants.get(chat_env.tenant)
-        shop.set_selling_rules(
-            SellingRules(quiet_hours=QuietHours(time(), time())), at=await uow.now()
-        )
-        await uow.commit()
-    await recap_sent(chat_env)
-    await ask(chat_env, "ya")
-
-
-async def paid_for(chat_env: ChatEnv, provider: MemoryProvider, paid: Money | None = None) -> str:
-    """And has paid; returns the reference."""
-    await ordered(chat_env)
-    [reference] = provider.pages
-    provider.pay(reference, paid)
-    await checked(chat_env)
-    return reference
-
-
-async def checked(chat_env: ChatEnv) -> Any:
-    payment_id = await chat_env.db.fetchval("SELECT id FROM payments")
-    await chat_env.enqueue("payment.check", str(payment_id))
-    await chat_env.drain()
-    return payment_id
 
 
 async def test_each_refund_is_told_once_with_what_went_back(

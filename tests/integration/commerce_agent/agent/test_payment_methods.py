@@ -8,16 +8,9 @@ from commerce_agent.application.agent_tools.proposed_consent import ProposedCons
 from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.agent.conftest import ask
-from tests.integration.commerce_agent.agent.test_sale import (
-    ADD,
-    QUOTE,
-    SEARCH,
-    order,
-    recap_sent,
-    results,
-)
+from tests.support.commerce.agent import ask
 from tests.support.commerce.payment_settings import offer_every_method, send_proof
+from tests.support.commerce.sales import ADD, QUOTE, SEARCH, order, recap_sent, results
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.support.fakes.waha_webhooks import file
 

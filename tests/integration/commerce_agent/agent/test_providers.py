@@ -29,10 +29,10 @@ from shared.kernel.ids import new_id
 from shared.security.addresses import AllowedHosts
 from shared.security.outbound import safe_transport
 from shared.security.transport import CheckedTransport
-from tests.integration.llm_worker.conftest import KEY, Provider
 from tests.support.commerce.agent_shop import AgentShop, a_turn, customer_step
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.fakes.scripted_model import ScriptedModel
+from tests.support.llm.providers import KEY, Provider
 
 SEARCH = ("search_products", {"query": "kopi"})
 

@@ -1,40 +1,12 @@
 """From the first question to a placed order: what the customer reads, and what it is worth."""
 
 import json
-from collections.abc import Sequence
 from typing import Any
 
-from langchain_core.messages import BaseMessage, ToolMessage
-
-from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.agent import OpenShop, ask
+from tests.support.commerce.sales import ADD, QUOTE, SEARCH, a_sale, order, recap_sent, results
 from tests.support.fakes.memory_provider import MemoryProvider
 from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
-
-SEARCH = ("search_products", {"query": "es kopi susu gula aren"})
-ADD = ("add_to_order", {"product": "p1a", "quantity": 2})
-QUOTE = ("quote_total", {"delivery": "shipping", "address": "Jl. Braga 10, Bandung"})
-
-
-def results(messages: Sequence[BaseMessage]) -> list[dict[str, Any]]:
-    """What the model was told by tools."""
-    return [json.loads(str(each.content)) for each in messages if isinstance(each, ToolMessage)]
-
-
-async def order(chat_env: ChatEnv) -> Any:
-    [row] = await chat_env.db.fetch("SELECT * FROM orders")
-    return row
-
-
-async def recap_sent(chat_env: ChatEnv) -> str:
-    """The customer has chosen and reads the recap; returns its last bubble."""
-    bubbles = await ask(chat_env, "mau 2 es kopi susu gula aren, kirim ke Jl. Braga 10, Bandung")
-    await chat_env.all_sent()
-    return bubbles[-1]
-
-
-def a_sale(*then: Answer) -> ScriptedModel:
-    return ScriptedModel(asks(SEARCH), asks(ADD), asks(QUOTE), says("Siap, Kak!"), *then)
 
 
 async def test_a_recap_that_the_model_forgets_is_sent_and_a_yes_places_the_order(

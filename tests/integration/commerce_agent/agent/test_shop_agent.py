@@ -11,8 +11,8 @@ from commerce_agent.domain.services.guardrails.fallback_replies import (
 )
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
-from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.agent import OpenShop, ask
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.memory_journal import WorkerDied
 from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 

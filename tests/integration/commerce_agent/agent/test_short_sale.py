@@ -1,7 +1,7 @@
 """What the model sees of a sale, and how few calls an order takes."""
 
-from tests.integration.commerce_agent.agent.test_consent import chat as chat
-from tests.integration.commerce_agent.agent.test_sale import ADD, SEARCH, results
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.sales import ADD, SEARCH, results
 from tests.support.fakes.scripted_model import asks, says
 
 

@@ -3,8 +3,9 @@
 import pytest
 
 from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
-from tests.integration.commerce_agent.agent.conftest import ask
-from tests.integration.commerce_agent.agent.test_voice_notes import open_chat, server  # noqa: F401
+from tests.support.commerce.agent import ask
+from tests.support.commerce.voice_notes import open_chat as open_chat
+from tests.support.commerce.voice_notes import server as server
 from tests.support.fakes.fake_transcription import voice_note
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
@@ -49,7 +50,7 @@ async def test_a_request_that_code_has_confirmed_is_not_confirmed_again(open_sho
         assert replies == [stop_confirmation_text("id", opted_out=False), "Ukuran apa, Kak?"]
 
 
-async def test_a_spoken_request_needs_no_model(open_chat):  # noqa: F811
+async def test_a_spoken_request_needs_no_model(open_chat):
     async with open_chat() as customer:
         await customer.chat_env.hears("langganan promo")
 

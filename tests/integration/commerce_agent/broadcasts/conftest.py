@@ -9,7 +9,8 @@ from commerce_agent.application.services.broadcasts.broadcast_service import Bro
 from commerce_agent.domain.entities.broadcast import BroadcastDraft
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv, chat_env  # noqa: F401
+from tests.support.commerce.chat import ChatEnv as ChatEnv
+from tests.support.commerce.chat import chat_env as chat_env
 from tests.support.commerce.subscribers import add_subscribers
 
 
@@ -75,7 +76,7 @@ class Shop:
 
 
 @pytest.fixture
-def shop(chat_env):  # noqa: F811
+def shop(chat_env):
     database = chat_env.work.database
     service = BroadcastService(partial(SqlUnitOfWork, database))
     return Shop(chat_env, service, SqlBroadcastQueries(database))

@@ -17,8 +17,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.database import Database, open_database
-from tests.integration.commerce_agent.catalogue.conftest import Shop
 from tests.support import rows
+from tests.support.commerce.catalogue import Shop
 from tests.support.commerce.coffee_shop import a_menu
 from tests.support.servers.postgres import PostgresForTests
 

@@ -14,7 +14,7 @@ from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProdu
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from shared.persistence.database import Database
-from tests.integration.commerce_agent.catalogue.conftest import NOW, Shop
+from tests.support.commerce.catalogue import NOW, Shop
 from tests.support.commerce.import_files import SHOPIFY_EXPORT
 from tests.support.statements import Statements
 

@@ -17,8 +17,8 @@ from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQ
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Money
 from shared.persistence.database import Database
-from tests.integration.commerce_agent.catalogue.conftest import Shop
 from tests.support import rows
+from tests.support.commerce.catalogue import Shop
 from tests.support.commerce.coffee_shop import a_menu
 from tests.support.servers.postgres import TestDatabase
 

@@ -30,7 +30,7 @@ from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.phone import Phone
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.catalogue.conftest import NOW, Shop
+from tests.support.commerce.catalogue import NOW, Shop
 
 PROFILE = ShopProfile(
     about="Kopi dan roti.\nSejak 2016.",

@@ -19,7 +19,7 @@ from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.money import CurrencyMismatch, Money
-from tests.integration.commerce_agent.catalogue.conftest import KEYS, Shop
+from tests.support.commerce.catalogue import KEYS, Shop
 from tests.support.commerce.coffee_shop import a_menu
 
 

@@ -18,8 +18,8 @@ from commerce_agent.domain.entities.tenant import SlugTaken
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import CustomerId, TurnId
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.catalogue.conftest import NOW, Shop
 from tests.support import rows
+from tests.support.commerce.catalogue import NOW, Shop
 from tests.support.servers.postgres import TestDatabase
 
 DRAFT = ProductDraft(

@@ -8,7 +8,7 @@ from commerce_agent.application.services.conversations.ai_pause import AiPauseSe
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 
 STAFF_CHAT, PHONE_CHAT = "6281230000002@c.us", "6281230000003@c.us"
 

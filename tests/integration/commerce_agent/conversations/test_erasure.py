@@ -13,8 +13,8 @@ from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv, WahaChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv, WahaChatEnv
 from tests.support.fakes.waha_webhooks import CUSTOMER, file
 
 AT = "/api/files/default/photo.jpg"

@@ -23,8 +23,8 @@ from commerce_agent.infrastructure.persistence.conversations.queries import SqlC
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import ConversationId, new_id
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv
 
 S = ConversationStatus
 HOUR = 3600

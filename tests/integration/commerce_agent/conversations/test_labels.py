@@ -14,7 +14,7 @@ from commerce_agent.domain.entities.quick_reply import ReplyDraft, ShortcutTaken
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import ConversationId, new_id
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.waha_webhooks import CUSTOMER
 
 LID = "99887766554433@lid"

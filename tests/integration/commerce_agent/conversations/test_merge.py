@@ -6,8 +6,8 @@ from commerce_agent.application.services.tickets.ticket_service import TicketSer
 from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.scripted_agent import says
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
 

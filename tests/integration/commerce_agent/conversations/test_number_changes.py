@@ -5,7 +5,7 @@ from functools import partial
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.waha_webhooks import CUSTOMER
 
 LID, NEW = "99887766554433@lid", "6281300000102@c.us"

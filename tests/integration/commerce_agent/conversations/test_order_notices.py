@@ -19,7 +19,7 @@ from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.memory_provider import MemoryGateways
 
 HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5")

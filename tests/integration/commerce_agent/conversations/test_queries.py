@@ -16,8 +16,8 @@ from commerce_agent.infrastructure.persistence.conversations.queries import (
     SqlConversationQueries,
 )
 from shared.kernel.ids import ConversationId, new_id
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv
 
 
 @pytest.fixture

@@ -16,8 +16,8 @@ from commerce_agent.domain.entities.conversation import NotOwnedByPerson
 from commerce_agent.domain.value_objects.ids import CustomerId
 from shared.kernel.clock import utc_now
 from shared.messaging.port import Queue
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support.audit.auditor import Auditor
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.scripted_agent import Barrier, calls_tool, echo, is_away, waits
 from tests.support.fakes.waha_webhooks import new_native_id
 

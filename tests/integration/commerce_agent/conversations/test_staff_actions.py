@@ -9,8 +9,8 @@ from commerce_agent.domain.entities.conversation import ConversationNotFound, No
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.phone import BadPhone
 from shared.kernel.ids import ConversationId, new_id
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.waha_webhooks import CUSTOMER
 
 

@@ -6,8 +6,8 @@ from datetime import timedelta
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from shared.kernel.ids import new_id
 from shared.messaging.port import Queue
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv
 from tests.support.servers.postgres import TestDatabase
 
 

@@ -17,7 +17,7 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.scripted_agent import calls_tool
 
 _TAKING_OVER: ContextVar[bool] = ContextVar("taking_over", default=False)

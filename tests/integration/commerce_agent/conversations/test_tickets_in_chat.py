@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLin
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 
 RESOLVED = (
     "Tiket #1 (Paket rusak) sudah kami selesaikan. Kalau masih ada masalah, balas saja pesan ini,"

@@ -15,8 +15,8 @@ from shared.config.settings import (
     SecuritySettings,
 )
 from shared.observability.heartbeat import is_alive
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv
 from tests.support.servers.postgres import TestDatabase
 
 

@@ -24,9 +24,9 @@ from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
-from tests.integration.commerce_agent.agent.conftest import gateways as gateways
-from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
-from tests.integration.commerce_agent.agent.conftest import provider as provider
+from tests.support.commerce.agent import gateways as gateways
+from tests.support.commerce.agent import open_shop as open_shop
+from tests.support.commerce.agent import provider as provider
 from tests.support.fakes.memory_provider import MemoryGateways
 from tests.support.fakes.waha_webhooks import CUSTOMER
 

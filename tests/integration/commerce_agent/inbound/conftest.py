@@ -1,3 +1,4 @@
 """The fixtures of the conversation tests."""
 
-from tests.integration.commerce_agent.conversations.conftest import chat_env, waha_env  # noqa: F401
+from tests.support.commerce.chat import chat_env as chat_env
+from tests.support.commerce.chat import waha_env as waha_env

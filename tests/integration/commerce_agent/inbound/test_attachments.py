@@ -13,7 +13,7 @@ from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifie
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
 from shared.waha.errors import WahaUnavailable
-from tests.integration.commerce_agent.conversations.conftest import WahaChatEnv
+from tests.support.commerce.chat import WahaChatEnv
 from tests.support.fakes.fake_waha import Status
 from tests.support.fakes.waha_webhooks import CUSTOMER, file, new_native_id
 

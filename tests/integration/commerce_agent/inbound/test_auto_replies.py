@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 
 GREETING = "Terima kasih sudah menghubungi Toko Kopi. Silakan tulis pesanan Anda."
 AWAY = "We are closed right now and will reply as soon as possible."

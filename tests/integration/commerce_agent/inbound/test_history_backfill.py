@@ -8,8 +8,8 @@ import pytest
 import pytest_asyncio
 
 from shared.kernel.errors import Unavailable
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.fake_waha import FakeWaha, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER
 from tests.support.servers.postgres import TestDatabase

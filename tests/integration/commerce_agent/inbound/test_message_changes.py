@@ -1,6 +1,6 @@
 """Edits, deletions, reactions and ticks, also when they come before their message."""
 
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.waha_webhooks import Webhook, new_native_id
 from tests.support.locks import until_blocked
 

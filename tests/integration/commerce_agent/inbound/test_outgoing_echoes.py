@@ -3,7 +3,7 @@
 import time
 from uuid import UUID
 
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, new_native_id
 
 

@@ -8,8 +8,8 @@ import pytest
 
 from shared.messaging.port import Queue
 from shared.waha.errors import WahaUnavailable
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks, file, new_native_id, signed
 from tests.support.servers.postgres import TestDatabase
 

@@ -4,7 +4,7 @@ import time
 
 import pytest
 
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 
 CART = {"message": {"orderMessage": {"itemCount": 1}}}
 

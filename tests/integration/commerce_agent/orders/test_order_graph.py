@@ -4,7 +4,7 @@ import asyncpg
 import pytest
 
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from tests.integration.commerce_agent.orders.conftest import OrderShop
+from tests.support.commerce.orders import OrderShop
 from tests.support.servers.postgres import TestDatabase
 
 _MOVE = "UPDATE orders SET status = $1, number = 'KB-1', expires_at = platform_now()"

@@ -39,8 +39,7 @@ from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.messaging.rows import QueueRows
-from tests.integration.commerce_agent.orders.conftest import HOME, NOW, OrderShop
-from tests.integration.commerce_agent.orders.test_orders import stock
+from tests.support.commerce.orders import HOME, NOW, OrderShop, stock
 from tests.support.fakes.memory_provider import MemoryGateways
 from tests.support.servers.postgres import TestDatabase
 

@@ -17,24 +17,10 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import new_id
 from shared.persistence.database import Database, make_engine
-from tests.integration.commerce_agent.orders.conftest import HOLD, MOST, NOW, OrderShop
 from tests.support import rows
+from tests.support.commerce.orders import HOLD, MOST, NOW, OrderShop, stock
 from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
-
-STOCK = "SELECT sku, on_hand, reserved FROM variants ORDER BY sku"
-MOVED = """
-    SELECT sku, sum(m.on_hand) AS on_hand, sum(m.reserved) AS reserved
-    FROM stock_movements m JOIN variants v ON v.id = m.variant_id GROUP BY sku ORDER BY sku
-"""
-
-
-async def stock(database: TestDatabase) -> dict[str, tuple[int, int]]:
-    """On hand and reserved by SKU; the movements say the same."""
-    rows = {row["sku"]: (row["on_hand"], row["reserved"]) for row in await database.fetch(STOCK)}
-    moved = {row["sku"]: (row["on_hand"], row["reserved"]) for row in await database.fetch(MOVED)}
-    assert moved == rows
-    return rows
 
 
 async def test_an_order_is_read_as_it_was_kept(shop: OrderShop) -> None:

@@ -16,19 +16,12 @@ from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
 from commerce_agent.domain.value_objects.refunds import RefundItems
-from tests.integration.commerce_agent.payments.conftest import PRICE
-from tests.integration.commerce_agent.payments.test_manual_payments import record, reverse
-from tests.integration.commerce_agent.payments.test_order_changes import changed
-from tests.integration.commerce_agent.payments.test_payment_methods import (
-    passes,
-    placed,
-    prove,
-    shown,
-)
-from tests.integration.commerce_agent.payments.test_payment_methods import shop as shop
-from tests.integration.commerce_agent.vouchers import test_vouchers as vouchers
 from tests.support import rows
+from tests.support.commerce import vouchers
+from tests.support.commerce.payment_methods import passes, placed, prove, shown
+from tests.support.commerce.payment_methods import shop as shop
 from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments import PRICE, changed, record, reverse
 
 
 async def with_unique_amounts(shop):

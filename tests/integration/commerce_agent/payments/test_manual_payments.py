@@ -1,7 +1,6 @@
 """Payments that staff record. `payment_env` audits ledger and stock after each test."""
 
 import asyncio
-import random
 
 import pytest
 
@@ -10,37 +9,11 @@ from commerce_agent.application.services.payments.manual_payments import (
     AlreadyPaid,
     AmountTooHigh,
     AmountTooLow,
-    ManualPaymentService,
     NothingToReverse,
 )
 from commerce_agent.application.services.payments.payment_service import NothingToPay
-from commerce_agent.domain.value_objects.payment_method import ManualMethod
-from shared.kernel.money import CurrencyMismatch, Money
-from tests.integration.commerce_agent.payments.conftest import PRICE
-
-TOTAL = 2 * PRICE
-
-
-def service(payment_env):
-    return ManualPaymentService(payment_env.orders.uow, payment_env.checks, random.Random())
-
-
-def record(payment_env, order, amount=TOTAL, currency="IDR", **more):
-    money = Money(amount, currency)
-    return service(payment_env).record(
-        payment_env.tenant_id,
-        order.id,
-        method=ManualMethod.CASH,
-        amount=money,
-        actor="Dewi",
-        **more,
-    )
-
-
-def reverse(payment_env, order):
-    return service(payment_env).reverse(
-        payment_env.tenant_id, order.id, reason="wrong order", actor="Budi"
-    )
+from shared.kernel.money import CurrencyMismatch
+from tests.support.commerce.payments import TOTAL, record, reverse
 
 
 async def test_concurrent_taps_pay_once_and_close_the_link(payment_env):

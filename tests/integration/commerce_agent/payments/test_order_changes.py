@@ -11,17 +11,7 @@ from commerce_agent.application.services.orders.filling import Shortfall
 from commerce_agent.domain.entities.order import RecapOutdated
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from shared.kernel.cart import Cart, CartItem
-from tests.integration.commerce_agent.payments.conftest import PRICE
-
-
-async def changed(payment_env, order, quantity):
-    """Start a change to another quantity. Returns a function that confirms it."""
-    draft = await payment_env.orders.changes.start(payment_env.tenant_id, order.id)
-    await payment_env.orders.set_quantity(
-        payment_env.tenant_id, draft.id, draft.lines[0].id, quantity
-    )
-    shown = await payment_env.orders.show(payment_env.tenant_id, draft.id)
-    return partial(payment_env.orders.confirm, payment_env.tenant_id, draft.id, shown.recap)
+from tests.support.commerce.payments import PRICE, changed
 
 
 async def test_the_link_is_closed_first_and_the_stock_moves_with_consent(payment_env):

@@ -6,57 +6,17 @@ from datetime import timedelta
 import pytest
 
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.payments.manual_payments import AlreadyPaid
-from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.entities.order import IllegalOrderTransition, RecapOutdated
 from commerce_agent.domain.entities.payment_proof import NoProofWaiting
-from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from shared.kernel.clock import utc_now
-from tests.integration.commerce_agent.payments.conftest import PRICE
-from tests.integration.commerce_agent.payments.test_manual_payments import record, reverse, service
-from tests.support.commerce.payment_settings import offer_every_method, send_proof
+from tests.support.commerce.payment_methods import passes, placed, prove, shown
+from tests.support.commerce.payment_methods import shop as shop
+from tests.support.commerce.payment_settings import offer_every_method
+from tests.support.commerce.payments import PRICE, record, reverse
 
-HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
 COD_TOTAL = 2 * PRICE + 2_000
-
-
-@pytest.fixture
-async def shop(payment_env):
-    await offer_every_method(payment_env.orders.uow, payment_env.tenant_id)
-    payment_env.cash = CashOrderService(payment_env.orders.uow, service(payment_env))
-    payment_env.proofs = PaymentProofService(payment_env.orders.uow, service(payment_env))
-    payment_env.queries = SqlPaymentCheckQueries(payment_env.database)
-    return payment_env
-
-
-async def shown(shop, method, *, quantity=2, customer=None):
-    draft = await shop.orders.put_in_basket(
-        shop.tenant_id,
-        customer or shop.customer_id,
-        product_id=shop.product.id,
-        variant_id=shop.product.variants[0].id,
-        quantity=quantity,
-    )
-    await shop.orders.set_delivery(shop.tenant_id, draft.id, HOME if method == "cod" else PICK_UP)
-    await shop.orders.set_payment_method(shop.tenant_id, draft.id, PaymentMethod(method))
-    return await shop.orders.show(shop.tenant_id, draft.id)
-
-
-async def placed(shop, method, **more):
-    preview = await shown(shop, method, **more)
-    return await shop.orders.confirm(shop.tenant_id, preview.order.id, preview.recap)
-
-
-async def prove(shop, data=b"photo", **more):
-    return await send_proof(shop.orders.uow, shop.tenant_id, shop.customer_id, data, **more)
-
-
-async def passes(shop, **time):
-    await shop.later(**time)
-    await shop.work()
 
 
 async def test_the_recap_covers_the_method_and_each_method_has_its_own_reservation(shop):

@@ -13,8 +13,8 @@ from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
 from shared.kernel.money import Money
-from tests.integration.commerce_agent.payments.conftest import PRICE, PaymentEnv, an_account
 from tests.support import rows
+from tests.support.commerce.payments import PRICE, PaymentEnv, an_account
 from tests.support.fakes.memory_provider import MemoryProvider
 
 _S = TransactionState

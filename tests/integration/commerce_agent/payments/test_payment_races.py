@@ -8,7 +8,7 @@ from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from shared.kernel.errors import DomainError
-from tests.integration.commerce_agent.payments.conftest import PRICE, PaymentEnv
+from tests.support.commerce.payments import PRICE, PaymentEnv
 
 TOTAL = 2 * PRICE
 

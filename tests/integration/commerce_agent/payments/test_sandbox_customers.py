@@ -12,8 +12,8 @@ from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from shared.config.settings import HttpSettings, PlatformSettings
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.support import rows
+from tests.support.commerce.payments import PaymentEnv
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -1,6 +1,6 @@
 """A burst gets one reply, however slowly its messages are stored."""
 
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.chat import ChatEnv
 
 
 async def _accept(chat_env: ChatEnv, webhook):

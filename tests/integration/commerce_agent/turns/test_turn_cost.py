@@ -4,11 +4,11 @@ From the claim of its row to the commit of its reply, with the real agent and a 
 bench says what that costs in time (``make bench ARGS=turn``).
 """
 
-from tests.integration.commerce_agent.agent.conftest import OpenShop, ask
-from tests.integration.commerce_agent.agent.conftest import gateways as gateways
-from tests.integration.commerce_agent.agent.conftest import open_shop as open_shop
-from tests.integration.commerce_agent.agent.conftest import provider as provider
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv
+from tests.support.commerce.agent import OpenShop, ask
+from tests.support.commerce.agent import gateways as gateways
+from tests.support.commerce.agent import open_shop as open_shop
+from tests.support.commerce.agent import provider as provider
+from tests.support.commerce.chat import ChatEnv
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 from tests.support.statements import Statements
 

@@ -10,8 +10,8 @@ from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from shared.config.settings import QueueSettings
 from shared.messaging.consume import consume
 from shared.messaging.port import Queue
-from tests.integration.commerce_agent.conversations.conftest import ChatEnv, open_chat_env
 from tests.support import rows
+from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.scripted_agent import fails, hands_over, is_away, says
 from tests.support.servers.postgres import TestDatabase
 

@@ -16,56 +16,15 @@ from commerce_agent.domain.entities.order import RecapOutdated
 from commerce_agent.domain.entities.voucher import (
     VoucherAlreadyUsed,
     VoucherNotFound,
-    VoucherTerms,
     VoucherUsedUp,
 )
 from commerce_agent.domain.services.customer_texts.orders import recap_text
 from commerce_agent.domain.value_objects.adjustments import Discount
-from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.payment_method import ManualMethod
 from commerce_agent.domain.value_objects.refunds import RefundItems
-from shared.kernel.ids import new_id
-from tests.integration.commerce_agent.payments.conftest import PRICE
-from tests.integration.commerce_agent.payments.conftest import payment_env as payment_env
-
-
-async def a_voucher(payment_env, off=5_000, **limits):
-    terms = VoucherTerms(discount=Discount(amount_off=off), **limits)
-    return await VoucherService(payment_env.orders.uow).create(
-        payment_env.tenant_id, "hemat", terms
-    )
-
-
-async def a_customer(payment_env):
-    customer = new_id()
-    await payment_env.db.execute(
-        "INSERT INTO customers (tenant_id, id) VALUES ($1, $2)", payment_env.tenant_id, customer
-    )
-    return customer
-
-
-async def a_basket(payment_env, customer=None, quantity=1):
-    product = payment_env.product
-    draft = await payment_env.orders.put_in_basket(
-        payment_env.tenant_id,
-        customer or payment_env.customer_id,
-        product_id=product.id,
-        variant_id=product.variants[0].id,
-        quantity=quantity,
-    )
-    return await payment_env.orders.set_delivery(payment_env.tenant_id, draft.id, PICK_UP)
-
-
-async def shown(payment_env, customer=None, quantity=1):
-    draft = await a_basket(payment_env, customer, quantity)
-    await OrderAdjustmentService(payment_env.orders.uow).apply_voucher(
-        payment_env.tenant_id, draft.id, "Hemat"
-    )
-    return (await payment_env.orders.show(payment_env.tenant_id, draft.id)).order
-
-
-async def confirm(payment_env, order):
-    return await payment_env.orders.confirm(payment_env.tenant_id, order.id, order.recap)
+from tests.support.commerce.payments import PRICE
+from tests.support.commerce.payments import payment_env as payment_env
+from tests.support.commerce.vouchers import a_basket, a_customer, a_voucher, confirm, shown
 
 
 async def expired_with_a_link(payment_env):

@@ -1,10 +1,7 @@
 """The audit log: what is recorded, for whom, and how owners read it."""
 
-import asyncio
-import html
 import json
 import re
-import sys
 
 import pytest
 from sqlalchemy import text
@@ -12,63 +9,16 @@ from sqlalchemy import text
 from shared.kernel.audit_actor import ActorKind, AuditActor, acting_as
 from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.gateway.conftest import (
-    PEPPER,
-    a_key,
-    a_member,
-    a_shop,
-    is_problem,
-    running,
-    settings_for,
-)
-from tests.integration.gateway.console.conftest import INDONESIAN, console_member
-from tests.integration.gateway.console.test_catalogue import finished, upload
-from tests.integration.gateway.staff.conftest import add_member, sign_in
-from tests.integration.gateway.staff.conftest import api as api
-from tests.integration.gateway.staff.conftest import cheap_hashes as cheap_hashes
-from tests.integration.gateway.test_mcp import connected, result
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
-from tests.integration.gateway.vouchers.test_vouchers_rest import place, rupiah
+from tests.support.gateway.app import a_key, a_member, a_shop, is_problem, running, settings_for
+from tests.support.gateway.audit_log import PAGE, changes, entries, page_text, run_cli
+from tests.support.gateway.console import INDONESIAN, console_member, finished, upload
 from tests.support.gateway.full_shop import a_full_shop
-
-PAGE = "/console/settings/audit-log"
-
-
-async def entries(http, database, shop, **filters):
-    """Return the shop's entries, oldest first."""
-    url, key = f"/v1/crm/tenants/{shop.slug}/audit-log", await a_key(database, shop)
-    answer = await http.get(url, params=filters, headers=key)
-    assert answer.status_code == 200, answer.text
-    return answer.json()["data"][::-1]
-
-
-def changes(entry):
-    return {
-        each["field"]: "hidden" if each["hidden"] else (each["old"], each["new"])
-        for each in entry["changes"]
-    }
-
-
-async def page_text(http, headers, **filters):
-    answer = await http.get(PAGE, params=filters, headers=headers)
-    assert answer.status_code == 200, answer.text
-    return " ".join(html.unescape(re.sub(r"<[^>]+>", " ", answer.text)).split())
-
-
-async def run_cli(database, *arguments):
-    """Return the exit code and output of ``ai-platform``."""
-    process = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-c", "from ai_platform.main import app; app()", *arguments),
-        env={
-            "DATABASE_URL": database.url,
-            "API_KEY_PEPPER": PEPPER.get_secret_value(),
-            "LOGNAME": "dewi",
-        },
-        stdout=asyncio.subprocess.PIPE,
-        stderr=asyncio.subprocess.STDOUT,
-    )
-    output, _ = await process.communicate()
-    return process.returncode, output.decode()
+from tests.support.gateway.mcp import connected, result
+from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.staff import add_member, sign_in
+from tests.support.gateway.staff import api as api
+from tests.support.gateway.staff import cheap_hashes as cheap_hashes
+from tests.support.gateway.vouchers import place, rupiah
 
 
 async def test_sign_ins_and_changes_to_a_member_are_recorded(api, gateway_db, shop):

@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from tests.integration.gateway.audit.test_audit_log import changes, entries, page_text, run_cli
-from tests.integration.gateway.conftest import a_key, a_member
-from tests.integration.gateway.console.conftest import INDONESIAN, console_member
 from tests.support import rows
+from tests.support.gateway.app import a_key, a_member
+from tests.support.gateway.audit_log import changes, entries, page_text, run_cli
+from tests.support.gateway.console import INDONESIAN, console_member
 
 PHONE = "6281230000011"
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.integration.gateway.conftest import a_key, a_member, is_problem
+from tests.support.gateway.app import a_key, a_member, is_problem
 from tests.support.gateway.full_shop import a_full_shop, digest
 
 ROUTES = {

@@ -16,7 +16,7 @@ from gateway.application.ports.event_stream import StreamCursor
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import Shop, a_member, is_problem
+from tests.support.gateway.app import Shop, a_member, is_problem
 from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
 from tests.support.servers.postgres import TestDatabase
 

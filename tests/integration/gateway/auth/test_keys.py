@@ -11,15 +11,7 @@ from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import (
-    PEPPER,
-    Shop,
-    a_key,
-    a_shop,
-    is_problem,
-    running,
-    settings_for,
-)
+from tests.support.gateway.app import PEPPER, Shop, a_key, a_shop, is_problem, running, settings_for
 from tests.support.servers.postgres import TestDatabase
 
 NO_KEY = [

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.integration.gateway.conftest import a_key, is_problem, running, settings_for
+from tests.support.gateway.app import a_key, is_problem, running, settings_for
 
 
 async def test_simulator_and_metrics_need_a_key(gateway_db, shop):

@@ -10,7 +10,7 @@ import pytest_asyncio
 
 from gateway.interface.http import stream_guard
 from gateway.main import serve
-from tests.integration.gateway.conftest import a_key, a_member, a_shop, is_problem, settings_for
+from tests.support.gateway.app import a_key, a_member, a_shop, is_problem, settings_for
 from tests.support.servers.ports import free_port
 
 

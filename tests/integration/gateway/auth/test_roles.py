@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.role import Role
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import ROLE_SCOPES
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import Shop, a_key, a_member
+from tests.support.gateway.app import Shop, a_key, a_member
 from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
 from tests.support.servers.postgres import TestDatabase
 

@@ -15,7 +15,7 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.route_access import PUBLIC, require_key_by_default
 from gateway.interface.routes import api
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_key, a_shop, is_problem, running, settings_for
+from tests.support.gateway.app import a_key, a_shop, is_problem, running, settings_for
 
 STRANGER = ("203.0.113.9", 5000)
 PUBLIC_ROUTES = {

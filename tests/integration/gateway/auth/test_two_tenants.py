@@ -7,7 +7,7 @@ from uuid import UUID
 import httpx2
 import pytest_asyncio
 
-from tests.integration.gateway.conftest import Shop, a_key, a_member
+from tests.support.gateway.app import Shop, a_key, a_member
 from tests.support.gateway.full_shop import a_full_shop, body_for, digest, operations
 from tests.support.servers.postgres import TestDatabase
 

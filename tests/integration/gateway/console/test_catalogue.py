@@ -5,11 +5,10 @@ import re
 
 import pytest_asyncio
 
-from tests.integration.gateway.conftest import a_shop, is_problem, running, settings_for
-from tests.integration.gateway.console.conftest import INDONESIAN, console_member, field_errors
-from tests.integration.gateway.test_product_pictures import JPEG
-from tests.integration.gateway.test_reports_rest import at
-from tests.integration.gateway.test_reports_rest import books as books
+from tests.support.gateway.app import JPEG, a_shop, is_problem, running, settings_for
+from tests.support.gateway.console import INDONESIAN, console_member, field_errors, finished, upload
+from tests.support.gateway.reports import at
+from tests.support.gateway.reports import books as books
 
 TEA = {"name": "Teh <b>Manis</b>", "price-0": "5.000", "stock-0": "1.200"}
 NEW = "/console/products/new/upload"
@@ -23,22 +22,6 @@ async def http(gateway_db, tmp_path_factory):
 
 async def variants(db, shop):
     return await db.fetch("SELECT * FROM variants WHERE tenant_id = $1 ORDER BY price", shop.id)
-
-
-async def finished(http, address, headers):
-    """Wait for an import's pass and return its page."""
-    async with asyncio.timeout(30):
-        while (await http.get(f"{address}/progress", headers=headers)).status_code == 200:
-            await asyncio.sleep(0.1)
-    page = await http.get(address, headers=headers)
-    assert page.status_code == 200, page.text
-    return page.text
-
-
-async def upload(http, kind, text, headers):
-    files = {"file": ("daftar.csv", text.encode())}
-    response = await http.post(f"/console/{kind}/import/upload", files=files, headers=headers)
-    return response.headers["hx-redirect"]
 
 
 async def test_a_product_is_added_whole_or_not_at_all(http, gateway_db, shop, owner):

@@ -6,8 +6,8 @@ import re
 import pytest
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_channel
 from tests.support import rows
+from tests.support.gateway.app import a_channel
 
 
 async def connect_number(gateway_db, shop):

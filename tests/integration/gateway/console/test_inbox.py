@@ -8,9 +8,9 @@ from zoneinfo import ZoneInfo
 import orjson
 import pytest_asyncio
 
-from tests.integration.gateway.conftest import a_key
-from tests.integration.gateway.console.conftest import INDONESIAN, console_member, field_errors
-from tests.integration.gateway.payments.test_sandbox_page import a_link
+from tests.support.gateway.app import a_key
+from tests.support.gateway.console import INDONESIAN, console_member, field_errors
+from tests.support.gateway.payments import a_link
 
 INBOX = "/console/inbox"
 

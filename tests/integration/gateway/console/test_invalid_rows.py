@@ -5,7 +5,7 @@ import pytest
 from ai_platform.doctor.models import check_models
 from llm_worker.infrastructure.persistence.llm_settings import SqlLLMSettingsSource
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import KEYS, a_key
+from tests.support.gateway.app import KEYS, a_key
 
 _MODEL = "INSERT INTO llm_configs (name, provider, model, api_key_env) VALUES ('typo', {})"
 ROWS = [

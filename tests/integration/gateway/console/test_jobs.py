@@ -10,7 +10,7 @@ from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.temperature import Temperature
 from shared.breakers import BreakerSnapshot, WorkerSnapshot, publish_snapshot
 from shared.cache.memory import MemoryCache
-from tests.integration.gateway.conftest import a_key
+from tests.support.gateway.app import a_key
 
 
 async def test_a_job_is_listed_cancelled_and_run_again(http, gateway_db, shop, owner, agent):

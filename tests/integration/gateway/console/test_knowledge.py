@@ -5,10 +5,10 @@ from functools import partial
 from commerce_agent.domain.value_objects.read_failure import ReadFailure
 from gateway.interface.console.knowledge import _FAILURES
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_key
-from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
 from tests.support import rows
 from tests.support.commerce.documents import a_picture
+from tests.support.gateway.app import a_key
+from tests.support.gateway.console import INDONESIAN, field_errors
 from tests.support.servers.stack import a_product
 
 URL = "/console/knowledge"

@@ -3,10 +3,9 @@
 import json
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import is_problem
-from tests.integration.gateway.console.conftest import field_errors
-from tests.integration.gateway.console.test_orders import text_of
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
+from tests.support.gateway.app import is_problem
+from tests.support.gateway.console import field_errors, text_of
+from tests.support.gateway.orders import orders_api as orders_api
 
 BOBA = {"group": "Topping", "choice": "Boba"}
 

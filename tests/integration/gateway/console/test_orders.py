@@ -3,14 +3,8 @@
 import re
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
-
-
-async def text_of(http, url, headers):
-    response = await http.get(url, headers=headers)
-    assert response.status_code == 200, response.text
-    return response.text
+from tests.support.gateway.console import INDONESIAN, field_errors, text_of
+from tests.support.gateway.orders import orders_api as orders_api
 
 
 async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(

@@ -8,14 +8,12 @@ import pytest
 
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import is_problem, running, settings_for
-from tests.integration.gateway.console.conftest import field_errors
-from tests.integration.gateway.console.test_orders import text_of
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 from tests.support.commerce.payment_settings import send_proof
+from tests.support.gateway.app import is_problem, running, settings_for
+from tests.support.gateway.console import field_errors, text_of
+from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.payments import ACCOUNT, PNG
 
-PNG = b"\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0"
-ACCOUNT = {"bank": "BCA", "number": "1234567890", "holder": "Dewi"}
 METHODS = {
     "methods": ["link", "bank_transfer", "cod"],
     "hold_minutes": {"link": 30, "cod": 600},

@@ -16,10 +16,10 @@ from shared.config.settings import PaymentSettings, WahaSettings
 from shared.kernel.clock import utc_now
 from shared.persistence.database import open_database
 from shared.security.crypto import read_secret_key
-from tests.integration.gateway.conftest import PEPPER, a_shop, running, settings_for
-from tests.integration.gateway.console.conftest import BROWSER, console_member, field_errors
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import FakeWaha
+from tests.support.gateway.app import PEPPER, a_shop, running, settings_for
+from tests.support.gateway.console import BROWSER, console_member, field_errors
 
 PUBLIC = "https://toko.example"
 FORM = {

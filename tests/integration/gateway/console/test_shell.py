@@ -5,9 +5,9 @@ from uuid import UUID
 import pytest
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_channel, is_problem
-from tests.integration.gateway.console.conftest import BROWSER, INDONESIAN, field_errors
-from tests.integration.gateway.staff.conftest import PASSWORD, add_member
+from tests.support.gateway.app import a_channel, is_problem
+from tests.support.gateway.console import BROWSER, INDONESIAN, field_errors
+from tests.support.gateway.staff import PASSWORD, add_member
 
 
 async def test_the_navigation_offers_only_what_the_role_may_open(http, owner, agent):

@@ -8,12 +8,12 @@ import orjson
 from playwright.async_api import expect
 
 from gateway.main import serve
-from tests.integration.gateway.conftest import settings_for
-from tests.integration.gateway.console.conftest import console_member
-from tests.integration.gateway.staff.conftest import PASSWORD, add_member, token_of
-from tests.integration.gateway.team.test_alerts import push_keys
 from tests.support.browser import TIMEOUT_MS, open_browser
 from tests.support.console import PHONE, page_problems
+from tests.support.gateway.app import settings_for
+from tests.support.gateway.console import console_member
+from tests.support.gateway.staff import PASSWORD, add_member, token_of
+from tests.support.gateway.team import push_keys
 from tests.support.servers.ports import free_port
 
 # Subscribing would contact the browser vendor's push service, so the page gets a stand-in.

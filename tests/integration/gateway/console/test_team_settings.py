@@ -4,27 +4,16 @@ import re
 
 import pytest
 
-from tests.integration.gateway.console.conftest import INDONESIAN, console_member, field_errors
+from tests.support.gateway.console import (
+    HOSTILE,
+    console_member,
+    copied,
+    field_errors,
+    opened_dialogs,
+)
 
 URL = "/console/settings"
 PAGES = ("team", "notifications", "labels", "quick-replies", "api-keys", "webhooks", "tools")
-HOSTILE = '"><b>x'
-
-
-def copied(response):
-    assert response.status_code == 200, response.text
-    return re.search(r'data-copy="([^"]+)"', response.text)[1]
-
-
-async def opened_dialogs(http, path, headers):
-    """Load a page and every dialog that it offers; return all of their HTML."""
-    responses = [await http.get(path, headers=headers | INDONESIAN)]
-    dialogs = re.findall(r'hx-get="([^"]+)"', responses[0].text)
-    responses += [await http.get(url, headers=headers | INDONESIAN) for url in dialogs]
-    assert {response.status_code for response in responses} == {200}
-    html = "".join(response.text for response in responses)
-    assert HOSTILE not in html
-    return html
 
 
 @pytest.mark.parametrize("name", PAGES)

@@ -4,8 +4,8 @@ import html
 import re
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import a_shop
-from tests.integration.gateway.console.conftest import INDONESIAN, console_member, field_errors
+from tests.support.gateway.app import a_shop
+from tests.support.gateway.console import INDONESIAN, console_member, field_errors
 
 HOSTILE = "<b>Gelas</b> pecah"
 

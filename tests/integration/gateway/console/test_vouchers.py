@@ -3,9 +3,8 @@
 import re
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
-from tests.integration.gateway.console.test_orders import text_of
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
+from tests.support.gateway.console import INDONESIAN, field_errors, text_of
+from tests.support.gateway.orders import orders_api as orders_api
 
 
 async def test_an_owner_makes_and_edits_a_voucher_that_an_agent_only_reads(

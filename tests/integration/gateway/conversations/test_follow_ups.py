@@ -4,10 +4,10 @@ from datetime import UTC, datetime, timedelta
 
 import pytest_asyncio
 
-from tests.integration.gateway.conftest import a_key, a_member, is_problem
-from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
-from tests.integration.gateway.console.conftest import owner as owner
 from tests.support import rows
+from tests.support.gateway.app import a_key, a_member, is_problem
+from tests.support.gateway.console import INDONESIAN, field_errors
+from tests.support.gateway.console import owner as owner
 
 NOON = (datetime.now(UTC) + timedelta(days=2)).replace(hour=5, minute=0, second=0, microsecond=0)
 RULE = {"enabled": True, "delay_minutes": 30}

@@ -4,9 +4,9 @@ import httpx2
 import pytest_asyncio
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import Shop, a_key, is_problem
-from tests.integration.gateway.conversations.test_tickets_rest import Staff
 from tests.support import rows
+from tests.support.gateway.app import Shop, a_key, is_problem
+from tests.support.gateway.tickets import Staff
 from tests.support.servers.postgres import TestDatabase
 
 

@@ -1,6 +1,6 @@
 """The inbox's views and counts, mentions, and messages that staff begin, over REST."""
 
-from tests.integration.gateway.conftest import a_key, a_member, is_problem
+from tests.support.gateway.app import a_key, a_member, is_problem
 
 
 async def start(http, shop, headers, phone="0812-0000-1002", **more):

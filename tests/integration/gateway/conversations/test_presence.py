@@ -19,7 +19,7 @@ from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from shared.cache.memory import MemoryCache
 from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import Shop, a_key, a_member, is_problem
+from tests.support.gateway.app import Shop, a_key, a_member, is_problem
 from tests.support.gateway.full_shop import a_full_shop
 from tests.support.servers.postgres import TestDatabase
 

@@ -19,8 +19,8 @@ from gateway.infrastructure.persistence.event_stream import SqlEventStream
 from shared.cache.memory import MemoryCache
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database
-from tests.integration.gateway.conftest import Shop, a_key, is_problem
 from tests.support import rows
+from tests.support.gateway.app import Shop, a_key, is_problem
 from tests.support.servers.postgres import TestDatabase
 
 SOON = timedelta(milliseconds=20)

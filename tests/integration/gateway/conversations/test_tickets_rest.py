@@ -1,12 +1,11 @@
 """Tickets over HTTP: from the first word to the last, and refusals that change nothing."""
 
-from typing import Any
-
 import httpx2
 import pytest_asyncio
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import Shop, a_key, is_problem
+from tests.support.gateway.app import Shop, a_key, is_problem
+from tests.support.gateway.tickets import Staff
 from tests.support.servers.postgres import TestDatabase
 
 SERVICE = {
@@ -18,22 +17,6 @@ SERVICE = {
     "ai_returns_after": None,
     "away": "Kami kembali besok.",
 }
-
-
-class Staff:
-    """Somebody with a key."""
-
-    def __init__(self, http: httpx2.AsyncClient, key: dict[str, str]) -> None:
-        self.http, self.key = http, key
-
-    async def ask(self, method: str, path: str, body: Any = None, **headers: str) -> Any:
-        given = self.key | {name.replace("_", "-"): value for name, value in headers.items()}
-        return await self.http.request(method, f"/v1/crm{path}", json=body, headers=given)
-
-    async def must(self, method: str, path: str, body: Any = None) -> Any:
-        answer = await self.ask(method, path, body)
-        assert answer.is_success, answer.text
-        return answer.json() if answer.content else None
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -3,11 +3,11 @@
 import pytest_asyncio
 
 from shared.config.settings import CourierSettings
-from tests.integration.gateway.conftest import running, settings_for
-from tests.integration.gateway.console.conftest import agent as agent
-from tests.integration.gateway.console.conftest import owner as owner
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
 from tests.support.fakes.fake_biteship import FakeBiteship
+from tests.support.gateway.app import running, settings_for
+from tests.support.gateway.console import agent as agent
+from tests.support.gateway.console import owner as owner
+from tests.support.gateway.orders import orders_api as orders_api
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

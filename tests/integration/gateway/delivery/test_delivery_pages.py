@@ -1,9 +1,8 @@
 """The page for zones and couriers, and delivery details on the order and product pages."""
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.console.conftest import INDONESIAN, field_errors
-from tests.integration.gateway.console.test_orders import text_of
 from tests.support.fakes.fake_biteship import KEY
+from tests.support.gateway.console import INDONESIAN, field_errors, text_of
 
 PAGE = "/console/settings/delivery"
 COURIERS = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne", "sicepat"]}

@@ -4,9 +4,9 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.integration.gateway.conftest import is_problem
 from tests.support.fakes.fake_biteship import KEY
 from tests.support.fakes.fake_waha import Reset, Status
+from tests.support.gateway.app import is_problem
 
 ACCOUNT = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne", "sicepat"]}
 SURABAYA = {"method": "shipping", "address": "Jl. Darmo 5, Wonokromo, Surabaya"}

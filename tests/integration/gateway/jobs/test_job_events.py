@@ -41,9 +41,8 @@ from shared.jobs import (
     topic,
 )
 from shared.kernel.ids import TenantId
-from tests.integration.gateway.conftest import Shop, a_key, settings_for
-from tests.integration.gateway.jobs.test_job_routes import ASKED, move, submit
-from tests.integration.gateway.test_serve import serving
+from tests.support.gateway.app import Shop, a_key, serving, settings_for
+from tests.support.gateway.jobs import ASKED, move, submit
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests

@@ -1,7 +1,5 @@
 """Nobody can tell whether the shortcut or the route has answered."""
 
-# ruff: noqa: F811 - fixtures are imported
-
 import asyncio
 from dataclasses import dataclass
 from typing import Any
@@ -12,8 +10,9 @@ import pytest_asyncio
 from prometheus_client import REGISTRY
 
 from gateway.interface.fast_path.submit_job import JobFastPath
-from tests.integration.gateway.conftest import Shop, a_key
-from tests.integration.gateway.webhooks.test_webhook_fast_path import fast_path, served  # noqa: F401 - a fixture
+from tests.support.gateway.app import Shop, a_key
+from tests.support.gateway.webhooks import fast_path as fast_path
+from tests.support.gateway.webhooks import served as served
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.stack import until
 

@@ -2,9 +2,7 @@
 
 import pytest
 
-from tests.integration.gateway.jobs import test_model_routes
-
-key = test_model_routes.key
+from tests.support.gateway.jobs import key as key
 
 
 async def test_every_listed_preset_can_be_saved(http, key):

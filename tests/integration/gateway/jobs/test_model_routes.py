@@ -13,14 +13,8 @@ from gateway.application.services.llm import configs as llm_configs
 from llm_worker.interface.handlers import probe_handler
 from shared.cache.open import open_cache
 from shared.config.settings import CacheSettings
-from tests.integration.gateway.conftest import (
-    Shop,
-    a_key,
-    a_shop,
-    is_problem,
-    running,
-    settings_for,
-)
+from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, settings_for
+from tests.support.gateway.jobs import key as key
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
 
@@ -31,11 +25,6 @@ MINE = {
     "base_url": "https://models.example/v1",
     "api_key": SECRET,
 }
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def key(gateway_db: TestDatabase, shop: Shop) -> dict[str, str]:
-    return await a_key(gateway_db, shop)
 
 
 async def belongings(db: TestDatabase, shop: Shop) -> list[Any]:

@@ -2,29 +2,8 @@
 
 import pytest
 
-from tests.integration.gateway.conftest import a_key
-
-
-class Knowledge:
-    """One shop's knowledge routes."""
-
-    def __init__(self, http, shop, key):
-        self.http, self.shop, self.key = http, shop, key
-        self.url = f"/v1/crm/tenants/{shop.slug}/knowledge"
-
-    async def call(self, method, path="", headers=None, **options):
-        headers = self.key | (headers or {})
-        return await self.http.request(method, self.url + path, headers=headers, **options)
-
-    async def add(self, title, text):
-        response = await self.call("POST", json={"title": title, "text": text})
-        assert response.status_code == 201, response.text
-        return response.json()
-
-    async def search(self, query, **params):
-        response = await self.call("GET", "/search", params={"q": query, **params})
-        assert response.status_code == 200, response.text
-        return response.json()["data"]
+from tests.support.gateway.app import a_key
+from tests.support.gateway.knowledge import Knowledge
 
 
 @pytest.fixture

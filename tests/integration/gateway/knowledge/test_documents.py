@@ -13,8 +13,8 @@ from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReade
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
-from tests.integration.gateway.conftest import settings_for
 from tests.support.commerce.documents import a_pdf, a_picture, local_site
+from tests.support.gateway.app import settings_for
 
 
 async def read_all(database, *allow_hosts):

@@ -1,8 +1,8 @@
 """A shop adds, finds, edits and deletes knowledge over REST."""
 
 from ai_platform.demo.shop import kopi_braga
-from tests.integration.gateway.conftest import a_key, a_shop
-from tests.integration.gateway.knowledge.conftest import Knowledge
+from tests.support.gateway.app import a_key, a_shop
+from tests.support.gateway.knowledge import Knowledge
 
 
 async def test_search_follows_every_change_at_once(knowledge):

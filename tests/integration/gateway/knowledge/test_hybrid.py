@@ -15,9 +15,9 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.config.settings import EmbeddingSettings
 from shared.persistence.database import open_database
 from shared.persistence.provisioning import enable_pgvector
-from tests.integration.gateway.conftest import a_key, a_shop, running, settings_for
-from tests.integration.gateway.knowledge.conftest import Knowledge
 from tests.support.commerce.documents import local_site
+from tests.support.gateway.app import a_key, a_shop, running, settings_for
+from tests.support.gateway.knowledge import Knowledge
 
 MEANINGS = (("puppy", "peliharaan"), ("vehicle", "parkir"), ("dessert", "tiramisu"))
 

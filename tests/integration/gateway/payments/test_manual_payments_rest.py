@@ -1,7 +1,7 @@
 """Recording and reversing a payment over HTTP."""
 
-from tests.integration.gateway.conftest import a_key, is_problem
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
+from tests.support.gateway.app import a_key, is_problem
+from tests.support.gateway.orders import orders_api as orders_api
 
 TOTAL = {"amount": 143_000, "currency": "IDR"}
 

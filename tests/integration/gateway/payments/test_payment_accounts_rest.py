@@ -6,7 +6,8 @@ import httpx2
 from pydantic import SecretStr
 
 from shared.config.settings import PaymentSettings, SecuritySettings
-from tests.integration.gateway.conftest import (
+from tests.support.fakes.fake_midtrans import SERVER_KEY, FakeMidtrans
+from tests.support.gateway.app import (
     MASTER_KEY,
     PEPPER,
     Shop,
@@ -15,7 +16,6 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.fakes.fake_midtrans import SERVER_KEY, FakeMidtrans
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.stack import until
 

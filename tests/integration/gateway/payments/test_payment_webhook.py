@@ -9,10 +9,10 @@ import orjson
 import pytest
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import KEYS, Shop, a_shop, is_problem
-from tests.integration.gateway.webhooks.test_webhook import HOSTILE
 from tests.support import rows
 from tests.support.fakes.fake_midtrans import FakeMidtrans, SnapPage
+from tests.support.gateway.app import KEYS, Shop, a_shop, is_problem
+from tests.support.gateway.webhooks import HOSTILE
 from tests.support.servers.postgres import TestDatabase
 
 KEY = "SB-Mid-server-kunci"

@@ -9,9 +9,9 @@ from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
-from tests.integration.gateway.conftest import KEYS, Shop, is_problem, settings_for
-from tests.integration.gateway.test_orders_rest import OrdersApi
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
+from tests.support.gateway.app import KEYS, Shop, is_problem, settings_for
+from tests.support.gateway.orders import OrdersApi
+from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.servers.postgres import TestDatabase
 
 TOTAL = {"amount": 143_000, "currency": "IDR"}

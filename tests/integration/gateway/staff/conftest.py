@@ -1,47 +1,4 @@
 """Members who are added and sign in over HTTP."""
 
-import pytest
-import pytest_asyncio
-from pwdlib.hashers.argon2 import Argon2Hasher
-
-from gateway.application.services.auth import passwords
-from tests.integration.gateway.conftest import a_key, running, settings_for
-
-PASSWORD = "kopi susu gula aren"
-
-
-@pytest.fixture
-def cheap_hashes(monkeypatch):
-    monkeypatch.setattr(
-        passwords, "Argon2Hasher", lambda: Argon2Hasher(time_cost=1, memory_cost=64, parallelism=1)
-    )
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def api(gateway_db, cheap_hashes, tmp_path):
-    """A gateway that has seen no failed sign-in of this client."""
-    await gateway_db.execute("DELETE FROM login_failures")
-    async with running(settings_for(gateway_db, media_dir=tmp_path)) as http:
-        yield http
-
-
-async def add_member(http, database, shop, email=None, *, password=PASSWORD, role="agent"):
-    """Return the new member, with its ``url``."""
-    members = f"/v1/crm/tenants/{shop.slug}/members"
-    body = {"email": email or f"rina@{shop.slug}.example", "name": "Rina", "role": role}
-    added = await http.post(
-        members, json=body | {"password": password}, headers=await a_key(database, shop)
-    )
-    assert added.status_code == 201, added.text
-    return added.json() | {"url": f"{members}/{added.json()['id']}"}
-
-
-async def sign_in(http, email, password=PASSWORD, *, tenant=None, headers=None):
-    body = {"email": email, "password": password, "tenant": tenant}
-    return await http.post("/v1/sessions", json=body, headers=headers)
-
-
-async def token_of(http, email, password=PASSWORD, *, tenant=None):
-    answer = await sign_in(http, email, password, tenant=tenant)
-    assert answer.status_code == 201, answer.text
-    return {"authorization": f"Bearer {answer.json()['token']}"}
+from tests.support.gateway.staff import api as api
+from tests.support.gateway.staff import cheap_hashes as cheap_hashes

@@ -9,8 +9,8 @@ from structlog.testing import capture_logs
 
 from gateway.application.services.auth import login as staff_login
 from gateway.domain.value_objects import login_failures
-from tests.integration.gateway.conftest import a_key, a_shop, is_problem, running, settings_for
-from tests.integration.gateway.staff.conftest import add_member, sign_in
+from tests.support.gateway.app import a_key, a_shop, is_problem, running, settings_for
+from tests.support.gateway.staff import add_member, sign_in
 
 
 @pytest.fixture(autouse=True)

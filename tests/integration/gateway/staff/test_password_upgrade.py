@@ -5,8 +5,8 @@ from datetime import timedelta
 from gateway.application.services.auth.passwords import Passwords
 from shared.kernel.ids import new_id
 from shared.persistence.migrate import migrate
-from tests.integration.gateway.conftest import a_key, a_shop, is_problem, running, settings_for
-from tests.integration.gateway.staff.conftest import PASSWORD, sign_in
+from tests.support.gateway.app import a_key, a_shop, is_problem, running, settings_for
+from tests.support.gateway.staff import PASSWORD, sign_in
 
 
 async def test_a_stored_password_stays_with_whoever_set_it(postgres, cheap_hashes):

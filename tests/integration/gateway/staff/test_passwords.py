@@ -2,8 +2,8 @@
 
 import re
 
-from tests.integration.gateway.conftest import a_key, a_member, a_shop, is_problem
-from tests.integration.gateway.staff.conftest import PASSWORD, add_member, sign_in, token_of
+from tests.support.gateway.app import a_key, a_member, a_shop, is_problem
+from tests.support.gateway.staff import PASSWORD, add_member, sign_in, token_of
 
 CURRENT = "/v1/sessions/current"
 NEW = "teh manis hangat"

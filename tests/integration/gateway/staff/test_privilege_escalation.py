@@ -6,14 +6,12 @@ import pyotp
 import pytest
 import pytest_asyncio
 
-from tests.integration.gateway.conftest import a_key, a_member, is_problem, running, settings_for
-from tests.integration.gateway.console.conftest import field_errors
-from tests.integration.gateway.console.test_payment_methods import ACCOUNT, PNG
-from tests.integration.gateway.staff.conftest import PASSWORD, add_member, token_of
-from tests.integration.gateway.team.test_access_revocation import AGENT_SCOPES
-from tests.integration.gateway.team.test_alerts import push_keys
-from tests.integration.gateway.team.test_password_links import base
+from tests.support.gateway.app import a_key, a_member, is_problem, running, settings_for
+from tests.support.gateway.console import field_errors
 from tests.support.gateway.full_shop import digest
+from tests.support.gateway.payments import ACCOUNT, PNG
+from tests.support.gateway.staff import PASSWORD, add_member, token_of
+from tests.support.gateway.team import AGENT_SCOPES, base, push_keys
 
 CONFIRM = "/v1/sessions/current/confirmation"
 TWO_FACTOR = "/v1/sessions/current/two-factor"

@@ -24,7 +24,7 @@ from gateway.domain.entities.staff import (
 )
 from gateway.infrastructure.persistence.staff import SqlAccounts, SqlSessions
 from shared.persistence.database import Database, open_database
-from tests.integration.gateway.conftest import PEPPER, Shop, a_shop
+from tests.support.gateway.app import PEPPER, Shop, a_shop
 from tests.support.servers.postgres import TestDatabase
 
 PASSWORD = "kopi susu gula aren"

@@ -11,10 +11,10 @@ import pytest_asyncio
 from gateway.application.services.auth import login
 from gateway.infrastructure.persistence.staff import SqlSessions
 from shared.kernel.clock import utc_now
-from tests.integration.gateway.audit.test_audit_log import entries, run_cli
-from tests.integration.gateway.conftest import a_key, a_shop, is_problem
-from tests.integration.gateway.console.conftest import field_errors
-from tests.integration.gateway.staff.conftest import PASSWORD, add_member, sign_in, token_of
+from tests.support.gateway.app import a_key, a_shop, is_problem
+from tests.support.gateway.audit_log import entries, run_cli
+from tests.support.gateway.console import field_errors
+from tests.support.gateway.staff import PASSWORD, add_member, sign_in, token_of
 
 URL = "/v1/sessions/current/two-factor"
 PAGE = "/console/account/two-factor"

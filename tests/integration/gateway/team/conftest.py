@@ -18,10 +18,10 @@ from shared.kernel.errors import DomainError
 from shared.messaging.platform import open_queue_runtime
 from shared.messaging.port import Queue
 from shared.security.outbound import safe_transport
-from tests.integration.gateway.conftest import running, settings_for
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.receiver import Receiver
 from tests.support.fakes.scripted_agent import ScriptedAgent
+from tests.support.gateway.app import running, settings_for
 
 KINDS = ("alert.", "email.", "inbox.")
 _EVENTS_BEHIND = """

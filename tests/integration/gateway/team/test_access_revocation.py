@@ -7,23 +7,18 @@ import pytest
 
 from gateway.infrastructure.persistence.staff import SqlAccounts
 from shared.kernel.clock import utc_now
-from tests.integration.gateway.conftest import a_key, a_member, is_problem
-from tests.integration.gateway.console.conftest import console_member
-from tests.integration.gateway.team.test_alerts import a_browser
-from tests.integration.gateway.team.test_password_links import (
+from tests.support.gateway.app import a_key, a_member, is_problem
+from tests.support.gateway.console import console_member
+from tests.support.gateway.team import (
+    AGENT_SCOPES,
     PASSWORD,
+    a_browser,
     base,
     invite,
     links_in_mail,
     redeem,
     sign_in,
 )
-
-AGENT_SCOPES = [
-    *("members:write", "tenant:read", "channels:read", "products:read", "stock:write"),
-    *("customers:write", "orders:write", "conversations:write", "tickets:write", "desk:read"),
-    "knowledge:read",
-]
 
 
 async def new_key(platform, shop, by, scopes=("*",), **fields):

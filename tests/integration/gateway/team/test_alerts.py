@@ -1,15 +1,9 @@
 """Alerts by Web Push, read by a local push service that decrypts them, and by WhatsApp."""
 
-import os
-from base64 import urlsafe_b64decode, urlsafe_b64encode
-from dataclasses import dataclass, field
-from uuid import uuid4
+from base64 import urlsafe_b64decode
 
-import http_ece
 import orjson
 import pytest_asyncio
-from cryptography.hazmat.primitives.asymmetric import ec
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 from py_vapid import Vapid
 
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastDraft, PauseReason
@@ -17,71 +11,13 @@ from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import KEYS, a_member, a_shop, is_problem
 from tests.support.fakes.receiver import Reply
 from tests.support.fakes.waha_webhooks import SECRET, Webhooks
+from tests.support.gateway.app import KEYS, a_shop, is_problem
+from tests.support.gateway.team import a_browser
 
 HOOKS = Webhooks()
 OWNER_CHAT = "6281299990000@c.us"
-
-
-def push_keys(key=None, auth=bytes(16)):
-    key = key or ec.generate_private_key(ec.SECP256R1())
-    public = key.public_key().public_bytes(Encoding.X962, PublicFormat.UncompressedPoint)
-    keys = {"p256dh": public, "auth": auth}
-    return {name: urlsafe_b64encode(raw).decode().rstrip("=") for name, raw in keys.items()}
-
-
-@dataclass
-class Browser:
-    """A member's browser, which holds the keys of its push subscription."""
-
-    platform: object
-    id: object
-    headers: dict
-    url: str
-    path: str = field(default_factory=lambda: f"/push/{uuid4()}")
-    key: ec.EllipticCurvePrivateKey = field(
-        default_factory=lambda: ec.generate_private_key(ec.SECP256R1())
-    )
-    auth: bytes = field(default_factory=lambda: os.urandom(16))
-
-    @property
-    def subscription(self):
-        endpoint = f"http://127.0.0.1:{self.platform.push.port}{self.path}"
-        return {
-            "endpoint": endpoint,
-            "expirationTime": None,
-            "keys": push_keys(self.key, self.auth),
-        }
-
-    @property
-    def requests(self):
-        return [got for got in self.platform.push.got if got.path == self.path]
-
-    @property
-    def alerts(self):
-        return [
-            orjson.loads(http_ece.decrypt(got.body, private_key=self.key, auth_secret=self.auth))
-            for got in self.requests
-        ]
-
-    @property
-    def titles(self):
-        return [alert["title"] for alert in self.alerts]
-
-    async def call(self, method, path="", body=None):
-        return await self.platform.http.request(
-            method, self.url + path, json=body, headers=self.headers
-        )
-
-
-async def a_browser(platform, shop, role="agent", **member):
-    url = f"/v1/crm/tenants/{shop.slug}/me/alerts"
-    browser = Browser(platform, *await a_member(platform.db, shop, role, **member), url)
-    answer = await browser.call("POST", "/devices", browser.subscription)
-    assert answer.status_code == 201, answer.text
-    return browser
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -1,36 +1,9 @@
 """Invitations, password resets, breaks and API keys over REST."""
 
 import asyncio
-import re
 
-from tests.integration.gateway.conftest import a_member, a_shop, is_problem
-
-PASSWORD = "kata sandi baru"
-
-
-def base(shop):
-    return f"/v1/crm/tenants/{shop.slug}"
-
-
-async def invite(platform, shop, by, **fields):
-    body = {"email": f"eka@{shop.slug}.example", "name": "Eka"} | fields
-    return await platform.http.post(f"{base(shop)}/invitations", json=body, headers=by)
-
-
-async def redeem(platform, url, password=PASSWORD):
-    body = {"token": url.rpartition("/")[2], "password": password}
-    return await platform.http.post("/v1/password-links/redeem", json=body)
-
-
-async def sign_in(platform, shop, email, password=PASSWORD):
-    body = {"email": email, "password": password, "tenant": shop.slug}
-    return await platform.http.post("/v1/sessions", json=body)
-
-
-async def links_in_mail(platform, email):
-    assert await platform.work() == []
-    mails = [mail for mail in platform.mailbox.messages if mail["To"] == email]
-    return [re.search(r"http\S+", mail.get_content())[0] for mail in mails]
+from tests.support.gateway.app import a_member, a_shop, is_problem
+from tests.support.gateway.team import base, invite, links_in_mail, redeem, sign_in
 
 
 async def test_an_invitation_is_mailed_and_works_once(platform, shop):

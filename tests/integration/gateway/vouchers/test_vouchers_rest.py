@@ -4,23 +4,13 @@ import csv
 import io
 
 from shared.kernel.ids import new_id
-from tests.integration.gateway.conftest import is_problem
-from tests.integration.gateway.test_orders_rest import orders_api as orders_api
-
-
-def rupiah(amount):
-    return {"amount": amount, "currency": "IDR"}
+from tests.support.gateway.app import is_problem
+from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.vouchers import place, rupiah
 
 
 def bill(order):
     return [(each["kind"], each["amount"]["amount"]) for each in order["charges"]]
-
-
-async def place(orders_api, order):
-    shown = await orders_api.must("POST", f"/orders/{order['id']}/show")
-    return await orders_api.must(
-        "POST", f"/orders/{order['id']}/confirm", {"recap": shown["recap"]}
-    )
 
 
 async def test_a_voucher_is_created_changed_used_and_then_cannot_be_deleted(orders_api):

@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import AsyncIterator
 
-import asyncpg
 import httpx2
 import orjson
 import pytest
@@ -11,16 +10,9 @@ import pytest
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import ChannelId, new_id
 from shared.security.signatures import hmac_sha512
-from tests.integration.gateway.conftest import Shop, a_channel, a_shop, an_event, is_problem
+from tests.support.gateway.app import Shop, a_channel, a_shop, an_event, is_problem
+from tests.support.gateway.webhooks import FORGED, HOSTILE, stored, work
 from tests.support.servers.postgres import TestDatabase
-
-
-async def stored(database: TestDatabase, shop: Shop) -> list[asyncpg.Record]:
-    return await database.fetch("SELECT * FROM inbox_events WHERE tenant_id = $1", shop.id)
-
-
-async def work(database: TestDatabase, shop: Shop) -> list[asyncpg.Record]:
-    return await database.fetch("SELECT * FROM queue_messages WHERE tenant_id = $1", shop.id)
 
 
 async def test_a_signed_event_is_stored_byte_for_byte_with_its_work(
@@ -67,25 +59,6 @@ async def test_a_burst_is_stored_whole(
     assert {answer.status_code for answer in answers} == {200}
     assert {bytes(row["body"]) for row in await stored(gateway_db, shop)} == set(bodies)
     assert len(await work(gateway_db, shop)) == 150
-
-
-FORGED = {
-    "no signature": lambda shop, body: {},
-    "empty": lambda shop, body: {"x-webhook-hmac": ""},
-    "not hexadecimal": lambda shop, body: {"x-webhook-hmac": "z" * 128},
-    "another secret": lambda shop, body: {"x-webhook-hmac": hmac_sha512("lain", body)},
-    "empty secret": lambda shop, body: {"x-webhook-hmac": hmac_sha512("", body)},
-    "one bit off": lambda shop, body: {
-        "x-webhook-hmac": f"{int(hmac_sha512(shop.secret, body)[0], 16) ^ 1:x}"
-        + hmac_sha512(shop.secret, body)[1:]
-    },
-    "prefix": lambda shop, body: {"x-webhook-hmac": hmac_sha512(shop.secret, body)[:64]},
-    "of another body": lambda shop, body: {"x-webhook-hmac": hmac_sha512(shop.secret, body + b" ")},
-    "other characters": lambda shop, body: {"x-webhook-hmac": "ÿ" * 128},
-    "too long": lambda shop, body: {
-        "x-webhook-hmac": hmac_sha512(shop.secret, body) + "0" * 100_000
-    },
-}
 
 
 @pytest.mark.parametrize("forgery", FORGED)
@@ -207,22 +180,6 @@ async def test_exactly_a_megabyte_is_accepted(
     answer = await http.post(shop.webhook, content=body, headers=shop.signed(body))
     assert answer.status_code == 200
     assert len(await stored(gateway_db, shop)) == 1
-
-
-HOSTILE = {
-    "empty": b"",
-    "one byte": b"{",
-    "NUL": b'{"a":"\\u0000"}\x00',
-    "lone surrogate": b'{"a":"\\ud800"}',
-    "not UTF-8": b"\xff\xfe\x00h",
-    "deep nesting": b"[" * 200_000,
-    "duplicate keys": b'{"event":"a","event":"b"}',
-    "NaN": b'{"a":NaN,"b":1e999}',
-    "huge number": b'{"a":' + b"9" * 5000 + b"}",
-    "gzip": b"\x1f\x8b\x08\x00\x00\x00\x00\x00",
-    "long array": b"[" + b"1," * 100_000 + b"1]",
-    "script": b"<script>alert(1)</script>",
-}
 
 
 @pytest.mark.parametrize("kind", HOSTILE)

@@ -14,10 +14,10 @@ from shared.jobs import DISPATCH_EVENTS
 from shared.kernel.ids import new_id
 from shared.messaging.port import Postpone, Queue
 from shared.persistence.unit_of_work import Transaction
-from tests.integration.gateway.conftest import a_key, is_problem, running
-from tests.integration.gateway.jobs.test_callbacks import Office, open_office, platform
 from tests.support.audit.auditor import Auditor
 from tests.support.fakes.receiver import Reply, verified
+from tests.support.gateway.app import a_key, is_problem, running
+from tests.support.gateway.callbacks import Office, open_office, platform
 from tests.support.servers.postgres import TestDatabase
 
 ENDPOINTS = "/v1/crm/webhook-endpoints"

@@ -1,7 +1,6 @@
 """The webhook's promises for a request that comes over a socket in one piece."""
 
 import asyncio
-from collections.abc import AsyncIterator
 from dataclasses import dataclass
 
 import httpx2
@@ -12,12 +11,11 @@ import pytest_asyncio
 from gateway.interface.fast_path.whatsapp_webhook import WhatsAppFastPath
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT
 from shared.kernel.ids import new_id
-from shared.security.outbound import safe_transport
-from tests.integration.gateway.conftest import Shop, a_shop, is_problem, settings_for
-from tests.integration.gateway.test_serve import serving
-from tests.integration.gateway.webhooks.test_webhook import FORGED, stored, work
+from tests.support.gateway.app import Shop, a_shop, is_problem
+from tests.support.gateway.webhooks import FORGED, stored, work
+from tests.support.gateway.webhooks import fast_path as fast_path
+from tests.support.gateway.webhooks import served as served
 from tests.support.locks import until_blocked
-from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
 
 
@@ -32,26 +30,6 @@ class Sender:
     async def post(self, body: bytes, **headers: str) -> httpx2.Response:
         signed = self.shop.signed(body) | headers
         return await self.http.post(self.shop.webhook, content=body, headers=signed)
-
-
-@pytest.fixture(scope="module", params=[True, False], ids=["fast-path", "asgi-only"])
-def fast_path(request):
-    """The value of HTTP_FAST_PATH. Every test runs with both."""
-    return request.param
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def served(gateway_db: TestDatabase, fast_path) -> AsyncIterator[httpx2.AsyncClient]:
-    """Unlike httpx2's own transport this one writes headers and body together."""
-    transport = safe_transport(["127.0.0.1"], max_connections=None)
-    async with (
-        serving(settings_for(gateway_db, http_port=free_port(), http_fast_path=fast_path)) as (
-            plain,
-            _,
-        ),
-        httpx2.AsyncClient(base_url=plain.base_url, transport=transport, timeout=30) as http,
-    ):
-        yield http
 
 
 @pytest_asyncio.fixture(loop_scope="session")

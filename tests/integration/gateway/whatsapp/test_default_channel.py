@@ -10,7 +10,8 @@ from gateway.application.services.defaults.channel import DefaultChannel
 from gateway.bootstrap import build
 from gateway.wiring.container import Container
 from shared.config.settings import PlatformSettings, SecuritySettings, WahaSettings
-from tests.integration.gateway.conftest import (
+from tests.support.fakes.fake_waha import API_KEY, FakeWaha
+from tests.support.gateway.app import (
     KEYS,
     MASTER_KEY,
     PEPPER,
@@ -20,7 +21,6 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.fakes.fake_waha import API_KEY, FakeWaha
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.stack import until
 

@@ -10,14 +10,7 @@ import pytest
 from shared.channels.events import AckEvent, ContentType, MessageEvent
 from shared.kernel.ids import new_id
 from shared.waha.parsing import parse_event
-from tests.integration.gateway.conftest import (
-    Shop,
-    a_key,
-    a_shop,
-    is_problem,
-    running,
-    settings_for,
-)
+from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, settings_for
 from tests.support.servers.postgres import TestDatabase
 
 PNG = b"\x89PNG\r\n\x1a\n" + b"\0" * 40

@@ -7,9 +7,8 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, Route
 
-from tests.integration.gateway.conftest import Shop, a_key, settings_for
-from tests.integration.gateway.test_serve import serving
 from tests.support.browser import looking, open_browser
+from tests.support.gateway.app import Shop, a_key, serving, settings_for
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
 

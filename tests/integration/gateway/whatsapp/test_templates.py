@@ -9,18 +9,11 @@ import pytest_asyncio
 
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from shared.config.settings import SecuritySettings
-from tests.integration.gateway.conftest import (
-    PEPPER,
-    Shop,
-    a_key,
-    is_problem,
-    running,
-    settings_for,
-)
-from tests.integration.gateway.console.conftest import console_member, field_errors
 from tests.support import rows
 from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 from tests.support.fakes.fake_waha import Reset, Status
+from tests.support.gateway.app import PEPPER, Shop, a_key, is_problem, running, settings_for
+from tests.support.gateway.console import console_member, field_errors
 
 BODY = "Halo {{name}}, {{product}} dari {{shop}} sudah ada. Terima kasih {{name}} ya."
 PAGE = "/console/settings/whatsapp-templates"

@@ -9,7 +9,8 @@ import pytest
 import pytest_asyncio
 
 from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings
-from tests.integration.gateway.conftest import (
+from tests.support.fakes.fake_waha import API_KEY, PASSKEY_CHALLENGE, FakeWaha, Status
+from tests.support.gateway.app import (
     MASTER_KEY,
     PEPPER,
     Shop,
@@ -18,7 +19,6 @@ from tests.integration.gateway.conftest import (
     running,
     settings_for,
 )
-from tests.support.fakes.fake_waha import API_KEY, PASSKEY_CHALLENGE, FakeWaha, Status
 from tests.support.servers.postgres import TestDatabase
 
 

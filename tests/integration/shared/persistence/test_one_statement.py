@@ -16,7 +16,7 @@ from shared.persistence.database import (
 )
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.driver.single_statement import SingleStatement
-from tests.integration.shared.persistence.test_prepared import INSERT, written
+from tests.support.prepared import INSERT, written
 from tests.support.servers.postgres import TestDatabase
 
 SHOP, OTHER = TenantId(new_id()), TenantId(new_id())

@@ -19,13 +19,8 @@ from shared.persistence.database import (
 )
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
+from tests.support.prepared import INSERT, SHOP, written
 from tests.support.servers.postgres import TestDatabase
-
-SHOP = TenantId(new_id())
-INSERT = """
-    INSERT INTO queue_messages (id, tenant_id, queue, kind, key)
-    VALUES (gen_random_uuid(), :tenant, 'crm_tasks', 'test', :key)
-"""
 
 
 @pytest.fixture
@@ -42,12 +37,6 @@ async def write(tx: Transaction, how: str) -> None:
         await Prepared(INSERT).fetch(tx.connection, values)
     else:
         await tx.connection.execute(text(INSERT), values)
-
-
-async def written(database: Database, tenant: TenantId = SHOP) -> set[str]:
-    async with Transaction(database, tenant) as tx:
-        rows = await Prepared("SELECT key FROM queue_messages").fetch(tx.connection, {})
-    return {row["key"] for row in rows}
 
 
 async def backend(tx: Transaction) -> int:

@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock, Mock
 import pytest
 
 from commerce_agent.application.agent_tools.vouchers import CodeNotTyped, VoucherTools
-from tests.unit.commerce_agent.domain.test_order import a_draft
+from tests.support.commerce.entities import a_draft
 
 WRITTEN = "ada diskon? temanku pakai Hemat 10, atau VIP-50"
 

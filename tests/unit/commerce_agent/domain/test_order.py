@@ -1,7 +1,7 @@
 """What an order promises."""
 
 from collections.abc import Callable
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from typing import Any
 
 import pytest
@@ -21,7 +21,6 @@ from commerce_agent.domain.entities.order import (
     PriceChange,
     RecapOutdated,
 )
-from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,
@@ -33,49 +32,25 @@ from commerce_agent.domain.events.order_events import (
     OrderShipped,
     OrderStarted,
 )
-from commerce_agent.domain.services.pricing import Charge, ChargeKind, ShippingRule
+from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.ids import CustomerId, VariantId
+from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.order_status import TRANSITIONS, OrderStatus
 from commerce_agent.domain.value_objects.recap import Recap
 from shared.kernel.errors import DomainError
-from shared.kernel.ids import TenantId, new_id
+from shared.kernel.ids import new_id
 from shared.kernel.money import CurrencyMismatch, Money
-
-AT = datetime(2026, 3, 1, tzinfo=UTC)
-HOLD = timedelta(minutes=60)
-TENANT = TenantId(new_id())
-CUSTOMER = CustomerId(new_id())
-HOME = Delivery(method=DeliveryMethod.SHIPPING, address="Jl. Melati 5, Bandung")
-RULE = ShippingRule(flat_fee=12_000, service_fee=1_000)
-MOST = 20
-
-
-def a_product(*skus: str, price: int = 25_000, currency: str = "IDR") -> Product:
-    draft = ProductDraft(
-        name="Kopi Susu",
-        variants=[
-            VariantDraft(sku=sku, name=sku, price=Money(price, currency), on_hand=10)
-            for sku in skus or ("KS-1",)
-        ],
-    )
-    return Product.create(draft, tenant_id=TENANT, currency=currency, at=AT)
-
-
-def a_draft(product: Product | None = None, quantity: int = 2) -> Order:
-    order = Order.start(tenant_id=TENANT, customer_id=CUSTOMER, currency="IDR", at=AT)
-    product = product or a_product()
-    order.add(product, product.variants[0].id, quantity, most=MOST, at=AT)
-    order.set_delivery(HOME)
-    order.pull_events()
-    return order
-
-
-def confirmed() -> Order:
-    order = a_draft()
-    order.confirm(order.show(RULE, at=AT), number="KB-2603-0001", hold=HOLD, at=AT)
-    order.pull_events()
-    return order
+from tests.support.commerce.entities import (
+    AT,
+    CUSTOMER,
+    HOLD,
+    MOST,
+    RULE,
+    TENANT,
+    a_draft,
+    a_product,
+    confirmed,
+)
 
 
 def paid() -> Order:

@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStat
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.percent import Percent
 from shared.kernel.money import Money
-from tests.unit.commerce_agent.domain.test_order import AT, MOST, confirmed
+from tests.support.commerce.entities import AT, MOST, confirmed
 
 
 @pytest.mark.parametrize(

@@ -17,23 +17,22 @@ from commerce_agent.domain.services.option_choice import (
 from commerce_agent.domain.value_objects.options import (
     BadOptionGroup,
     OptionChoice,
-    OptionGroup,
     OptionNameRepeated,
     options_text,
 )
 from shared.kernel.money import CurrencyMismatch, Money
-from tests.unit.commerce_agent.domain.test_order import AT, MOST, RULE, a_draft, a_product
-
-
-def group(name, choices, **flags):
-    listed = tuple(OptionChoice(name=n, surcharge=Money(s, "IDR")) for n, s in choices.items())
-    return OptionGroup(name=name, choices=listed, **flags)
-
-
-SUGAR = group("Gula", {"Normal": 0, "Sedikit": 0, "Tanpa gula": 0})
-ICE = group("Es", {"Normal": 0, "Sedikit": 0})
-TOPPING = group("Topping", {"Boba": 5_000, "Cincau": 3_000}, multiple=True)
-GROUPS = (SUGAR, ICE, TOPPING)
+from tests.support.commerce.entities import (
+    AT,
+    GROUPS,
+    ICE,
+    MOST,
+    RULE,
+    SUGAR,
+    TOPPING,
+    a_draft,
+    a_product,
+    group,
+)
 
 
 def a_drink():

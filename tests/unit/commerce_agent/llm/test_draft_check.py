@@ -10,8 +10,8 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HandedOver,
     ModelResponseStep,
 )
-from tests.support.commerce.agent_shop import CONFIG, AgentShop, a_turn
-from tests.unit.commerce_agent.llm.test_runner import SEARCH, ScriptedModel, asks, says
+from tests.support.commerce.agent_shop import CONFIG, SEARCH, AgentShop, a_turn
+from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
 HALAL = "Semua bersertifikat halal MUI."
 UNSUPPORTED = '```json\n{"unsupported": ["bersertifikat halal MUI"]}\n```'

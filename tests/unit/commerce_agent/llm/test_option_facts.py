@@ -4,8 +4,8 @@ import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import DraftRejectedStep
 from tests.support.commerce.agent_shop import AgentShop, MemoryCatalogue, a_product
+from tests.support.commerce.entities import GROUPS
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
-from tests.unit.commerce_agent.domain.test_order_options import GROUPS
 
 
 @pytest.mark.parametrize(

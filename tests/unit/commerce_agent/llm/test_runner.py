@@ -51,6 +51,7 @@ from shared.persistence.database import DatabaseUnavailable
 from tests.support.commerce.agent_shop import (
     CONFIG,
     NOW,
+    SEARCH,
     AgentShop,
     MemoryCatalogue,
     a_product,
@@ -59,8 +60,6 @@ from tests.support.commerce.agent_shop import (
     customer_step,
 )
 from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
-
-SEARCH = ("search_products", {"query": "kopi"})
 
 
 def template(fault: FallbackReason, language: str = "id") -> Draft:

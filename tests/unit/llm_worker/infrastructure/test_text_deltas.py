@@ -2,39 +2,16 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from datetime import timedelta
-from uuid import uuid4
 
 import orjson
 import pytest
 
-from llm_worker.application.ports.jobs import RunningJob
 from llm_worker.infrastructure.cache import text_deltas as module
 from llm_worker.infrastructure.cache.text_deltas import TextDeltas, text_deltas
 from llm_worker.infrastructure.llm.completions import MAX_COMPLETION_CHARACTERS
 from shared.cache.memory import MemoryCache
 from shared.jobs import progress_topic
-from shared.kernel.ids import TenantId
-
-
-def a_job(*, stream: bool = True) -> RunningJob:
-    return RunningJob(
-        id=uuid4(),
-        tenant_id=TenantId(uuid4()),
-        run=3,
-        prompt="?",
-        config_name="x",
-        template_name="x",
-        is_multi=False,
-        context={},
-        variables={},
-        needs_moderation=False,
-        stream=stream,
-        priority=0,
-        retry_count=0,
-        max_retries=3,
-        left=timedelta(minutes=1),
-    )
+from tests.support.llm.jobs import a_job
 
 
 class Listener:

@@ -30,7 +30,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim, ClaimLost, Queue
 from shared.persistence.database import Contended, DatabaseUnavailable
 from tests.support.llm.fake_time import FakeTime
-from tests.unit.llm_worker.infrastructure.test_text_deltas import a_job
+from tests.support.llm.jobs import a_job
 
 ATTEMPT = Attempt(
     agent="main",

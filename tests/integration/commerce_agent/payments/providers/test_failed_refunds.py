@@ -8,7 +8,7 @@ import pytest_asyncio
 
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from tests.integration.commerce_agent.payments.conftest import PRICE, PaymentEnv
+from tests.support.commerce.payments import PRICE, PaymentEnv
 from tests.support.commerce.wired_shop import wire
 from tests.support.fakes.fake_xendit import FakeXendit
 

@@ -17,9 +17,9 @@ from commerce_agent.application.services.notifications.how_to_pay import how_to_
 from commerce_agent.domain.value_objects.payment_code import PaymentCode
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from shared.media.folder import MediaFolder
-from tests.integration.commerce_agent.payments.conftest import PaymentEnv
-from tests.integration.commerce_agent.payments.test_order_changes import changed
 from tests.support import rows
+from tests.support.commerce.payment_methods import started
+from tests.support.commerce.payments import PaymentEnv, changed
 from tests.support.commerce.wired_shop import WiredShop, wire
 from tests.support.fakes import fake_midtrans, fake_xendit_payments
 from tests.support.fakes.fake_midtrans import FakeMidtrans
@@ -39,11 +39,6 @@ async def shop(request, payment_env: PaymentEnv) -> AsyncIterator[WiredShop]:
 
 def create_path(shop):
     return "/charge" if isinstance(shop.fake, FakeMidtrans) else "/payment_requests"
-
-
-async def started(shop, method):
-    order = await shop.payment_env.confirmed(method=method)
-    return order, await shop.payment_env.payments.start(shop.payment_env.tenant_id, order.id)
 
 
 async def test_a_qris_code_is_issued_once_paid_and_partly_refunded(shop):

@@ -26,8 +26,8 @@ from shared.inbox import InboxEvent, InboxWriter
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 from shared.security.crypto import KeyRing
-from tests.integration.commerce_agent.payments.conftest import PaymentEnv
 from tests.support import rows
+from tests.support.commerce.payments import PaymentEnv
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_provider import FakeProvider
 from tests.support.fakes.fake_xendit import FakeXendit

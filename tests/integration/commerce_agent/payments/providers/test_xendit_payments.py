@@ -6,7 +6,7 @@ import orjson
 import pytest
 import pytest_asyncio
 
-from tests.integration.commerce_agent.payments.conftest import PaymentEnv
+from tests.support.commerce.payments import PaymentEnv
 from tests.support.commerce.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_waha import Status
 from tests.support.fakes.fake_xendit import FakeXendit

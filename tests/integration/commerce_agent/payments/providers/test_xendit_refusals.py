@@ -4,7 +4,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
-from tests.integration.commerce_agent.payments.providers.test_payment_codes import started
+from tests.support.commerce.payment_methods import started
 from tests.support.commerce.wired_shop import wire
 from tests.support.fakes.fake_waha import Delay, Status
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments

@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
-from tests.integration.commerce_agent.payments.conftest import PaymentEnv
+from tests.support.commerce.payments import PaymentEnv
 from tests.support.commerce.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_xendit_payments import FakeXenditPayments
 

@@ -21,10 +21,7 @@ from commerce_agent.domain.events.ticket_events import (
     TicketMoved,
     TicketOpened,
 )
-from commerce_agent.domain.services.sla import Sla
-from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.ids import BoardId, UserId
-from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.domain.value_objects.ticket_status import (
     TRANSITIONS,
@@ -32,13 +29,12 @@ from commerce_agent.domain.value_objects.ticket_status import (
     TicketStatus,
 )
 from shared.kernel.ids import TenantId, new_id
+from tests.support.commerce.entities import SLA
 
 AT = datetime(2026, 3, 1, tzinfo=UTC)
 HOUR = timedelta(hours=1)
 TENANT = TenantId(new_id())
 BOARD = BoardId(new_id())
-SLA = Sla(hours=BusinessHours(), targets=DEFAULT_SLA_TARGETS, reopen_within=timedelta(days=7))
-"""Urgent: half an hour to the first reply, four hours to the end. High: one and eight."""
 
 
 def a_ticket(

@@ -1,0 +1,60 @@
+"""Making and restoring backups with the command line."""
+
+import shutil
+import tempfile
+from pathlib import Path
+
+import pytest
+import pytest_asyncio
+
+from tests.support.servers.hosted_postgres import hosted_postgres
+from tests.support.servers.postgres import installed_bin_dir
+from tests.support.servers.up import ai_platform
+from tests.upgrade.release import KEYS, install, open_servers
+
+
+def run(*arguments, env=None):
+    return ai_platform(*map(str, arguments), env=env)
+
+
+def refusal(*arguments, env=None):
+    done = run(*arguments, env=env)
+    assert done.returncode == 1, done.stdout
+    assert "Traceback" not in done.stderr
+    return done.stderr
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def backup():
+    """Of the embedded installation; ``no-keys.zip`` lies beside it."""
+    folder = Path(tempfile.mkdtemp(prefix="aip-pg-"))
+    folder.chmod(0o755)
+    async with open_servers() as servers:
+        await install(folder / "old", servers)
+    options = ("--data-dir", folder / "old")
+    assert run("backup", "--out", folder / "backup.zip", *options).returncode == 0
+    without = run("backup", "--out", folder / "no-keys.zip", "--no-keys", *options)
+    assert "are NOT in this file" in without.stdout
+    yield folder / "backup.zip"
+    shutil.rmtree(folder)
+
+
+@pytest.fixture(scope="module")
+def hosted():
+    with hosted_postgres(bin_dir=installed_bin_dir()) as server:
+        yield server
+
+
+@pytest.fixture
+def new_database(hosted, tmp_path):
+    """Set a database up without a superuser, and return the environment that names it."""
+
+    def make(name="first"):
+        passwords = {"DATABASE_OWNER_PASSWORD": "owner", "DATABASE_PASSWORD": "app"}
+        database = f"{tmp_path.name}_{name}"
+        done = run("database", "setup", hosted.admin_url, "--name", database, env=passwords)
+        urls = dict(line.split("=", 1) for line in done.stdout.splitlines())
+        places = {"MEDIA_DIR": str(tmp_path / name), "XDG_DATA_HOME": str(tmp_path)}
+        return urls | KEYS | places
+
+    return make

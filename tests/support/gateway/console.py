@@ -1,0 +1,81 @@
+"""Members who use the console over HTTP."""
+
+import asyncio
+import hashlib
+import hmac
+import re
+
+import pytest_asyncio
+
+from shared.security.crypto import read_secret_key
+from tests.support.gateway.app import PEPPER, a_member
+
+BROWSER = {"accept": "text/html"}
+
+INDONESIAN = {"accept-language": "id-ID,id;q=0.9,en;q=0.8"}
+
+
+async def console_member(database, shop, role="owner", **options):
+    """Return a new member's id, and the headers with which their browser gets and posts."""
+    member, headers = await a_member(database, shop, role, **options)
+    token = headers["authorization"].removeprefix("Bearer ")
+    key = read_secret_key(PEPPER, "API_KEY_PEPPER")
+    form_token = hmac.new(key, f"form {token}".encode(), hashlib.sha256).hexdigest()
+    return member, {"cookie": f"session={token}", "x-form-token": form_token}
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def owner(gateway_db, shop):
+    return (await console_member(gateway_db, shop))[1]
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def agent(gateway_db, shop):
+    return (await console_member(gateway_db, shop, "agent"))[1]
+
+
+def field_errors(response):
+    """Return the messages of a refused form by field."""
+    assert response.status_code == 422, response.text
+    return {error["pointer"][2:]: error["detail"] for error in response.json()["errors"]}
+
+
+async def finished(http, address, headers):
+    """Wait for an import's pass and return its page."""
+    async with asyncio.timeout(30):
+        while (await http.get(f"{address}/progress", headers=headers)).status_code == 200:
+            await asyncio.sleep(0.1)
+    page = await http.get(address, headers=headers)
+    assert page.status_code == 200, page.text
+    return page.text
+
+
+async def upload(http, kind, text, headers):
+    files = {"file": ("daftar.csv", text.encode())}
+    response = await http.post(f"/console/{kind}/import/upload", files=files, headers=headers)
+    return response.headers["hx-redirect"]
+
+
+async def text_of(http, url, headers):
+    response = await http.get(url, headers=headers)
+    assert response.status_code == 200, response.text
+    return response.text
+
+
+HOSTILE = '"><b>x'
+
+
+def copied(response):
+    assert response.status_code == 200, response.text
+    return re.search(r'data-copy="([^"]+)"', response.text)[1]
+
+
+async def opened_dialogs(http, path, headers):
+    """Load a page and every dialog that it offers; return all of their HTML."""
+    responses = [await http.get(path, headers=headers | INDONESIAN)]
+    dialogs = re.findall(r'hx-get="([^"]+)"', responses[0].text)
+    responses += [await http.get(url, headers=headers | INDONESIAN) for url in dialogs]
+    assert {response.status_code for response in responses} == {200}
+    html = "".join(response.text for response in responses)
+    assert HOSTILE not in html
+    return html

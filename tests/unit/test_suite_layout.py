@@ -1,0 +1,28 @@
+"""Shared test helpers live in tests/support, and no test folder grows too large."""
+
+import re
+from collections import Counter
+from pathlib import Path
+
+TESTS = Path(__file__).parents[1]
+MODULES = sorted(TESTS.rglob("*.py"))
+MAX_MODULES_PER_FOLDER = 27
+IMPORT_FROM_TESTS = re.compile(
+    r"^ *(?:from|import) tests\b[\w.]*(?: import (?:\([^)]*|.*))?", re.MULTILINE
+)
+
+
+def test_nothing_imports_a_conftest_or_a_test_module() -> None:
+    forbidden = {path.stem for path in MODULES if path.stem.startswith(("test_", "conftest"))}
+    found = [
+        f"{path.relative_to(TESTS)}: {statement}"
+        for path in MODULES
+        for statement in IMPORT_FROM_TESTS.findall(path.read_text())
+        if forbidden.intersection(re.findall(r"\w+", statement))
+    ]
+    assert found == [], "move the helper to tests/support"
+
+
+def test_no_folder_holds_too_many_modules() -> None:
+    counts = Counter(path.parent for path in MODULES if path.stem != "__init__")
+    assert {folder: n for folder, n in counts.items() if n > MAX_MODULES_PER_FOLDER} == {}
