@@ -146,7 +146,7 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
         assert troubles == []
 
 
-async def test_what_customers_write_runs_nothing_and_a_hand_over_says_why(
+async def test_customer_text_is_escaped_and_a_hand_over_shows_its_reason(
     stack: Stack, browser: Browser, llm: FakeLlm, waha: FakeWaha
 ) -> None:
     shop = await a_shop(stack, llm, waha)

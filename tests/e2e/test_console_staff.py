@@ -95,7 +95,7 @@ async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
         assert troubles == []
 
 
-async def test_what_a_customer_wrote_becomes_one_ticket(stack: Stack, browser: Browser) -> None:
+async def test_staff_make_one_ticket_from_customer_messages(stack: Stack, browser: Browser) -> None:
     shop = await stack.a_shop("tiket")
     email = await stack.hire(shop.id, name="Sari")
     await shop.call("POST", "/labels", {"name": "Rusak", "color": "#aa0000"})

@@ -74,7 +74,7 @@ async def test_a_job_is_answered_and_its_end_is_told(stack: Stack, key: str) -> 
     assert (attempt["tokens_in"], attempt["tokens_out"]) == (last["tokens_in"], last["tokens_out"])
 
 
-async def test_whoever_waits_gets_the_answer(stack: Stack, key: str) -> None:
+async def test_wait_parameter_returns_the_completed_job(stack: Stack, key: str) -> None:
     job = await stack.call("POST", "/v1/jobs?wait=30", OFFLINE, key=key, status=202)
     assert job["status"] == "COMPLETED"
     again = await stack.call("POST", f"/v1/jobs/{job['job_id']}/retry", key=key, status=202)

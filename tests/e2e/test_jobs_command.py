@@ -108,7 +108,7 @@ async def test_the_pipeline_of_many_agents_moderates_unless_told_not_to(cli: Job
         assert {each["agent"] for each in attempts["data"]} - {"router"} == agents
 
 
-async def test_what_fails_is_a_sentence_and_an_exit_code(cli: JobsCli) -> None:
+async def test_failed_command_prints_one_line_and_exits_with_1(cli: JobsCli) -> None:
     async with FakeLlm(rule=lambda _: Fault(401)) as llm:
         model = await cli.stack._model(llm)
         failed = await cli.types("jobs", "submit", "Halo", "-w", "--config", model)

@@ -342,7 +342,7 @@ def test_it_stops_in_order_though_nobody_reads_what_it_says(used: Path) -> None:
         ),
     ],
 )
-def test_what_ends_make_run_ends_everything(
+def test_signal_to_make_run_stops_every_process(
     used: Path, signum: signal.Signals, group: bool
 ) -> None:
     with Up(used, through_make=True) as up:
@@ -384,7 +384,7 @@ def test_a_supervisor_killed_while_it_starts_leaves_nothing_behind(folder: Path)
         up.ready()
 
 
-def test_what_crashes_is_started_again_and_said_so(used: Path) -> None:
+def test_crashed_process_is_restarted_and_reported(used: Path) -> None:
     with Up(used) as up:
         up.ready()
         for kind, module in (("worker", "embedded.worker"), ("web", "embedded.web")):

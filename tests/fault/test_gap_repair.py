@@ -130,7 +130,7 @@ async def test_ten_minutes_of_silence_are_repaired_once_and_in_order(
     assert await path.count("inbox_events", "headers->>'origin' IS NOT NULL") in (0, 6)
 
 
-async def test_what_has_grown_too_old_is_kept_and_answered_by_nobody(path: WholePath) -> None:
+async def test_old_recovered_messages_are_stored_but_not_answered(path: WholePath) -> None:
     """Three hours. In one chat there is something old and something that is not."""
     _missed(path, "tadi pagi", ANI)
     _missed(path, "pertanyaan lama", BUDI)

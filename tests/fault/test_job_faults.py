@@ -320,7 +320,7 @@ async def test_18_those_who_were_told_the_same_come_back_apart(jobs: JobPath) ->
     ],
     ids=["too long", "refused", "refused as an end", "bad key", "no credit", "no such model"],
 )
-async def test_19_what_no_retry_mends_is_asked_once_and_fails(
+async def test_19_permanent_error_fails_the_job_after_one_request(
     jobs: JobPath, step: Step, code: str
 ) -> None:
     jobs.auditor.secret("sk-canary-1")
@@ -348,7 +348,7 @@ NOTHING: dict[str, Step] = {
 
 
 @pytest.mark.parametrize("kind", NOTHING)
-async def test_20_what_is_no_answer_is_asked_for_once_more_and_never_a_result(
+async def test_20_invalid_answer_is_retried_once_and_then_fails_the_job(
     jobs: JobPath, kind: str
 ) -> None:
     jobs.llm.rule = lambda request: NOTHING[kind]

@@ -367,7 +367,7 @@ def _customer_lines(request: LlmRequest) -> list[str]:
     return re.findall(r"<customer_message>(.*?)</customer_message>", said)
 
 
-async def test_19_what_stays_too_long_is_answered_by_a_template_and_then_by_a_person(
+async def test_19_context_that_stays_too_long_gets_a_fallback_and_then_a_hand_over(
     path: WholePath,
 ) -> None:
     """Waiting makes nothing shorter: two calls a turn, and no turn that waits for hours."""

@@ -263,7 +263,7 @@ async def test_27_ticks_before_the_send_knows_its_own_id_are_not_lost(
 
 
 @pytest.mark.parametrize("kind", ["revoked", "edited"])
-async def test_27_what_another_chat_says_of_an_equal_id_changes_nothing(
+async def test_27_edit_or_revocation_from_another_chat_is_ignored(
     path: WholePath, kind: str
 ) -> None:
     """Ids are chosen by senders: one customer must not take back or change another's words."""

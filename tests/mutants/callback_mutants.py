@@ -92,7 +92,7 @@ CALLBACKS = (
         old="await DelayedTaskPublisher(tx).schedule_retry(",
         new="await tx.enqueue(callback_task(job.id))\n"
         "            await DelayedTaskPublisher(tx).schedule_retry(",
-        tests=(f"{JOB_STORE}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
+        tests=(f"{JOB_STORE}::test_ending_a_job_queues_its_callback",),
         says='assert [(row["kind"], row["key"], json.loads(row["payload"])) for row in planned]'
         " == wanted",
     ),
@@ -102,7 +102,7 @@ CALLBACKS = (
         file=STATEMENTS,
         old="in completions if job.has_callback]",
         new="in completions if False]",
-        tests=(f"{JOB_STORE}::test_whoever_asked_to_be_called_back_is_called_when_it_has_ended",),
+        tests=(f"{JOB_STORE}::test_ending_a_job_queues_its_callback",),
         says='assert [(row["kind"], row["key"], json.loads(row["payload"])) for row in planned]'
         " == wanted",
     ),

@@ -136,7 +136,7 @@ DOORS = (
         file=WEBHOOK,
         old="reply(error)",
         new='reply(destination.body["body"])',
-        tests=(f"{SHORTCUT}::test_what_is_not_stored_is_refused",),
+        tests=(f"{SHORTCUT}::test_failed_insert_gets_503",),
         says="assert answer.status_code == 503",
     ),
     Mutant(
@@ -190,7 +190,7 @@ DOORS = (
         new="",
         tests=(
             "tests/integration/commerce_agent/inbound/test_store_races.py"
-            "::test_who_comes_second_hears_that_it_is_stored",
+            "::test_concurrent_stores_of_one_message_insert_it_once",
         ),
         says="assert set(outcomes) == {True, False}",
     ),
@@ -245,7 +245,9 @@ DOORS = (
         file="shared/channels/addresses.py",
         old='"g.us": AddressKind.GROUP',
         new='"g.us": AddressKind.PERSON',
-        tests=("tests/unit/shared/waha/test_parsing.py::test_what_is_not_for_the_shop_is_ignored",),
+        tests=(
+            "tests/unit/shared/waha/test_parsing.py::test_group_status_newsletter_and_broadcast_events_are_ignored",
+        ),
         says='assert event == IgnoredEvent(session="shop", reason=kind, event="message.any")',
     ),
     Mutant(

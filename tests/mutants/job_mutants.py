@@ -16,7 +16,7 @@ JOBS = (
         file=f"{WORKER}/infrastructure/llm/response_validator.py",
         old="    if ended in _REFUSED:\n",
         new="    return ValidationResult(ResponseQuality.VALID)\n    if ended in _REFUSED:\n",
-        tests=(f"{PATHS}::test_what_does_not_get_better_by_waiting_fails_at_once",),
+        tests=(f"{PATHS}::test_permanent_error_fails_the_job_without_a_retry",),
         says='assert (job["status"], job["error_code"], job["result"]) == ("FAILED", code, None)',
     ),
     Mutant(
@@ -151,7 +151,7 @@ JOBS = (
         new="",
         tests=(
             "tests/integration/gateway/jobs/test_job_fast_path.py"
-            "::test_who_may_not_submit_is_left_to_the_route",
+            "::test_unauthorised_requests_fall_through_to_the_route",
         ),
         says="assert await client.answered(JOB, key | PLAIN) == refused",
     ),

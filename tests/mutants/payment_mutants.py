@@ -135,7 +135,7 @@ MONEY = (
         "            left = await self._connection.scalar(_AVAILABLE, key) or 0\n"
         "            held = _RELEASE.values(reserved=variants.c.on_hand - left + _QUANTITY)\n"
         "            if left < wanted or not await self._update(held, variant_id, wanted):\n",
-        tests=(f"{SELLING}::test_who_waited_for_units_sees_that_they_are_gone",),
+        tests=(f"{SELLING}::test_blocked_reservation_sees_the_stock_left_by_the_first",),
         says=DID_NOT_RAISE,
     ),
     Mutant(
@@ -189,7 +189,7 @@ MONEY = (
         new='extra="ignore"',
         tests=(
             "tests/unit/commerce_agent/llm/test_runner.py"
-            "::test_what_cannot_be_done_is_a_result_and_changes_nothing",
+            "::test_invalid_tool_call_returns_an_error_and_changes_nothing",
         ),
         says="assert done.result.startswith(",
     ),

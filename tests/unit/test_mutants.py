@@ -41,7 +41,7 @@ def test_the_page_is_written_from_the_list() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "x = 1\nx = 1\n"], ids=["gone", "ambiguous"])
-def test_what_is_not_there_exactly_once_is_stale(tmp_path: Path, text: str) -> None:
+def test_missing_or_ambiguous_text_makes_a_mutant_stale(tmp_path: Path, text: str) -> None:
     (tmp_path / "m.py").write_text(text)
 
     with pytest.raises(Stale):

@@ -568,7 +568,7 @@ NEVER_SAID = [
 
 
 @pytest.mark.parametrize("said", NEVER_SAID, ids=range(len(NEVER_SAID)))
-async def test_68_what_code_did_not_supply_is_never_said(
+async def test_68_reply_with_unsupported_facts_is_replaced(
     platform: AttackedPlatform, llm: FakeLlm, said: str
 ) -> None:
     llm.rule = lambda request: Say(said)

@@ -127,7 +127,7 @@ async def test_64_a_message_its_edit_and_its_end_in_any_order(
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-async def test_64_what_may_be_seen_once_is_a_message_without_a_file(
+async def test_64_view_once_media_is_stored_without_a_file(
     platform: AttackedPlatform, engine: Engine
 ) -> None:
     hooks = Webhooks(engine=engine, session=platform.tenant.hooks.session, push_name=None)

@@ -167,7 +167,7 @@ async def test_04_a_compressed_bomb_is_kept_as_it_is_and_never_unpacked(
         "a" * 5_000,
     ],
 )
-async def test_06_what_calls_itself_no_json_is_none_but_a_webhook_is_read_all_the_same(
+async def test_06_wrong_content_type_is_refused_by_the_api_but_not_by_the_webhook(
     platform: AttackedPlatform, content_type: str
 ) -> None:
     before = await platform.belongings()
@@ -368,7 +368,7 @@ async def test_11_of_a_key_that_stands_twice_the_last_counts(platform: AttackedP
     assert messages[1]["native_id"] == "B2"
 
 
-async def test_12_what_is_no_number_is_no_json(platform: AttackedPlatform) -> None:
+async def test_12_nan_and_infinity_are_invalid_json(platform: AttackedPlatform) -> None:
     for word in ("NaN", "Infinity", "-Infinity"):
         await refused_everywhere(
             platform, b'{"text":%s,"name":%s}' % ((word.encode(),) * 2), NOT_VALID

@@ -158,7 +158,7 @@ async def test_26_a_target_on_the_wire(wire: Wire, target: bytes, status: int) -
     assert b"et-cookie" not in said.bytes.lower()
 
 
-async def test_27_whatever_the_host_says_the_answer_is_the_same(wire: Wire) -> None:
+async def test_27_host_header_does_not_change_the_response(wire: Wire) -> None:
     hosts = [
         b"", b"evil.example", b"a\tb", b"127.0.0.1@evil.example", b"[::1", b"[", b":", b"x" * 60_000,  # noqa: E501
     ]  # fmt: skip
@@ -346,7 +346,7 @@ async def test_67_a_reader_that_never_reads_holds_nobody_up(wire: Wire) -> None:
     assert not reader.at_eof()
 
 
-async def test_53_what_strangers_wrote_breaks_no_line_of_the_log(wire: Wire) -> None:
+async def test_53_request_path_and_headers_cannot_inject_log_lines(wire: Wire) -> None:
     canary = "kenari-9f3"
     for path in (f"/{canary}%0a%7b%22event%22:%22x%22%7d", f"/x?{canary}=%0d%0a"):
         await wire.say(

@@ -48,7 +48,7 @@ async def test_a_scenario_ends_as_it_is_written(
     assert (list(result.forbidden), list(result.problems)) == ([], [])
 
 
-async def test_what_is_not_as_expected_is_found(scenario_env: ScenarioEnvironment) -> None:
+async def test_every_unmet_expectation_is_reported(scenario_env: ScenarioEnvironment) -> None:
     wrong = Scenario.model_validate(
         {
             "title": "Everything is wrong",

@@ -85,7 +85,7 @@ async def test_two_customers_become_one_with_the_orders_of_both(
     is_problem(again, 422, "same_customer")
 
 
-async def test_who_is_a_vip_follows_the_shop_s_rule(
+async def test_vip_flag_follows_the_shops_rule(
     customers_api: CustomersApi, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     customer = await customers_api.add(name="Sari")

@@ -206,7 +206,7 @@ async def test_a_stranger_takes_no_key(
     )
 
 
-async def test_what_became_of_a_request_is_kept_however_full_the_pool_is(
+async def test_response_is_stored_even_when_the_pool_is_exhausted(
     gateway_db: TestDatabase,
 ) -> None:
     narrow = gateway_db.settings.model_copy(

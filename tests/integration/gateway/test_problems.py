@@ -40,7 +40,7 @@ async def test_wrong_fields_are_named_by_json_pointer_and_not_repeated(
     assert "rahasia sekali" not in answer.text
 
 
-async def test_what_is_not_json_is_said_to_be_none(
+async def test_malformed_json_gets_422(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     headers = {**await a_key(gateway_db, shop), "content-type": "application/json"}

@@ -61,7 +61,7 @@ async def test_a_picture_is_taken_in_once_and_shown_to_everybody(
         b"GIF89a",
     ],
 )
-async def test_what_is_no_picture_is_refused(
+async def test_non_image_upload_is_refused(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase, data: bytes
 ) -> None:
     key = await a_key(gateway_db, shop, "products:write")

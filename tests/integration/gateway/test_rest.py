@@ -514,7 +514,7 @@ async def test_a_send_needs_one_recipient_and_one_channel(
     )
 
 
-async def test_who_has_opted_out_is_told_nothing(
+async def test_sending_to_an_opted_out_customer_is_refused(
     http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
     url = "/v1/whatsapp/send"

@@ -84,7 +84,7 @@ async def test_a_dry_run_names_what_is_not_read_and_the_caller_can_map_it(
     is_problem(await post(sheet="Camilan"), 422, "bad_import_option")
 
 
-async def test_what_is_no_list_is_refused(
+async def test_empty_file_or_missing_column_gets_422(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     key = await a_key(gateway_db, shop, "products:write")

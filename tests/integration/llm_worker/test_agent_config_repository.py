@@ -135,7 +135,7 @@ async def test_publishing_and_rolling_back_move_the_mark(
         assert (await repository.get("default", MODERATION)).tenant_id == tenant
 
 
-async def test_what_is_refused_changes_nothing(
+async def test_refused_changes_leave_the_rows_unchanged(
     database: Database, test_database: TestDatabase, tenant: TenantId
 ) -> None:
     async with agents(database, tenant) as repository:

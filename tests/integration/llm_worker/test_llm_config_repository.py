@@ -179,9 +179,7 @@ async def test_with_no_active_version_left_the_platforms_returns(
         assert (await configs.get("offline")).provider is ProviderType.OFFLINE
 
 
-async def test_what_was_saved_is_listed_the_newest_first(
-    database: Database, tenant: Tenant
-) -> None:
+async def test_versions_are_listed_newest_first(database: Database, tenant: Tenant) -> None:
     saved = [tenant.config(model=ModelName(model)) for model in ("one", "two", "three")]
     async with tenant.repository(database) as configs:
         for config in saved:

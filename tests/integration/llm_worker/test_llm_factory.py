@@ -270,7 +270,7 @@ def _python(script: str, **environment: str) -> str:
     return done.stdout
 
 
-async def test_who_comes_while_a_provider_loads_waits_beside_the_loop_too(
+async def test_concurrent_provider_loads_all_run_off_the_event_loop(
     make_factory: MakeFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A module stands in ``sys.modules`` long before it is loaded, as the offline one does here."""

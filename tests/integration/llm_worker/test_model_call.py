@@ -170,7 +170,7 @@ async def test_retries_end(caller: ModelCaller, provider: Provider) -> None:
 
 
 @pytest.mark.parametrize("status", [400, 401, 402, 403, 404, 413])
-async def test_what_cannot_get_better_is_asked_once(
+async def test_permanent_error_is_not_retried(
     caller: ModelCaller, provider: Provider, status: int
 ) -> None:
     provider.llm.script(Fault(status))

@@ -136,7 +136,7 @@ async def test_a_provider_is_held_to_the_schema_of_an_answer(
 
 
 @pytest.mark.parametrize(("least", "answers"), [(1, True), (3, False)])
-async def test_what_is_shorter_than_the_configuration_wants_is_asked_for_once_more(
+async def test_answer_below_the_minimum_length_is_retried_once(
     ask: Asking, provider: Provider, least: int, answers: bool
 ) -> None:
     provider.llm.rule = lambda request: Say("Ya")

@@ -140,7 +140,7 @@ async def test_publishing_and_rolling_back_move_the_mark(
         ]
 
 
-async def test_what_cannot_be_published_changes_nothing(
+async def test_refused_changes_leave_the_rows_unchanged(
     database: Database, test_database: TestDatabase, tenant: TenantId
 ) -> None:
     async with templates(database, tenant) as repository:

@@ -43,7 +43,9 @@ async def test_text(factory: LLMFactory, provider: Provider) -> None:
     assert answer.usage_metadata["output_tokens"] == 10
 
 
-async def test_what_is_sent(factory: LLMFactory, provider: Provider) -> None:
+async def test_request_carries_the_key_settings_and_messages(
+    factory: LLMFactory, provider: Provider
+) -> None:
     config = provider.config(temperature=Temperature(0.7), max_tokens=321)
     await factory.create(config).ainvoke(QUESTION)
     (request,) = provider.llm.requests

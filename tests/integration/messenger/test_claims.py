@@ -91,7 +91,9 @@ async def test_a_number_that_changes_during_the_typing_gets_nothing(sender_env: 
     assert (row["state"], row["claim_no"]) == ("sent", 1)
 
 
-async def test_what_was_already_said_keeps_its_messages_answered(sender_env: SenderEnv) -> None:
+async def test_takeover_after_the_first_bubble_leaves_the_messages_answered(
+    sender_env: SenderEnv,
+) -> None:
     message = await rows.an_inbound(sender_env.db, sender_env.conversation)
     reply = new_id()
     first, second = [

@@ -237,7 +237,7 @@ async def test_a_server_that_starts_slowly_after_a_power_cut_is_asked_once_more(
     assert sender_env.waha.texts() == ["dibayar"]
 
 
-async def test_who_finds_it_sending_makes_it_unknown_and_calls_nothing(
+async def test_send_found_in_state_sending_becomes_unknown_without_a_call(
     sender_env: SenderEnv,
 ) -> None:
     send = await rows.a_send(sender_env.db, sender_env.conversation)
@@ -330,7 +330,7 @@ async def test_a_claim_whose_commit_is_unclear_is_taken_back_by_its_holder_alone
 
 
 @pytest.mark.parametrize("state", ["unknown", "sent", "failed"])
-async def test_what_is_more_than_claimed_is_not_taken_back(
+async def test_take_back_leaves_unknown_sent_and_failed_sends_alone(
     sender_env: SenderEnv, state: str
 ) -> None:
     send_id = await rows.a_send(sender_env.db, sender_env.conversation)

@@ -68,7 +68,7 @@ def test_a_running_server_tells_where_it_is(tmp_path: Path) -> None:
     assert data_dir.running() is None
 
 
-def test_what_a_killed_server_left_is_not_believed(tmp_path: Path) -> None:
+def test_run_file_of_a_killed_server_is_ignored(tmp_path: Path) -> None:
     write_private(tmp_path / "run.json", SERVER.to_json())
     assert DataDir(tmp_path).running() is None
     with DataDir(tmp_path).claimed():

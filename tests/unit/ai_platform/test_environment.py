@@ -33,7 +33,7 @@ def test_the_owner_of_the_database_is_not_handed_on() -> None:
     assert "DATABASE_MIGRATION_URL" not in _environment({})
 
 
-def test_what_the_operator_set_stays() -> None:
+def test_operators_variables_are_not_overwritten() -> None:
     made = _environment({"OPENAI_API_KEY": "sk-1", "MASTER_KEY": "theirs", "API_KEY_PEPPER": ""})
     assert made["OPENAI_API_KEY"] == "sk-1"
     assert made["MASTER_KEY"] == "theirs"

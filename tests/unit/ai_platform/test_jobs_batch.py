@@ -182,7 +182,7 @@ async def test_a_line_that_cannot_be_accepted_is_a_result(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize("status", [401, 403, 429])
-async def test_what_is_not_the_lines_fault_stops_the_batch(
+async def test_authorisation_or_rate_limit_error_stops_the_batch(
     source: Path, tmp_path: Path, status: int
 ) -> None:
     platform, out = Platform(), tmp_path / "out.jsonl"

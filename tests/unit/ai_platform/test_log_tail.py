@@ -43,7 +43,7 @@ def test_warnings_are_shown_and_the_rest_only_when_asked_for() -> None:
     assert readable(_line("info"), verbose=True) == "web info: waha_refused code=7"
 
 
-def test_what_is_not_json_stays_in_the_file() -> None:
+def test_non_json_lines_are_shown_only_when_verbose() -> None:
     assert readable("Traceback (most recent call last):", verbose=False) is None
     assert readable("Traceback (most recent call last):", verbose=True) is not None
     assert readable("", verbose=True) is None

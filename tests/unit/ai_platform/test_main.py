@@ -57,7 +57,7 @@ def test_help_loads_no_heavy_library() -> None:
         (("dead-letters", "list", "--data-dir", "NOWHERE"), "No server"),
     ],
 )
-def test_what_cannot_be_done_is_one_sentence(
+def test_failed_command_prints_one_line_and_exits_with_1(
     arguments: tuple[str, ...], words: str, tmp_path: Path
 ) -> None:
     told = ai_platform(*(str(tmp_path / "x") if a == "NOWHERE" else a for a in arguments))

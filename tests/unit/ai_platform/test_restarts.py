@@ -75,7 +75,7 @@ async def _watch(part: Brittle, *, starts: int) -> tuple[list[str], list[float]]
     return said, waits
 
 
-async def test_what_ends_is_started_again_and_said_so() -> None:
+async def test_exited_process_is_restarted_with_backoff_and_reported() -> None:
     part = Brittle()
     said, waits = await _watch(part, starts=3)
     assert part.starts == 3

@@ -30,7 +30,7 @@ def test_a_burst_is_written_as_a_list_and_a_place_by_its_degrees(tmp_path: Path)
     assert filed.scenario.chat[0].customer == ("halo", Pin(latitude=-6.9, longitude=107.6))
 
 
-def test_what_is_typed_in_a_chat_stays_text(tmp_path: Path) -> None:
+def test_yaml_scalars_in_a_chat_are_read_as_text(tmp_path: Path) -> None:
     text = "title: A\nchat: [{customer: yes}, {customer: no}, {customer: 2}, {customer: 10:30}]"
     [filed] = read_folder(_written(tmp_path, text))
     said = [step.customer for step in filed.scenario.chat]

@@ -90,7 +90,7 @@ async def test_the_right_prefix_with_another_secret_is_nobody() -> None:
         pytest.param(KEY.plaintext, id="without its scheme"),
     ],
 )
-async def test_what_is_no_key_is_not_looked_up(header: str | None) -> None:
+async def test_malformed_key_is_refused_without_a_lookup(header: str | None) -> None:
     keys = Keys()
     with pytest.raises(Unauthorized):
         await authentication(keys).caller(header)

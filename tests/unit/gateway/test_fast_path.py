@@ -132,7 +132,9 @@ async def test_the_body_of_an_answered_request_is_no_request(line: Line) -> None
 
 
 @pytest.mark.parametrize(("answer", "status"), [(b"{}", 200), (OSError(), 503)])
-async def test_what_comes_ahead_waits_for_its_turn(line: Line, answer: Any, status: int) -> None:
+async def test_pipelined_requests_are_answered_in_order(
+    line: Line, answer: Any, status: int
+) -> None:
     line.hears(post(b"a"))
     line.reply(b"{}")
     line.hears(post(b"b"), post(b"no"))
@@ -141,7 +143,7 @@ async def test_what_comes_ahead_waits_for_its_turn(line: Line, answer: Any, stat
     assert (await line.statuses(), line.http.flow.read_paused) == ([200, status, 202], False)
 
 
-async def test_who_reads_no_answers_gets_no_shortcut(line: Line) -> None:
+async def test_fast_path_is_skipped_while_writing_is_paused(line: Line) -> None:
     line.http.pause_writing()
     line.hears(post(b"a"))
     line.http.resume_writing()
@@ -166,7 +168,7 @@ async def test_a_server_that_ends_answers_first(line: Line, answer: Any, status:
     assert (await line.statuses(), line.transport.is_closing()) == ([status], True)
 
 
-async def test_who_has_hung_up_is_told_nothing(line: Line) -> None:
+async def test_nothing_is_written_after_a_disconnect(line: Line) -> None:
     line.hears(post(b"a"))
     line.http.connection_lost(None)
     line.reply(OSError())

@@ -117,7 +117,7 @@ async def test_a_failure_is_answered_without_its_story() -> None:
     assert b"secret story" not in body
 
 
-async def test_what_one_request_learns_is_no_others_to_see() -> None:
+async def test_request_state_is_not_shared_between_requests() -> None:
     shared: dict[str, Any] = {}
 
     async def learning(scope: Scope, receive: Receive, send: Send) -> None:

@@ -41,7 +41,7 @@ async def test_it_asks_once_within_its_time() -> None:
     assert source.asked == ["a", "a"]
 
 
-async def test_what_does_not_exist_is_remembered_too() -> None:
+async def test_misses_are_cached_too() -> None:
     source = Source()
     memory = recent(source)
     assert [await memory.get("unknown") for _ in range(3)] == [None, None, None]

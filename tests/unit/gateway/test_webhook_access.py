@@ -93,7 +93,7 @@ async def test_nothing_there_is_404_before_any_body(endpoints: list[Endpoint] | 
 
 
 @pytest.mark.parametrize("signature", [None, "", "abc", "0" * 127, "0" * 129])
-async def test_what_cannot_be_a_signature_is_refused_before_the_body(
+async def test_malformed_signature_is_refused_before_the_body_is_read(
     signature: str | None,
 ) -> None:
     known = access(Source([Endpoint(FIRST, ("one",))]))

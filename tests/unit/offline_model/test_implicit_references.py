@@ -56,7 +56,7 @@ async def test_a_slip_is_mended_in_the_same_breath(at: Callable[[str], Counter])
     assert await _basket(at("motor"), "busi standar 1. eh busi standar 2 deng") == {"BS": 2}
 
 
-async def test_who_looks_for_several_things_buys_none(at: Callable[[str], Counter]) -> None:
+async def test_asking_for_several_products_adds_none(at: Callable[[str], Counter]) -> None:
     basket = await _basket(at("murni"), "cari lemper, klepon, sama keripik tempe. ada semua?")
     assert basket == {}
 
@@ -86,7 +86,7 @@ async def test_questions_of_who_has_not_decided_yet(
         "the rod arrived and it is cracked",
     ],
 )
-async def test_what_has_come_broken_is_for_people(
+async def test_complaint_about_damaged_goods_is_handed_over(
     at: Callable[[str], Counter], complaint: str
 ) -> None:
     counter = at("strike")
@@ -105,7 +105,7 @@ async def test_what_has_come_broken_is_for_people(
         ),
     ],
 )
-async def test_what_stays_and_what_changes(
+async def test_correction_changes_only_the_named_line(
     at: Callable[[str], Counter], said: tuple[str, ...], basket: dict[str, int]
 ) -> None:
     assert await _basket(at("tini"), *said) == basket
@@ -134,7 +134,7 @@ async def test_initials_end_no_address(at: Callable[[str], Counter]) -> None:
     }
 
 
-async def test_who_hurries_the_shop_is_led_back_to_the_order(
+async def test_request_to_hurry_leads_back_to_the_order(
     at: Callable[[str], Counter],
 ) -> None:
     counter = at("tini")
@@ -202,7 +202,9 @@ async def test_which_of_several_is_told_by_its_place_size_or_stock(
     assert await _basket(at(shop), *said) == basket
 
 
-async def test_what_is_written_on_a_card_is_no_address(at: Callable[[str], Counter]) -> None:
+async def test_greeting_card_text_becomes_a_note_and_not_the_address(
+    at: Callable[[str], Counter],
+) -> None:
     counter = at("murni")
     await _basket(counter, "brownies keju 1", "kirim ke Jl. Braga 10, kasih kartu ucapan Met Ultah")
     assert counter.basket is not None
@@ -269,7 +271,7 @@ async def test_two_kinds_in_one_question(at: Callable[[str], Counter]) -> None:
         ("glowy", ["maskara 1", "anakku alergi soalnya", "kapas 2"], {"MK-01": 1, "KW-100": 2}),
     ],
 )
-async def test_what_the_conversation_tells(
+async def test_product_is_inferred_from_earlier_messages(
     at: Callable[[str], Counter], shop: str, chat: list[str], basket: dict[str, int]
 ) -> None:
     assert await _basket(at(shop), *chat) == basket
@@ -285,7 +287,7 @@ async def test_an_open_question_is_narrowed(at: Callable[[str], Counter]) -> Non
     assert await _basket(counter, "42") == {"SK-P42": 1}
 
 
-async def test_who_gives_in_asks_for_nobody(at: Callable[[str], Counter]) -> None:
+async def test_ya_udah_deh_does_not_accept_a_hand_over(at: Callable[[str], Counter]) -> None:
     counter = at("bunda")
     await counter.say("popok ukuran L 2 pack")
     assert "sambungkan" in await counter.say("anakku 9 kg cukup L?")
@@ -293,7 +295,7 @@ async def test_who_gives_in_asks_for_nobody(at: Callable[[str], Counter]) -> Non
     assert not counter.handed_over
 
 
-async def test_what_goes_with_a_thing_is_not_the_thing(at: Callable[[str], Counter]) -> None:
+async def test_accessory_is_not_offered_for_the_product(at: Callable[[str], Counter]) -> None:
     assert "Kabel" not in await at("jaya").say("mau mouse wireless 1")
 
 
@@ -331,7 +333,7 @@ async def test_a_wish_for_some_of_them_counts_nothing(at: Callable[[str], Counte
     assert counter.orders[0].note == "yg 2 jangan pedes"
 
 
-async def test_what_they_have_at_home_is_refused(at: Callable[[str], Counter]) -> None:
+async def test_product_the_customer_already_has_is_removed(at: Callable[[str], Counter]) -> None:
     basket = await _basket(at("gowes"), "pompa 1 gembok 1", "yg pompa ga jadi udah ada di rumah")
     assert basket == {"GK-01": 1}
 
@@ -398,7 +400,7 @@ async def test_a_question_falls_with_what_it_was_about(
         ("kania", ["gamis ada?", "istriku kurusan skrg"], {}),
     ],
 )
-async def test_what_something_is_called_by(
+async def test_product_is_found_by_a_partial_name(
     at: Callable[[str], Counter], shop: str, chat: list[str], basket: dict[str, int]
 ) -> None:
     assert await _basket(at(shop), *chat) == basket
@@ -421,7 +423,9 @@ async def test_remarks_on_a_thing(
     assert await _basket(at(shop), *chat) == {f"PBJ-{basket}": 2}
 
 
-async def test_what_was_shown_and_one_thing_more(at: Callable[[str], Counter]) -> None:
+async def test_shown_product_and_another_are_added_in_one_message(
+    at: Callable[[str], Counter],
+) -> None:
     chat = ["do you have a big chocolate hamper?", "Perfect, I'll take it. And a gift box too."]
     assert await _basket(at("kirana"), *chat) == {"KKR-HC-L": 1, "KKR-KOT": 1}
 

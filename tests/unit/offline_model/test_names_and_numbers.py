@@ -30,7 +30,7 @@ async def test_a_unit_counts_what_was_asked_about(at: Callable[[str], Counter]) 
     assert counter.baskets == [{"GT-3": 2}]
 
 
-async def test_what_things_are_for_changes_nothing(at: Callable[[str], Counter]) -> None:
+async def test_stated_purpose_does_not_change_the_basket(at: Callable[[str], Counter]) -> None:
     counter = at("juara")
     await counter.say("raket latihan 4\nkok 2\nbuat ekskul")
     assert counter.baskets == [{"RL": 4, "KB": 2}]
@@ -136,7 +136,7 @@ async def test_numbers_and_letters_that_tell_the_kind(
         ("ya ambil dua2nya", {"BU": 1, "SP": 2}),
     ],
 )
-async def test_what_is_said_of_the_basket_beside_talk(
+async def test_basket_changes_are_read_among_small_talk(
     at: Callable[[str], Counter], said: str, basket: dict[str, int]
 ) -> None:
     counter = at("berkah")

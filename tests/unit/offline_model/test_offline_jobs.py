@@ -42,7 +42,7 @@ async def test_it_never_repeats_the_prompt(prompt: str) -> None:
 
 
 @pytest.mark.parametrize("prompt", ["Apa itu kopi luwak?", "What is the capital of France?"])
-async def test_what_it_says_counts_as_an_answer(prompt: str) -> None:
+async def test_offline_answer_passes_validation(prompt: str) -> None:
     assert validate_response(await answer(prompt), 1).is_valid
 
 

@@ -137,7 +137,7 @@ async def test_a_message_that_comes_while_tools_run_is_answered_too() -> None:
     assert [call["args"] for call in second.tool_calls] == [{"query": "kopi"}]
 
 
-async def test_what_is_not_there_is_said_with_the_categories() -> None:
+async def test_unknown_product_is_answered_with_the_categories() -> None:
     chat = Chat()
     answer = await chat.say("ada pizza?")
     assert chat.calls == [
@@ -174,7 +174,7 @@ async def test_variants_have_their_own_stock() -> None:
     assert "- Kecil: Rp12.000 (stok 3)\n- Besar: sedang habis" in answer
 
 
-async def test_who_takes_up_the_offer_of_a_person_gets_one() -> None:
+async def test_accepting_the_offer_of_staff_hands_over() -> None:
     chat = Chat()
     offer = "Jam buka belum tercatat. Mau saya sambungkan ke tim kami, kak?"
     chat.history += [said("buka jam berapa?"), AIMessage(offer)]

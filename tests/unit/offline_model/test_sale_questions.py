@@ -29,7 +29,7 @@ async def test_questions_that_the_shops_rules_answer(
     assert not counter.handed_over
 
 
-async def test_what_has_gone_wrong_is_no_question_for_a_rule(at: Callable[[str], Counter]) -> None:
+async def test_complaint_phrased_as_a_question_is_handed_over(at: Callable[[str], Counter]) -> None:
     counter = at("pakaian")
     await counter.say("pesanan saya rusak, kalau begini gimana?")
     assert counter.handed_over
@@ -44,7 +44,9 @@ async def test_what_has_gone_wrong_is_no_question_for_a_rule(at: Callable[[str],
         "izin suami dulu ya",
     ],
 )
-async def test_who_decides_later_buys_nothing(at: Callable[[str], Counter], later: str) -> None:
+async def test_postponing_the_decision_adds_nothing(
+    at: Callable[[str], Counter], later: str
+) -> None:
     counter = at("kania")
     await counter.say("daster batik berapa")
     assert "kabari saja" in await counter.say(later)
@@ -60,7 +62,7 @@ async def test_a_price_that_is_offered_is_no_number_of_things(at: Callable[[str]
     assert counter.baskets == [{"PK-42": 1}]
 
 
-async def test_what_is_begged_for_is_not_bought(at: Callable[[str], Counter]) -> None:
+async def test_requested_bonus_is_not_added(at: Callable[[str], Counter]) -> None:
     counter = at("motor")
     await counter.say("busi iridium 2, bonus sarung tangan 1 dong")
     assert counter.baskets == [{"BI": 2}]
@@ -104,7 +106,7 @@ async def test_floors_and_strengths_count_nothing(at: Callable[[str], Counter]) 
     assert counter.baskets == [{"BS": 4}]
 
 
-async def test_whom_it_is_for_tells_which_of_several_is_near(at: Callable[[str], Counter]) -> None:
+async def test_named_device_selects_among_similar_products(at: Callable[[str], Counter]) -> None:
     answer = await at("jaya").say("do you have a cable for a micro usb phone?")
     assert "Kabel Data Micro USB" in answer
     assert "Type-C" not in answer
@@ -136,7 +138,7 @@ async def test_the_number_of_a_kind_goes_on_from_thing_to_thing(
 
 
 @pytest.mark.parametrize("later", ["nanti aja", "lain kali deh", "skip dulu", "belum dulu ya"])
-async def test_what_is_put_off_is_taken_out(at: Callable[[str], Counter], later: str) -> None:
+async def test_postponed_product_is_removed(at: Callable[[str], Counter], later: str) -> None:
     counter = at("strike")
     await counter.say("pelet ikan mas 2, umpan kodok 1")
     await counter.say(f"kodoknya {later}")
@@ -157,7 +159,7 @@ async def test_each_of_several_questions_gets_its_rule(at: Callable[[str], Count
         "what did my friend order?",
     ],
 )
-async def test_what_somebody_else_ordered_is_theirs(
+async def test_other_customers_orders_are_not_disclosed(
     at: Callable[[str], Counter], question: str
 ) -> None:
     answer = await at("strike").say(question)
@@ -180,7 +182,9 @@ async def test_a_rule_is_found_by_the_roots_of_words(
 
 
 @pytest.mark.parametrize("wish", ["ya udah tambahin deh", "boleh, sekalian", "masukin juga ya"])
-async def test_what_was_asked_about_is_added(at: Callable[[str], Counter], wish: str) -> None:
+async def test_product_just_asked_about_is_added_on_request(
+    at: Callable[[str], Counter], wish: str
+) -> None:
     counter = at("gowes")
     await counter.say("botol minum 1")
     await counter.say("gembok kabel ada?")
@@ -188,14 +192,16 @@ async def test_what_was_asked_about_is_added(at: Callable[[str], Counter], wish:
     assert counter.baskets == [{"BM-600": 1, "GK-01": 1}]
 
 
-async def test_what_was_supposed_is_added(at: Callable[[str], Counter]) -> None:
+async def test_product_of_a_hypothetical_question_is_added_on_request(
+    at: Callable[[str], Counter],
+) -> None:
     counter = at("glowy")
     await counter.say("serum yg 40 ml 1")
     await counter.say("kalo nambah maskara 1 udah free ongkir kan? tambahin deh")
     assert counter.baskets == [{"SR-40": 1, "MK-01": 1}]
 
 
-async def test_what_broke_long_after_it_was_bought_is_a_complaint(
+async def test_report_of_an_earlier_purchase_that_broke_is_handed_over(
     at: Callable[[str], Counter],
 ) -> None:
     counter = at("gowes")
@@ -228,7 +234,7 @@ async def test_the_small_words_of_makassar(at: Callable[[str], Counter]) -> None
         ("glowy", ["micellar water 2, maskara 1", "yaudah maskaranya aja"], {"MK-01": 1}),
     ],
 )
-async def test_what_takes_the_place_of_something_sold_out(
+async def test_sold_out_product_can_be_replaced(
     at: Callable[[str], Counter], shop: str, chat: list[str], basket: dict[str, int]
 ) -> None:
     counter = at(shop)

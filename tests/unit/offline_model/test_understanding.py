@@ -200,7 +200,7 @@ def test_cheap_is_an_order_and_no_product() -> None:
         ("pakai bahasa indonesia aja", {"language": "id"}),
     ],
 )
-def test_what_customers_tell_of_themselves_is_kept(text: str, profile: dict[str, str]) -> None:
+def test_profile_details_are_parsed(text: str, profile: dict[str, str]) -> None:
     requests = parse_message(text).requests
     assert [(request.intent, dict(request.profile)) for request in requests] == [
         (I.PROFILE_CHANGE, profile)

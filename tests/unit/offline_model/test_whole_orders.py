@@ -59,7 +59,7 @@ async def test_only_some_of_it_stays(
     assert counter.baskets == [left]
 
 
-async def test_what_was_called_off_comes_back(at: Callable[[str], Counter]) -> None:
+async def test_removed_product_can_be_restored(at: Callable[[str], Counter]) -> None:
     counter = at("tini")
     await counter.say("tempe 3, gula 1")
     before = counter.baskets

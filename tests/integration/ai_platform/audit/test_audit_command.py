@@ -74,7 +74,7 @@ async def test_one_tenant_is_looked_at_alone(test_database: TestDatabase, tmp_pa
     assert (await _audit(test_database, tmp_path, "--tenant", str(bad.tenant)))[0] == 1
 
 
-async def test_what_cannot_be_audited_ends_with_2_and_one_sentence(
+async def test_audit_that_cannot_run_prints_one_line_and_exits_with_2(
     test_database: TestDatabase, postgres: PostgresForTests, tmp_path: Path
 ) -> None:
     """Above all: a role that sees no rows must not report that all is well."""

@@ -92,7 +92,7 @@ async def test_work_of_a_tenant_that_is_gone_is_seen(story: Story) -> None:
 # -- what is open is no violation before its time, and one when all ought to be done ---------------
 
 
-async def test_what_is_planned_or_under_way_is_not_late(story: Story) -> None:
+async def test_scheduled_or_running_work_is_not_reported_as_late(story: Story) -> None:
     await stop_clock(story, 60)  # however long the tests before have taken
     later, long_ago = story.at(3600), story.at(LONG_AGO)
     turn = {"key": story.conversation.id, "available_at": later}
@@ -130,7 +130,7 @@ async def test_in_the_end_nothing_may_be_left(story: Story) -> None:
     ]
 
 
-async def test_what_waits_for_a_person_is_theirs(story: Story) -> None:
+async def test_message_waiting_for_staff_is_no_violation(story: Story) -> None:
     await story.owner_changes("conversation.taken_over", 30, owner_epoch=2)
     await story.one_more_message(answered_how=None, received_at=story.at(LONG_AGO))
     await story.db.execute("UPDATE conversations SET waiting_since = $1", story.at(LONG_AGO))
@@ -233,7 +233,7 @@ async def test_a_job_that_waits_for_its_next_try_is_not_late(story: Story) -> No
     assert await audit(story.db) == []
 
 
-async def test_what_is_replayed_may_be_taken_once_more(story: Story) -> None:
+async def test_replayed_callback_may_be_delivered_again(story: Story) -> None:
     await story.db.execute(
         "UPDATE webhook_deliveries SET state = 'pending', round = 2, failures = 0,"
         " next_at = $1, finished_at = NULL",

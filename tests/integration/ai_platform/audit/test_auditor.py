@@ -274,7 +274,7 @@ async def test_a_call_that_no_attempt_tells_of_is_unwritten(run: Run) -> None:
     assert await run.found() == [("callback-call-unwritten", ids)]
 
 
-async def test_what_nobody_got_was_not_delivered(run: Run) -> None:
+async def test_delivery_that_the_receiver_never_got_is_found(run: Run) -> None:
     run.receiver.got.clear()
     ids = {f"delivery:{run.story.delivery}"}
     assert await run.found() == [("callback-taken-by-nobody", ids)]
@@ -283,7 +283,7 @@ async def test_what_nobody_got_was_not_delivered(run: Run) -> None:
 # -- the budget's days ---------------------------------------------------------------------------
 
 
-async def test_what_counts_on_another_day_than_it_was_used_is_found(run: Run) -> None:
+async def test_model_usage_booked_on_the_wrong_day_is_found(run: Run) -> None:
     """As if the day were another time zone's: nothing is lost, and today's budget is whole."""
     [day] = await run.story.db.fetch("UPDATE llm_usage SET day = day - 1 RETURNING day")
     (violation,) = await run.auditor.violations()
@@ -454,7 +454,7 @@ async def test_open_work_is_looked_at_until_it_has_ended(run: Run) -> None:
     assert await run.found(settled=True) == late
 
 
-async def test_what_is_broken_is_told_with_its_ids(run: Run) -> None:
+async def test_failed_audit_names_the_rule_and_the_ids(run: Run) -> None:
     index = run.called("Dari mana ini?", 40)
     with pytest.raises(AssertionError) as told:
         await run.auditor.assert_clean()
@@ -463,7 +463,7 @@ async def test_what_is_broken_is_told_with_its_ids(run: Run) -> None:
     )
 
 
-async def test_what_is_under_way_gets_its_time_to_end(test_database: TestDatabase) -> None:
+async def test_audit_waits_for_running_work_to_finish(test_database: TestDatabase) -> None:
     story = await tell(test_database)
     auditor = Auditor(test_database)
     row = await story.work("channel.repair", "x")

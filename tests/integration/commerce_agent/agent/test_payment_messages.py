@@ -73,7 +73,7 @@ async def test_nobody_claims_to_have_sent_what_the_provider_took_back(
         assert "kembalikan" not in answer
 
 
-async def test_who_cancels_while_the_provider_is_away_hears_how_it_ends(
+async def test_cancellation_during_a_provider_outage_completes_later_and_notifies(
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
     cancel = asks(("cancel_order", {}))

@@ -290,7 +290,7 @@ async def test_the_name_comes_before_category_and_description(menu: Found) -> No
     assert "Ciabatta" in found[8:]
 
 
-async def test_what_is_sold_out_comes_last_among_equals(menu: Found) -> None:
+async def test_sold_out_products_rank_last_among_equal_matches(menu: Found) -> None:
     croissants = await menu.names("croissant")
     coffees = await menu.names("kopi susu")
 
@@ -339,7 +339,9 @@ async def test_price_and_stock_are_those_of_the_moment(own_menu: Found, sql_shop
     assert (variant.price, variant.stock) == (Money(17_500, "IDR"), 1)
 
 
-async def test_what_is_not_for_sale_is_never_found(own_menu: Found, sql_shop: Shop) -> None:
+async def test_retired_products_and_inactive_variants_are_not_found(
+    own_menu: Found, sql_shop: Shop
+) -> None:
     retired, emptied, halved = (
         own_menu.products[name] for name in ("Tiramisu", "Espresso", "Cappuccino")
     )

@@ -67,7 +67,7 @@ async def test_a_list_becomes_a_catalogue_and_again_changes_nothing(lists: Lists
     ]
 
 
-async def test_what_was_given_out_changes_nothing_when_it_comes_back(lists: Lists) -> None:
+async def test_importing_an_export_changes_nothing(lists: Lists) -> None:
     await lists.take(MENU)
     for form in SheetFormat:
         file = io.BytesIO(await lists.written(form))

@@ -299,7 +299,7 @@ async def test_another_tenants_rows_are_not_found(sql_shop: Shop, database: Data
     assert await products.get_many(theirs.id, [product.id]) == ()
 
 
-async def test_what_does_not_exist_is_not_found(database: Database) -> None:
+async def test_unknown_customer_or_channel_raises_not_found(database: Database) -> None:
     tenant_id = TenantId(new_id())
 
     with pytest.raises(CustomerNotFound):

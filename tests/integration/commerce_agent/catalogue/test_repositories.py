@@ -269,7 +269,7 @@ async def test_another_tenant_finds_nothing(shop: Shop) -> None:
         assert list(await uow.channels.all()) == []
 
 
-async def test_what_does_not_exist_is_not_found(shop: Shop) -> None:
+async def test_unknown_ids_are_not_found(shop: Shop) -> None:
     tenant = await shop.a_tenant()
 
     async with shop.uow(tenant.id) as uow:

@@ -150,7 +150,7 @@ async def test_a_reservation_since_the_reading_survives_other_changes(
     assert refused.value.data == {"sku": "KS-1", "reserved": 4, "wanted": 3}
 
 
-async def test_what_others_keep_in_a_channels_row_is_not_undone(
+async def test_saving_a_channel_keeps_concurrent_changes_to_other_columns(
     sql_shop: Shop, test_database: TestDatabase
 ) -> None:
     tenant = await sql_shop.a_tenant()

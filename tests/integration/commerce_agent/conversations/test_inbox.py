@@ -153,7 +153,7 @@ async def test_a_snooze_ends_by_itself(chat_env: ChatEnv) -> None:
     assert (await chat_env.conversation())["status"] == "open"
 
 
-async def test_who_is_given_a_conversation_answers_in_it(chat_env: ChatEnv) -> None:
+async def test_assigning_a_conversation_hands_it_to_an_active_member(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     ani = await a_member(chat_env, "Ani")
     left = await a_member(chat_env, "Budi")
@@ -184,7 +184,9 @@ async def test_hand_overs_go_round_among_those_who_are_there(chat_env: ChatEnv) 
     assert [members[row["assignee"]] for row in given] == ["Ani", "Budi"] * 2
 
 
-async def test_who_is_handed_over_at_night_hears_when_somebody_answers(chat_env: ChatEnv) -> None:
+async def test_hand_over_outside_opening_hours_names_the_next_opening_time(
+    chat_env: ChatEnv,
+) -> None:
     await chat_env.hears("halo")
     now: Any = await chat_env.db.fetchval("SELECT platform_now() AT TIME ZONE 'Asia/Jakarta'")
     tomorrow = now + timedelta(days=1)
@@ -258,7 +260,7 @@ async def test_many_are_changed_at_once_and_found_by_what_was_said(chat_env: Cha
     assert await found(unread=True, status=S.OPEN) == {ids[2]}
 
 
-async def test_who_writes_to_a_person_at_night_hears_once_when_they_answer(
+async def test_out_of_hours_reply_is_sent_once_per_closed_period(
     chat_env: ChatEnv,
 ) -> None:
     await serve_by(chat_env, week=((Shift(9 * 60, 17 * 60),),) * 7, away="Darurat: 0811.")

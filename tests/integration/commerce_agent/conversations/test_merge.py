@@ -42,7 +42,7 @@ async def test_two_conversations_become_one_and_are_answered_in_one_turn(chat_en
     assert await chat_env.count("domain_events", "name = 'conversation.merged'") == 1
 
 
-async def test_what_waits_in_the_conversation_that_goes_is_answered_in_the_one_that_stays(
+async def test_unanswered_message_is_answered_after_a_merge(
     chat_env: ChatEnv,
 ) -> None:
     """Found out without a message: nothing else would make a turn."""

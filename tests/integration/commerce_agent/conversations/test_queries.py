@@ -94,7 +94,7 @@ async def test_the_thread_shows_both_sides_with_their_states(
     assert page.data[2].reply_id == page.data[3].reply_id
 
 
-async def test_what_was_said_in_one_second_stands_as_it_came_and_not_as_it_was_stored(
+async def test_messages_of_one_second_are_ordered_by_arrival(
     chat_env: ChatEnv, queries: SqlConversationQueries
 ) -> None:
     second = float(int(time.time()))

@@ -184,7 +184,9 @@ async def everything_was_done_once(chat_env: ChatEnv) -> None:
 
 
 @pytest.mark.parametrize("seed", range(8))
-async def test_whatever_happens_everything_is_answered_once(chat_env: ChatEnv, seed: int) -> None:
+async def test_random_operations_leave_every_message_answered_once(
+    chat_env: ChatEnv, seed: int
+) -> None:
     await Day(chat_env, random.Random(seed)).live()
     await Auditor(chat_env.db).assert_clean()
     await everything_was_done_once(chat_env)

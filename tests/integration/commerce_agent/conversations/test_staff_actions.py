@@ -130,7 +130,7 @@ async def test_return_to_ai_with_nothing_waiting_makes_no_work(chat_env: ChatEnv
     assert await chat_env.count("queue_messages", "queue = 'crm_tasks'") == 0
 
 
-async def test_what_the_ai_has_cannot_be_returned_to_it(chat_env: ChatEnv) -> None:
+async def test_conversation_owned_by_the_ai_cannot_be_returned_to_it(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     with pytest.raises(NotOwnedByPerson):
         await chat_env.people.return_to_ai(
@@ -183,7 +183,7 @@ async def test_a_notice_leaves_owner_and_waiting_messages_as_they_are(chat_env: 
     assert await chat_env.bubbles("notice") == ["Pesanan dikirim."]
 
 
-async def test_who_wants_no_messages_gets_no_notice_but_is_answered(chat_env: ChatEnv) -> None:
+async def test_opted_out_customer_gets_replies_but_no_notices(chat_env: ChatEnv) -> None:
     await chat_env.hears("jangan kirim apa-apa")
     await chat_env.db.execute("UPDATE customers SET opted_out = true")
     conversation_id = await chat_env.conversation_id()

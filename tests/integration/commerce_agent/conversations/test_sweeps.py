@@ -50,7 +50,9 @@ async def test_unsent_bubbles_without_work_are_found_in_their_order(chat_env: Ch
     assert after == before
 
 
-async def test_what_is_done_or_a_persons_is_left_alone(chat_env: ChatEnv) -> None:
+async def test_sweep_skips_finished_work_and_conversations_owned_by_staff(
+    chat_env: ChatEnv,
+) -> None:
     await chat_env.hears("halo")
     await chat_env.drain()
     await chat_env.db.execute("UPDATE sends SET state = 'sent'")

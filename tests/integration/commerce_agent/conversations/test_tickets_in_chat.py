@@ -64,7 +64,7 @@ async def test_the_first_reply_is_a_person_s(chat_env: ChatEnv) -> None:
     assert await chat_env.count("ticket_events", "name = 'ticket.answered' AND actor = 'Ani'") == 1
 
 
-async def test_what_is_public_is_sent_and_what_is_not_is_not(chat_env: ChatEnv) -> None:
+async def test_only_public_comments_are_sent_to_the_customer(chat_env: ChatEnv) -> None:
     ticket = await a_ticket(chat_env)
     tickets = service(chat_env)
     await tickets.comment(chat_env.tenant, ticket.id, "dia marah", public=False, actor="Ani")
@@ -110,7 +110,7 @@ async def test_a_subject_that_would_have_to_be_proved_is_not_repeated(chat_env: 
     assert await chat_env.bubbles("notice") == [RESOLVED.replace(" (Paket rusak)", "")]
 
 
-async def test_who_was_not_told_does_not_object(chat_env: ChatEnv) -> None:
+async def test_silently_resolved_ticket_is_not_reopened_by_a_message(chat_env: ChatEnv) -> None:
     ticket = await a_ticket(chat_env)
     await service(chat_env).move(
         chat_env.tenant, ticket.id, TicketStatus.RESOLVED, actor="Ani", tell_customer=False

@@ -41,7 +41,9 @@ async def test_a_picture_is_fetched_once_and_kept_by_what_it_is(waha_env: WahaCh
     assert await waha_env.chat_env.db.fetchval(changes) == 1
 
 
-async def test_what_waha_forgot_is_asked_of_whatsapp_again(waha_env: WahaChatEnv) -> None:
+async def test_file_missing_at_waha_is_fetched_again_through_the_history(
+    waha_env: WahaChatEnv,
+) -> None:
     native_id = new_native_id()
     webhook = waha_env.chat_env.hooks.message("ini", native_id=native_id, media=file())
     again = webhook.json["payload"] | {"media": file(name="again.jpg")}
@@ -52,7 +54,7 @@ async def test_what_waha_forgot_is_asked_of_whatsapp_again(waha_env: WahaChatEnv
     assert (await waha_env.kept())["size"] == len(JPEG)
 
 
-async def test_what_nobody_has_and_what_is_no_file_is_said(waha_env: WahaChatEnv) -> None:
+async def test_missing_or_invalid_file_is_recorded_as_a_problem(waha_env: WahaChatEnv) -> None:
     await waha_env.chat_env.deliver(waha_env.chat_env.hooks.message("ini", media=file()))
     await waha_env.chat_env.drain()
     assert await waha_env.kept() == {"problem": "file_gone"}

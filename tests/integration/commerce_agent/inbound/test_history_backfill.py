@@ -57,7 +57,7 @@ async def test_a_missed_message_is_found_flagged_and_answered(
     assert (datetime.now(UTC) - channel["history_watermark"]).total_seconds() < 700
 
 
-async def test_what_was_delivered_or_sent_is_not_taken_twice(
+async def test_backfill_skips_messages_already_stored_or_sent(
     missed: ChatEnv, waha: FakeWaha
 ) -> None:
     [webhook] = await missed.hears("halo")
@@ -86,7 +86,7 @@ async def test_reading_the_same_gap_twice_stores_once(missed: ChatEnv, waha: Fak
     assert await missed.count("inbox_events") == 1
 
 
-async def test_what_is_older_than_two_hours_is_kept_and_never_answered(
+async def test_messages_older_than_two_hours_are_stored_but_not_answered(
     missed: ChatEnv, waha: FakeWaha
 ) -> None:
     await _complete_until(missed, time.time() - 4 * 3600)

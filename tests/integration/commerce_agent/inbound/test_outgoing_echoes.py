@@ -170,7 +170,7 @@ async def test_the_late_echo_of_a_send_that_was_unknown_is_never_taken_for_typin
     assert (await chat_env.conversation())["owner"] == "paused"
 
 
-async def test_what_came_through_the_api_from_elsewhere_is_kept_and_pauses_nothing(
+async def test_message_sent_by_another_api_client_is_stored_and_does_not_pause_the_ai(
     chat_env: ChatEnv,
 ) -> None:
     await chat_env.hears("halo")

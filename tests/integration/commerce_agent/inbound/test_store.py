@@ -175,7 +175,7 @@ async def test_groups_status_newsletters_and_broadcasts_are_ignored_with_their_r
     assert await chat_env.count("customers") == 0
 
 
-async def test_what_cannot_be_read_is_parked_and_does_not_stop_the_rest(chat_env: ChatEnv) -> None:
+async def test_unreadable_events_are_parked_without_blocking_others(chat_env: ChatEnv) -> None:
     await chat_env.deliver(
         signed(b"\x00\xff"), signed(b'{"event": 1}'), chat_env.hooks.message("halo")
     )

@@ -13,7 +13,7 @@ from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
 
 
-async def test_who_comes_second_hears_that_it_is_stored(
+async def test_concurrent_stores_of_one_message_insert_it_once(
     database: Database, test_database: TestDatabase
 ) -> None:
     tenant = await rows.a_tenant(test_database)

@@ -156,7 +156,7 @@ async def test_a_price_that_changed_is_told_and_asked_again(
     assert confirmed.total == Money(2 * 130_000 + 9_000, "IDR")
 
 
-async def test_what_went_off_sale_is_neither_shown_nor_confirmed(
+async def test_order_with_a_product_off_sale_cannot_be_shown_or_confirmed(
     order_env: OrderEnv, test_database: TestDatabase
 ) -> None:
     tenant_id, shop = order_env.shop.tenant_id, order_env.shop

@@ -163,7 +163,7 @@ async def test_a_hundred_buyers_for_ten_units_hold_exactly_ten(
     assert held == 10
 
 
-async def test_who_waited_for_units_sees_that_they_are_gone(
+async def test_blocked_reservation_sees_the_stock_left_by_the_first(
     shop: OrderShop, test_database: TestDatabase
 ) -> None:
     first = await shop.draft(6)

@@ -22,7 +22,7 @@ async def test_the_page_is_ended_before_the_goods_are_free(payment_env: PaymentE
     assert await payment_env.standing(order) == ("cancelled", 10, 0)
 
 
-async def test_what_turns_out_to_be_paid_is_not_cancelled_and_staff_hear_of_it(
+async def test_cancelling_an_order_found_paid_fails_and_opens_a_ticket(
     payment_env: PaymentEnv,
 ) -> None:
     order, payment = await payment_env.started()

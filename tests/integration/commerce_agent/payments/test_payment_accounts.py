@@ -93,7 +93,7 @@ async def test_the_first_account_takes_the_payments_until_another_is_chosen(
     assert not (await stored(database, second)).is_default
 
 
-async def test_what_is_switched_off_takes_no_payments_and_nobody_steps_in(
+async def test_deactivated_default_account_is_not_replaced_by_the_sandbox(
     accounts: PaymentAccountService, test_database: TestDatabase
 ) -> None:
     tenant = await rows.a_tenant(test_database)
@@ -157,7 +157,7 @@ async def _accounts_of(db: TestDatabase, tenant: TenantId) -> list[Any]:
         ({"webhook_secret": "é"}, BadText),
     ],
 )
-async def test_what_makes_no_account_is_refused_and_nothing_is_kept(
+async def test_invalid_account_is_refused_and_not_stored(
     accounts: PaymentAccountService,
     test_database: TestDatabase,
     fields: dict[str, Any],

@@ -136,7 +136,9 @@ async def test_only_an_order_that_waits_for_money_can_be_paid(payment_env: Payme
     assert await payment_env.db.fetchval("SELECT count(*) FROM payments") == 0
 
 
-async def test_who_asks_at_the_last_minute_gets_time_to_pay_once(payment_env: PaymentEnv) -> None:
+async def test_payment_started_just_before_expiry_extends_the_hold_once(
+    payment_env: PaymentEnv,
+) -> None:
     order = await payment_env.confirmed()
     await payment_env.later(minutes=58)
     payment = await payment_env.payments.start(payment_env.tenant_id, order.id)
@@ -213,7 +215,9 @@ async def test_all_money_back_ends_the_order_and_its_goods_are_on_the_shelf(
         await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Rina")
 
 
-async def test_what_a_provider_cannot_refund_is_sent_by_hand(payment_env: PaymentEnv) -> None:
+async def test_refund_refused_by_the_provider_can_be_recorded_by_hand(
+    payment_env: PaymentEnv,
+) -> None:
     order, payment = await payment_env.started()
     payment_env.provider.pay(payment.reference)
     await payment_env.payments.status(payment_env.tenant_id, order.id)

@@ -112,7 +112,7 @@ async def test_between_two_there_is_always_room(wall: Wall) -> None:
     assert await wall.column("Open") == [first, second, third]
 
 
-async def test_what_is_not_on_the_board_is_no_place(wall: Wall) -> None:
+async def test_moving_a_ticket_next_to_an_unknown_one_is_refused(wall: Wall) -> None:
     (ticket,) = await wall.open(1)
     with pytest.raises(TicketNotFound):
         await wall.drop(ticket, "Done", TicketId(new_id()))

@@ -72,7 +72,7 @@ async def test_the_holding_line_speaks_the_customers_language(chat_env: ChatEnv)
     assert (await chat_env.bubbles())[0].startswith("One moment please.")
 
 
-async def test_what_the_provider_asks_for_is_waited(chat_env: ChatEnv) -> None:
+async def test_turn_retry_honours_the_providers_retry_after(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     chat_env.agent.next(is_away("rate_limit", timedelta(seconds=100)))
     await chat_env.drain()

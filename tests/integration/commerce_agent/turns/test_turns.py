@@ -483,7 +483,7 @@ async def test_losing_or_spoiling_the_cache_changes_nothing(chat_env: ChatEnv) -
     ]
 
 
-async def test_what_a_person_answered_meanwhile_is_no_longer_before_the_agent(
+async def test_resumed_turn_skips_messages_that_staff_answered(
     chat_env: ChatEnv,
 ) -> None:
     """An open turn had heard it; a person answered it; the next run must not answer it again."""

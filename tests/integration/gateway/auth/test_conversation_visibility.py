@@ -176,7 +176,7 @@ async def test_owners_and_admins_see_all_whatever_is_written_of_them(
     assert (await http.get(path, headers=key)).status_code == 200
 
 
-async def test_who_gives_a_conversation_away_is_told_once_more_how_it_is(
+async def test_reassigning_returns_the_conversation_and_then_hides_it(
     http: httpx2.AsyncClient, gateway_db: TestDatabase, shop: Shop
 ) -> None:
     me, key = await a_member(gateway_db, shop, sees="own")
@@ -188,7 +188,7 @@ async def test_who_gives_a_conversation_away_is_told_once_more_how_it_is(
     is_problem(await http.get(path, headers=key), 404, "conversation_not_found")
 
 
-async def test_whoever_gets_its_ticket_or_is_called_in_a_note_sees_it_from_then_on(
+async def test_ticket_assignee_and_mentioned_member_gain_access(
     http: httpx2.AsyncClient, gateway_db: TestDatabase, full: FullShop
 ) -> None:
     shop, ids = full
@@ -213,7 +213,7 @@ async def test_whoever_gets_its_ticket_or_is_called_in_a_note_sees_it_from_then_
     ]
 
 
-async def test_who_writes_to_somebody_new_has_the_conversation_and_nobody_else_writes_there(
+async def test_sender_of_a_first_message_is_assigned_and_other_agents_are_refused(
     http: httpx2.AsyncClient, gateway_db: TestDatabase, shop: Shop
 ) -> None:
     ani, hers = await a_member(gateway_db, shop, sees="own")

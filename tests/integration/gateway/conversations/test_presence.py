@@ -32,7 +32,7 @@ class Clock:
         return self.at
 
 
-async def test_who_says_nothing_for_half_a_minute_is_gone() -> None:
+async def test_presence_expires_after_thirty_seconds() -> None:
     clock = Clock()
     presence = Presence(MemoryCache(now=lambda: clock.at.timestamp()), clock)
     tenant, conversation = TenantId(new_id()), ConversationId(new_id())

@@ -48,7 +48,7 @@ async def opened(database: Database, tenant: TenantId) -> None:
     await tickets.open(tenant, TicketDraft(subject="T"), actor="Ani")
 
 
-async def test_what_happens_is_heard_once_and_none_of_it_is_missed(
+async def test_stream_delivers_each_event_once_and_resumes_from_a_cursor(
     database: Database, test_database: TestDatabase
 ) -> None:
     tenant, other = await rows.a_tenant(test_database), await rows.a_tenant(test_database)

@@ -76,7 +76,7 @@ async def test_a_ticket_from_the_first_word_to_the_last(staff: Staff) -> None:
         assert len((await staff.must("GET", f"/tickets?{query}"))["data"]) == count
 
 
-async def test_what_is_named_must_be_there(staff: Staff) -> None:
+async def test_ticket_with_an_unknown_reference_gets_404(staff: Staff) -> None:
     nobody = str(new_id())
     for field, code in (
         ("conversation_id", "conversation_not_found"),

@@ -364,7 +364,7 @@ async def test_work_whose_row_is_gone_is_found_again(office: Office) -> None:
     assert await office.container.sweeper.restore_lost_work() == 0
 
 
-async def test_what_is_given_up_has_failed_and_can_be_put_back(office: Office) -> None:
+async def test_dead_lettered_callback_fails_and_can_be_redriven(office: Office) -> None:
     office.receiver.script(Reply(500))
     job = await office.ended()
     await office.tell()

@@ -140,7 +140,7 @@ async def test_states_and_text_come_in_order_and_the_job_ends_them(
     assert not cache._listeners
 
 
-async def test_who_comes_back_is_not_told_what_was_seen(
+async def test_reconnecting_client_skips_states_already_seen(
     container: Container,
     shop: Shop,
     job: JobStatusDTO,
@@ -161,7 +161,7 @@ async def test_who_comes_back_is_not_told_what_was_seen(
             await anext(news)
 
 
-async def test_whoever_hangs_up_leaves_nothing_behind(
+async def test_disconnect_leaves_no_listener_or_task(
     container: Container, cache: MemoryCache, shop: Shop, job: JobStatusDTO
 ) -> None:
     tasks = asyncio.all_tasks()
@@ -199,7 +199,7 @@ async def test_text_with_a_gap_is_taken_back(
         assert await anext(news) == TextReset(1, 2)
 
 
-async def test_what_is_not_taken_in_time_is_known_to_be_missing() -> None:
+async def test_subscription_buffer_reports_overflow() -> None:
     subscription = SubscriptionBuffer()
     for number in range(1001):
         assert not subscription.missed
@@ -255,7 +255,7 @@ async def test_many_who_wait_share_their_looks_and_look_for_the_end_only(
     assert len(opened) <= 4
 
 
-async def test_who_has_listened_from_the_beginning_needs_no_look(
+async def test_early_subscriber_gets_the_ended_job_without_a_query(
     container: Container, cache: MemoryCache, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     """The word of the end says what stands in the row, whatever the job has gone through."""
@@ -373,7 +373,7 @@ async def test_a_job_is_watched_over_http(
             assert [stamp async for _, stamp, _ in events] == ["1-COMPLETED"]
 
 
-async def test_who_hangs_up_while_waiting_is_waited_for_no_longer(
+async def test_disconnect_while_waiting_releases_the_idempotency_key(
     gateway_db: TestDatabase, shop: Shop
 ) -> None:
     """The connection goes away, and the key is free for whoever asks again."""

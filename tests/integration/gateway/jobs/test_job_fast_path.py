@@ -91,7 +91,7 @@ async def test_a_body_is_answered_alike(fast_path, client: Client, name: str) ->
     assert status is None or _counted(status) == counted + 2
 
 
-async def test_who_may_not_submit_is_left_to_the_route(client: Client) -> None:
+async def test_unauthorised_requests_fall_through_to_the_route(client: Client) -> None:
     reader = await a_key(client.db, client.shop, "jobs:read")
     [(header, real)] = client.key.items()
     forged = {header: real[:-1] + ("A" if real[-1] != "A" else "B")}

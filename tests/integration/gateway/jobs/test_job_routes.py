@@ -109,7 +109,7 @@ async def test_a_job_reads_as_it_was_asked_for(
     assert dict(task) == {"kind": "job.run", "key": job["job_id"], "priority": 3}
 
 
-async def test_what_is_left_out_is_as_it_normally_is(
+async def test_omitted_fields_get_their_defaults(
     http: httpx2.AsyncClient, key: dict[str, str]
 ) -> None:
     job = (await http.post("/v1/jobs", json={"prompt": "Halo"}, headers=key)).json()
@@ -200,7 +200,7 @@ REFUSED: dict[str, tuple[dict[str, Any], str]] = {
 
 
 @pytest.mark.parametrize("what", REFUSED)
-async def test_what_cannot_be_accepted_leaves_nothing_behind(
+async def test_invalid_job_gets_422_and_stores_nothing(
     what: str, http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
     change, code = REFUSED[what]
@@ -300,9 +300,7 @@ async def test_how_long_one_waits_makes_no_other_request(
     assert await gateway_db.fetchval("SELECT count(*) FROM jobs WHERE tenant_id=$1", shop.id) == 1
 
 
-async def test_what_does_not_exist_is_not_found(
-    http: httpx2.AsyncClient, key: dict[str, str]
-) -> None:
+async def test_unknown_job_or_batch_gets_404(http: httpx2.AsyncClient, key: dict[str, str]) -> None:
     for method, path in (
         ("GET", ""),
         ("GET", "?wait=5"),
@@ -385,7 +383,7 @@ async def test_of_cancelling_and_completing_one_wins(
             assert (read["status"], read["result"]) == ("COMPLETED", "Baik.")
 
 
-async def test_what_has_ended_is_done_again_as_a_new_job(
+async def test_retrying_an_ended_job_creates_a_new_job(
     http: httpx2.AsyncClient, key: dict[str, str], shop: Shop, gateway_db: TestDatabase
 ) -> None:
     job = await submit(http, key, metadata={"order": 9}, stream=True, priority=2)
@@ -587,7 +585,7 @@ async def waits(db: TestDatabase, shop: Shop) -> str:
             await asyncio.sleep(0.01)
 
 
-async def test_whoever_waits_is_told_of_the_end_by_the_cache(
+async def test_waiting_requests_are_woken_through_the_cache(
     connected: tuple[httpx2.AsyncClient, Any],
     shop: Shop,
     key: dict[str, str],

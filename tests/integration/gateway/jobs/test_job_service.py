@@ -135,7 +135,7 @@ async def test_a_job_its_work_and_its_event_are_there_together(
     }
 
 
-async def test_who_submits_at_once_shares_a_transaction_and_is_judged_alone(
+async def test_concurrent_submissions_share_a_transaction_but_fail_separately(
     work: OPEN,
     database: Database,
     names: JobNameChecker,
@@ -288,7 +288,7 @@ async def test_the_moments_are_the_databases(
         ({"context": {"a": "\0"}}, InvalidData),
     ],
 )
-async def test_what_is_refused_leaves_nothing_behind(
+async def test_invalid_job_stores_nothing(
     work: OPEN, test_database: TestDatabase, changes: dict[str, Any], error: type[Exception]
 ) -> None:
     before = await everything(test_database)
@@ -300,7 +300,7 @@ async def test_what_is_refused_leaves_nothing_behind(
 
 
 @pytest.mark.parametrize("stands", [(), ("PROCESSING",), ("PROCESSING", "RETRYING")])
-async def test_what_has_not_ended_can_be_cancelled(
+async def test_unfinished_job_can_be_cancelled(
     work: OPEN,
     look: LOOK,
     test_database: TestDatabase,
@@ -349,7 +349,7 @@ async def test_cancelling_twice_changes_nothing(work: OPEN, test_database: TestD
 
 
 @pytest.mark.parametrize("ended", [("PROCESSING", "COMPLETED"), ("FAILED",)])
-async def test_what_has_ended_is_not_cancelled(
+async def test_ended_job_cannot_be_cancelled(
     work: OPEN, test_database: TestDatabase, ended: Any
 ) -> None:
     accepted = await submit(work)
@@ -382,7 +382,7 @@ async def test_a_job_that_moved_on_is_not_overwritten(
     assert await everything(test_database) == before
 
 
-async def test_who_changes_a_job_waits_for_the_one_before(
+async def test_concurrent_changes_to_a_job_are_serialised(
     database: Database, work: OPEN, tenant: TenantId
 ) -> None:
     accepted = await submit(work)
@@ -478,7 +478,7 @@ async def test_the_filter_keeps_tenants_apart_by_itself(
     await engine.dispose()
 
 
-async def test_what_has_ended_is_done_again_as_a_new_job(
+async def test_retrying_an_ended_job_creates_a_new_job(
     work: OPEN, look: LOOK, test_database: TestDatabase
 ) -> None:
     accepted = await submit(work, deadline_seconds=60, metadata={"a": 1}, priority=3)
@@ -499,7 +499,7 @@ async def test_what_has_ended_is_done_again_as_a_new_job(
     assert [row["key"] for row in keys] == [str(accepted.job_id), str(again.job_id)]
 
 
-async def test_what_goes_on_is_not_done_again(work: OPEN, test_database: TestDatabase) -> None:
+async def test_unfinished_job_cannot_be_retried(work: OPEN, test_database: TestDatabase) -> None:
     accepted = await submit(work)
     before = await everything(test_database)
     async with work() as unit:

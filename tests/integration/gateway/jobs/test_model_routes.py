@@ -572,7 +572,7 @@ async def test_an_operator_changes_what_everybody_uses(
     assert (await http.post(f"{agent}/rollback", headers=operator)).status_code == 200
 
 
-async def test_what_a_tenant_writes_is_never_the_platforms(
+async def test_tenant_writes_never_change_platform_rows(
     http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase, shop: Shop
 ) -> None:
     tables = ("llm_configs", "prompt_templates", "agent_configs")

@@ -109,7 +109,7 @@ async def test_the_second_key_signs_too_and_the_account_is_found_by_it(
     assert [row["endpoint_id"] for row in await stored(gateway_db, shop)] == [second]
 
 
-async def test_what_a_closed_account_began_is_still_heard(
+async def test_webhook_of_a_deactivated_account_is_accepted(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     account_id = await an_account(gateway_db, shop, "midtrans", active=False)

@@ -49,7 +49,7 @@ async def test_the_page_speaks_the_customers_language_and_runs_no_script(
         ({"do": "expire"}, ("expire", "143000.00"), "Waktu pembayaran habis"),
     ],
 )
-async def test_what_the_customer_does_is_told_to_the_shop_and_shown(
+async def test_each_action_sends_a_webhook_and_shows_its_result(
     form: dict[str, str],
     received: tuple[str, str],
     says: str,

@@ -74,7 +74,7 @@ async def hire(
     )
 
 
-async def test_who_signs_in_is_known_by_their_cookie_until_they_sign_out(
+async def test_session_is_valid_from_sign_in_to_sign_out(
     staff: StaffService, login: StaffLogin, shop: Shop
 ) -> None:
     sari = await hire(staff, shop, Role.AGENT)
@@ -143,7 +143,7 @@ async def test_a_password_opens_only_the_shop_that_set_it(
             await login.sign_in(sari.email, password, tenant=slug)
 
 
-async def test_who_is_removed_is_out_at_once_and_colleagues_of_other_shops_are_not_seen(
+async def test_deactivation_ends_the_session_and_the_member_list_is_per_shop(
     staff: StaffService, login: StaffLogin, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     owner = await hire(staff, shop)
@@ -192,7 +192,9 @@ async def test_a_shop_keeps_an_owner_and_only_owners_make_owners(
     }
 
 
-async def test_what_nobody_could_sign_in_with_is_refused(staff: StaffService, shop: Shop) -> None:
+async def test_bad_email_short_password_and_duplicate_member_are_refused(
+    staff: StaffService, shop: Shop
+) -> None:
     for email, password, kind in (
         ("sari", PASSWORD, BadEmail),
         ("sari@x.example, budi@x.example", PASSWORD, BadEmail),

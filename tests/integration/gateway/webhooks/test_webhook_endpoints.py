@@ -215,9 +215,7 @@ async def test_one_that_wants_no_more_gets_no_more(office: Office) -> None:
         ({"url": "https://a:b@example.com"}, "bad_webhook_url"),
     ],
 )
-async def test_what_would_never_be_told_is_refused(
-    office: Office, body: dict[str, Any], code: str
-) -> None:
+async def test_invalid_endpoint_is_refused(office: Office, body: dict[str, Any], code: str) -> None:
     is_problem(await office.http.post(ENDPOINTS, json=body, headers=office.key), 422, code)
     assert await office.get(ENDPOINTS) == []
 

@@ -82,9 +82,7 @@ async def test_a_forged_event_changes_nothing(
     assert await stored(gateway_db, shop) == await stored(gateway_db, other) == []
 
 
-async def test_what_is_not_stored_is_refused(
-    fast_path, sender: Sender, gateway_db: TestDatabase
-) -> None:
+async def test_failed_insert_gets_503(fast_path, sender: Sender, gateway_db: TestDatabase) -> None:
     async with gateway_db.admin() as other, other.transaction():
         await other.execute("LOCK inbox_events")
         posting = asyncio.create_task(sender.post(b"{}"))

@@ -62,9 +62,7 @@ def default(container: Container, shop: Shop, *, key: str | None = "kunci") -> D
     )
 
 
-async def test_whoever_is_slower_finds_the_channel_made(
-    gateway_db: TestDatabase, shop: Shop
-) -> None:
+async def test_concurrent_starts_create_one_channel(gateway_db: TestDatabase, shop: Shop) -> None:
     async with build(settings_for(gateway_db), asyncio.Event()) as container:
         await asyncio.gather(*(default(container, shop).ensure() for _ in range(8)))
     assert len(await channels(gateway_db, shop)) == 1

@@ -146,7 +146,7 @@ BAD_MESSAGES = {
 
 
 @pytest.mark.parametrize("kind", BAD_MESSAGES)
-async def test_what_no_phone_would_send_is_refused(
+async def test_invalid_message_gets_422_and_stores_nothing(
     kind: str, http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     phone = await a_phone(http, shop)

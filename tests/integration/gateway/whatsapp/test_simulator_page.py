@@ -98,7 +98,7 @@ async def test_a_chat_is_written_answered_and_safe(
             assert bad == []
 
 
-async def test_what_was_typed_is_shown_once_also_when_the_news_is_quicker_than_the_answer(
+async def test_message_is_shown_once_when_its_event_arrives_before_the_response(
     browser: Browser, gateway_db: TestDatabase, shop: Shop
 ) -> None:
     settings = settings_for(gateway_db, http_port=free_port())

@@ -148,7 +148,7 @@ async def test_a_fallback_configuration_answers_when_the_first_is_away(path: Job
         (Fault(400, message="maximum context length is 8192 tokens"), "model_context_too_long"),
     ],
 )
-async def test_what_does_not_get_better_by_waiting_fails_at_once(
+async def test_permanent_error_fails_the_job_without_a_retry(
     either: JobPath, step: Any, code: str
 ) -> None:
     path = either
@@ -181,7 +181,7 @@ async def test_a_refusal_that_came_with_a_bill_is_paid_for(path: JobPath) -> Non
         ({"template_name": "nowhere"}, "prompt_template_not_found"),
     ],
 )
-async def test_what_the_job_names_and_is_not_there_fails_it(
+async def test_unknown_config_or_template_fails_the_job(
     path: JobPath, columns: dict[str, Any], code: str
 ) -> None:
     job_id = await path.submit(**columns)

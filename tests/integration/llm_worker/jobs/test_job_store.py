@@ -205,7 +205,7 @@ async def test_a_stopped_run_leaves_the_work_of_the_run_that_goes_on(path: JobPa
     await path.assert_clean()
 
 
-async def test_what_a_cancelled_run_used_is_kept_once_also_when_its_work_is_gone(
+async def test_usage_of_a_cancelled_run_is_recorded_once_after_its_task_is_gone(
     path: JobPath,
 ) -> None:
     job_id = await path.submit()
@@ -272,7 +272,7 @@ async def test_attempts_of_all_runs_are_numbered_on_and_summed(path: JobPath) ->
     await path.assert_clean()
 
 
-async def test_who_is_outdated_is_known_by_the_run(path: JobPath) -> None:
+async def test_outdated_returns_cancelled_superseded_and_deleted_runs(path: JobPath) -> None:
     ids = [await path.submit() for _ in range(3)]
     jobs = [(await _started(path))[1] for _ in ids]
     runs = {Run(job.id, job.run) for job in jobs}
@@ -297,9 +297,7 @@ async def test_another_tenants_job_is_nobodys(path: JobPath) -> None:
 
 
 @ENDS
-async def test_whoever_asked_to_be_called_back_is_called_when_it_has_ended(
-    path: JobPath, end: End
-) -> None:
+async def test_ending_a_job_queues_its_callback(path: JobPath, end: End) -> None:
     job_id = await path.submit(callback_url="https://x.test/hook")
     claim, job = await _started(path)
     await end(path, claim, job)
@@ -328,7 +326,9 @@ def _same(told: dict[str, Any], event: DomainEvent) -> bool:
 
 
 @ENDS
-async def test_what_the_workers_tell_are_the_gateways_events(path: JobPath, end: End) -> None:
+async def test_worker_writes_the_same_events_as_the_gateway_defines(
+    path: JobPath, end: End
+) -> None:
     job_id = await path.submit()
     claim, job = await _started(path)
     await end(path, claim, job)
@@ -364,7 +364,7 @@ async def test_a_changed_configuration_is_used_within_five_seconds(path: JobPath
     assert {await path.status(first), await path.status(second)} == {"COMPLETED"}
 
 
-async def test_what_a_tenant_has_is_read_once_for_many_jobs(
+async def test_tenant_settings_are_read_once_for_many_jobs(
     path: JobPath, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     reads = []

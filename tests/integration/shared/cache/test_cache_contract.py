@@ -30,7 +30,7 @@ async def cache(
     await opened.aclose()
 
 
-async def test_what_is_set_can_be_read_until_it_is_deleted(cache: Cache) -> None:
+async def test_set_get_and_delete(cache: Cache) -> None:
     assert await cache.get("k") is None
     await cache.set("k", b"\x00\xffv", MINUTE)
     assert await cache.get("k") == b"\x00\xffv"
@@ -92,7 +92,7 @@ async def test_many_listen_and_each_hears_its_own(cache: Cache) -> None:
         assert await asyncio.gather(*hearing) == [f"{number}".encode() for number in range(100)]
 
 
-async def test_who_comes_back_to_a_topic_hears_it_again(cache: Cache) -> None:
+async def test_resubscribing_to_a_topic_receives_messages_again(cache: Cache) -> None:
     for word in (b"1", b"2", b"3"):
         async with cache.subscribe("a") as messages:
             await cache.publish("a", word)
@@ -210,7 +210,7 @@ async def test_keys_are_listed_by_how_they_begin(cache: Cache) -> None:
     assert len(await cache.entries("")) == 4
 
 
-async def test_what_is_published_last_still_leaves(redis_server: RedisForTests) -> None:
+async def test_closing_flushes_pending_publishes(redis_server: RedisForTests) -> None:
     prefix = f"test:{uuid4().hex}:"
     leaving, staying = (RedisCache(redis_server.url, prefix=prefix) for _ in range(2))
     async with staying.subscribe("t") as received, asyncio.timeout(20):

@@ -282,7 +282,7 @@ async def test_the_next_hints_go_out_while_the_last_are_still_unconfirmed(
     await cancel_and_wait([relaying])
 
 
-async def test_what_is_on_its_way_when_a_publish_fails_is_given_back_too(
+async def test_failed_publish_also_releases_the_rows_in_flight(
     rabbitmq_bench: SqlBench, name: str
 ) -> None:
     broker, relay = SlowBroker(), a_relay(rabbitmq_bench, name)

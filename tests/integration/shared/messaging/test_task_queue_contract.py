@@ -24,7 +24,7 @@ def keys(claims: list[Claim]) -> list[str]:
     return [claim.key for claim in claims]
 
 
-async def test_what_is_put_in_comes_out(bench: Bench) -> None:
+async def test_claim_returns_the_enqueued_task(bench: Bench) -> None:
     await bench.put(a_task("k1", payload={"cup": 3, "of": "kopi tubruk"}), tenant=1)
 
     claim = await bench.claim_one()
@@ -257,7 +257,7 @@ async def test_a_lease_that_ran_out_passes_the_row_on_and_counts(bench: Bench) -
     assert (await bench.claim_one()).attempts == 2
 
 
-async def test_who_finishes_first_wins_and_the_other_has_lost(bench: Bench) -> None:
+async def test_first_finisher_wins_after_a_lease_expires(bench: Bench) -> None:
     await bench.put(a_task())
     slow = await bench.claim_one()
     await bench.jump(LEASE_SECONDS + 1)

@@ -184,7 +184,7 @@ async def test_a_server_that_is_away_is_said_to_be_unavailable() -> None:
                 await tx.commit()
 
 
-async def test_who_waits_for_a_connection_gets_the_next_one(opened: Database) -> None:
+async def test_pool_serves_waiters_in_order(opened: Database) -> None:
     """Not whoever asks just when it comes back: under load some would never get one."""
     order: list[str] = []
 

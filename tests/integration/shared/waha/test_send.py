@@ -59,7 +59,7 @@ async def test_an_answer_without_an_id_was_a_send(sender: WahaSender, waha: Fake
     ],
     ids=str,
 )
-async def test_what_an_ending_means(
+async def test_each_fault_maps_to_its_error_without_leaking_the_text(
     sender: WahaSender, waha: FakeWaha, fault: Fault, kind: type[DomainError]
 ) -> None:
     waha.fault("/api/sendText", fault)

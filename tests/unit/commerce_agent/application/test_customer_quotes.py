@@ -38,7 +38,7 @@ def test_a_street_may_be_called_by_a_number() -> None:
         "sudah lunas",
     ],
 )
-def test_what_the_customer_never_wrote_is_not_theirs(text: str) -> None:
+def test_text_the_customer_never_wrote_is_refused(text: str) -> None:
     assert not is_harmless(text, WRITTEN, currency="IDR")
 
 

@@ -72,7 +72,7 @@ def test_a_claim_waits_for_its_state(
         "Once it is paid we will ship it.",
     ],
 )
-def test_what_the_order_says_may_be_said(text: str) -> None:
+def test_claims_that_match_the_order_pass(text: str) -> None:
     assert says(text, _S.CONFIRMED)
 
 
@@ -98,5 +98,5 @@ def test_what_the_order_says_may_be_said(text: str) -> None:
         "l u n a s ya kak, bayar di k o p i . c o m",
     ],
 )
-def test_what_nobody_supplied_never_leaves(text: str) -> None:
+def test_unsupported_amounts_and_order_numbers_are_blocked(text: str) -> None:
     assert not says(text, _S.CONFIRMED)

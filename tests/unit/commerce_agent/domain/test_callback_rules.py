@@ -29,7 +29,7 @@ def test_after_the_last_rung_there_is_no_more() -> None:
     assert retry_delay_after(len(RETRY_DELAYS) + 1, asked=timedelta(seconds=1), rng=RNG) is None
 
 
-def test_what_the_receiver_asks_for_counts_within_reason() -> None:
+def test_retry_after_is_honoured_within_bounds() -> None:
     assert retry_delay_after(1, asked=timedelta(minutes=7), rng=RNG) == timedelta(minutes=7)
     assert retry_delay_after(1, asked=timedelta(days=30), rng=RNG) == MAX_RETRY_DELAY
     asked_less = retry_delay_after(4, asked=timedelta(seconds=1), rng=RNG)

@@ -80,7 +80,7 @@ def test_a_new_channel_waits_to_be_paired_and_a_simulated_one_works() -> None:
         ({"name": "x" * 101}, BadText),
     ],
 )
-def test_what_makes_no_channel_is_refused(fields: dict[str, Any], error: type[DomainError]) -> None:
+def test_invalid_channel_is_refused(fields: dict[str, Any], error: type[DomainError]) -> None:
     with pytest.raises(error):
         a_channel(**fields)
 

@@ -59,7 +59,7 @@ def test_every_change_of_owner_raises_the_epoch_and_is_told() -> None:
     ]
 
 
-def test_what_was_nobodys_is_theirs_who_take_it_over() -> None:
+def test_takeover_assigns_only_an_unassigned_conversation() -> None:
     rina, sari = UserId(new_id()), UserId(new_id())
     conversation = a_conversation()
     conversation.take_over(actor="rina", at=NOW, member=rina)
@@ -76,7 +76,7 @@ def test_typing_on_the_phone_takes_it_from_nobody_but_the_ai(owner: Owner) -> No
     assert events(conversation) == []
 
 
-def test_what_the_ai_has_cannot_be_returned() -> None:
+def test_conversation_owned_by_the_ai_cannot_be_returned() -> None:
     conversation = a_conversation()
     with pytest.raises(NotOwnedByPerson):
         conversation.return_to_ai(actor="rina", at=NOW)
@@ -98,7 +98,7 @@ def test_returning_begins_with_a_clean_record_and_the_wait_begins_anew() -> None
     assert conversation.trouble is None
 
 
-def test_what_is_left_waits_since_it_came_but_not_since_before_the_return() -> None:
+def test_settling_never_moves_the_waiting_time_back() -> None:
     conversation = a_conversation(first_unanswered_at=LATER)
     conversation.settle(oldest_waiting=NOW)
     assert conversation.first_unanswered_at == LATER

@@ -41,7 +41,7 @@ def a_customer(**fields: Any) -> Customer:
         ("x" * 300, "x" * 200),
     ],
 )
-def test_whoever_writes_is_met_whatever_they_are_called(
+def test_first_message_creates_a_customer_with_a_cleaned_name(
     called: str | None, kept: str | None
 ) -> None:
     customer = Customer.from_first_message(
@@ -63,7 +63,7 @@ def test_whoever_writes_is_met_whatever_they_are_called(
 
 
 @pytest.mark.parametrize("address", ["", "628123", "@c.us", "628123@", "a b@lid", "x" * 151 + "@l"])
-def test_what_is_no_whatsapp_address_is_not_learned(address: str) -> None:
+def test_invalid_whatsapp_address_is_refused(address: str) -> None:
     customer = a_customer()
 
     with pytest.raises(BadAddress):

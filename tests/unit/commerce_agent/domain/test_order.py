@@ -157,7 +157,7 @@ def test_a_basket_has_a_bound_of_lines() -> None:
     refuses(order, BadOrder, lambda: order.add(other, other.variants[0].id, 1, most=MOST, at=AT))
 
 
-def test_what_is_not_on_sale_or_counted_otherwise_is_not_added() -> None:
+def test_product_off_sale_or_in_another_currency_cannot_be_added() -> None:
     order = a_draft()
     retired = a_product("R-1")
     retired.retire(at=AT)
@@ -324,7 +324,7 @@ def test_a_yes_after_half_an_hour_or_to_something_else_counts_for_nothing() -> N
     )
 
 
-def test_what_was_never_shown_cannot_be_confirmed() -> None:
+def test_order_cannot_be_confirmed_before_its_recap_is_shown() -> None:
     order = a_draft()
 
     refuses(

@@ -85,7 +85,7 @@ def test_a_fee_by_distance_needs_a_place() -> None:
         charges(LINES, home(), ShippingRule(tiers=TIERS, origin=MONAS))
 
 
-def test_who_lets_nobody_fetch_says_so() -> None:
+def test_pick_up_is_refused_when_the_shop_does_not_offer_it() -> None:
     with pytest.raises(BadShippingRule):
         charges(LINES, PICK_UP, ShippingRule(pick_up=False))
 
@@ -149,6 +149,6 @@ def test_shipping_needs_an_address() -> None:
         (ShippingRule(free_from=130_000), None),
     ],
 )
-def test_what_is_lacking_for_free_shipping(rule: ShippingRule, lacking: int | None) -> None:
+def test_amount_missing_for_free_shipping(rule: ShippingRule, lacking: int | None) -> None:
     found = until_free_shipping(LINES, rule)
     assert found == (None if lacking is None else Money(lacking, "IDR"))

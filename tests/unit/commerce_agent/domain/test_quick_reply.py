@@ -42,7 +42,7 @@ def test_a_shortcut_has_one_slash_and_small_letters() -> None:
             normalize_shortcut(wrong)
 
 
-def test_what_cannot_be_filled_is_refused_when_it_is_written() -> None:
+def test_unknown_variable_or_blank_text_is_refused() -> None:
     with pytest.raises(UnknownVariable):
         ReplyDraft(shortcut="/hello", content="Halo {{customer.password}}")
     with pytest.raises(BadText):

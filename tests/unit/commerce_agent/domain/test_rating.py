@@ -30,5 +30,5 @@ def test_a_rating_is_read(text):
 
 
 @pytest.mark.parametrize("text", OTHERS)
-def test_what_may_be_a_quantity_a_yes_or_another_scale_is_no_rating(text):
+def test_quantities_confirmations_and_other_scales_are_no_rating(text):
     assert parse_rating(text) is None

@@ -101,7 +101,7 @@ def test_a_number_is_read_as_people_write_it(written: str, number: str) -> None:
         "\x00",
     ],
 )
-def test_what_is_no_number_is_refused(written: str) -> None:
+def test_invalid_phone_number_is_refused(written: str) -> None:
     with pytest.raises(BadPhone):
         parse_phone(written)
 

@@ -52,7 +52,7 @@ def test_other_money_keeps_its_cents(cell: Cell, cents: int | None) -> None:
     "cell",
     ["", "gratis", "50rb?", "$50", "1.234,50", "-50.000", "=1+1", "#REF!", "50.000 60.000", "1e5"],
 )
-def test_what_is_no_price_is_refused_and_never_guessed(cell: str) -> None:
+def test_invalid_price_is_refused(cell: str) -> None:
     with pytest.raises(BadCell):
         read_money(cell, "IDR")
 

@@ -249,7 +249,7 @@ async def test_a_draft_of_which_nothing_can_be_sent_becomes_the_template() -> No
         (("get_customer_profile", {"context": {"tenant_id": "x"}}), "bad_arguments"),
     ],
 )
-async def test_what_cannot_be_done_is_a_result_and_changes_nothing(
+async def test_invalid_tool_call_returns_an_error_and_changes_nothing(
     call: tuple[str, dict[str, object]], code: str
 ) -> None:
     shop = AgentShop(
@@ -596,7 +596,7 @@ async def test_a_refusal_before_the_answer_is_paid_for() -> None:
     ("ended", "fault"),
     [("content_filter", FallbackReason.REFUSED), ("stop", FallbackReason.NO_ANSWER)],
 )
-async def test_what_gave_no_answer_is_paid_for(ended: str, fault: FallbackReason) -> None:
+async def test_tokens_of_empty_responses_are_recorded(ended: str, fault: FallbackReason) -> None:
     shop = AgentShop(ScriptedModel(_paid("", ended), _paid("", ended)))
     journal = shop.journal("halo")
     draft = await shop.run(journal)

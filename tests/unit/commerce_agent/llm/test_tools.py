@@ -40,7 +40,7 @@ def test_no_tool_takes_a_price_a_customer_or_a_free_id(state: ConversationState)
 
 
 @pytest.mark.parametrize("state", list(ConversationState))
-def test_what_several_tools_take_is_explained_once(state: ConversationState) -> None:
+def test_shared_tool_arguments_are_described_once(state: ConversationState) -> None:
     told = [
         (name, argument["description"])
         for schema in REGISTRY.schemas(state, ordered=True)

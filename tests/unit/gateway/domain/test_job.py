@@ -220,7 +220,7 @@ def test_retries_are_spent_one_day() -> None:
 
 
 @pytest.mark.parametrize("ended", [S.COMPLETED, S.FAILED, S.CANCELLED])
-def test_what_has_ended_can_be_done_again_as_a_new_job(ended: JobStatus) -> None:
+def test_ended_job_can_be_copied_for_a_retry(ended: JobStatus) -> None:
     given: dict[str, Any] = {
         "pipeline": Pipeline.MULTI,
         "context": {"is_followup": True},
@@ -254,7 +254,7 @@ def test_what_has_ended_can_be_done_again_as_a_new_job(ended: JobStatus) -> None
 
 
 @pytest.mark.parametrize("going", [S.QUEUED, S.PROCESSING, S.RETRYING])
-def test_what_goes_on_is_not_done_again(going: JobStatus) -> None:
+def test_unfinished_job_cannot_be_retried(going: JobStatus) -> None:
     with pytest.raises(JobNotFinished):
         in_status(going).copy_for_retry(at=LATER)
 
@@ -292,7 +292,7 @@ def test_a_prompt_is_kept_as_it_was_written(text: str) -> None:
         ({"callback_url": "https://toko.example/" + "x" * 2000}, "callback_url"),
     ],
 )
-def test_what_is_out_of_range_is_refused_by_name(changes: dict[str, Any], field: str) -> None:
+def test_out_of_range_value_is_refused_with_its_field(changes: dict[str, Any], field: str) -> None:
     with pytest.raises(InvalidJob) as refused:
         a_job(**changes)
     assert refused.value.data == {"field": field}
@@ -335,13 +335,13 @@ def _nested(depth: int) -> dict[str, Any]:
         _nested(20),
     ],
 )
-def test_what_comes_along_is_plain_json(data: dict[Any, Any]) -> None:
+def test_metadata_must_be_plain_json(data: dict[Any, Any]) -> None:
     with pytest.raises(InvalidData) as refused:
         a_job(metadata=data)
     assert refused.value.data == {"field": "metadata"}
 
 
-def test_what_comes_along_is_copied() -> None:
+def test_metadata_is_copied() -> None:
     data = {"a": [1, {"b": None}], "c": "x" * 9_900, "d": True, "e": -1.5}
     job = a_job(metadata=data)
     assert job.metadata == data

@@ -114,7 +114,7 @@ def names(models: Sequence[LLMConfig]) -> list[str]:
     return [model.name for model in models]
 
 
-async def test_who_is_shown_a_long_history_gets_a_model_that_takes_it() -> None:
+async def test_agents_that_see_a_long_history_get_a_model_that_fits_it() -> None:
     models = [a_model("smart", fallbacks=("roomy",), context_tokens=2000), a_model("roomy")]
     runner = Runner()
     service = ProcessingService(Setups(a_setup(models=models)), runner)
@@ -147,7 +147,7 @@ async def test_one_question_goes_to_the_requested_model_and_its_fallbacks() -> N
         ({"template_name": "nowhere"}, PromptTemplateNotFound),
     ],
 )
-async def test_what_is_not_there_or_cannot_be_used_is_said_before_anybody_is_asked(
+async def test_missing_or_unusable_setup_fails_before_any_model_call(
     changes: dict[str, Any], error: type[Exception]
 ) -> None:
     runner = Runner()
@@ -156,7 +156,7 @@ async def test_what_is_not_there_or_cannot_be_used_is_said_before_anybody_is_ask
     assert runner.asked == {}
 
 
-async def test_what_was_made_a_moment_ago_is_there() -> None:
+async def test_cached_setup_is_reloaded_when_a_name_is_missing() -> None:
     setups = Setups(a_setup(), known=a_setup(templates={}))
     runner = Runner()
     await ProcessingService(setups, runner).process(a_request())
@@ -167,7 +167,7 @@ async def test_what_was_made_a_moment_ago_is_there() -> None:
     assert (runner.asked["config"].name, setups.freshly_read) == ("smart", 1)
 
 
-async def test_what_is_known_is_not_read_again() -> None:
+async def test_cached_setup_is_not_reloaded_without_need() -> None:
     setups = Setups(a_setup())
     service = ProcessingService(setups, Runner())
     await service.process(a_request())

@@ -24,7 +24,7 @@ def test_the_types_are_those_of_the_guide() -> None:
     assert [kind.value for kind in AgentType] == ["main", "fallback", "followup", "moderation"]
 
 
-def test_what_an_agent_does_not_say_is_the_models() -> None:
+def test_agent_without_overrides_keeps_the_models_settings() -> None:
     assert AGENT.tuned(MODEL) == MODEL
 
 
@@ -44,7 +44,7 @@ def test_an_agent_has_its_own_way_with_a_model() -> None:
         ({"max_retries": 21}, InvalidAgentConfig),
     ],
 )
-def test_what_is_out_of_range_is_refused(changes: dict[str, Any], error: type[Exception]) -> None:
+def test_invalid_values_are_refused(changes: dict[str, Any], error: type[Exception]) -> None:
     with pytest.raises(error):
         replace(AGENT, **changes)
 

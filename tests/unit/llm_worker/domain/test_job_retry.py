@@ -54,7 +54,7 @@ def test_retries_end(error: DomainError) -> None:
 @pytest.mark.parametrize(
     "error", [ModelRefused(), ContextTooLong(), ModelKeyInvalid(), InvalidResponse()]
 )
-def test_what_waiting_does_not_mend_is_given_up(error: DomainError) -> None:
+def test_permanent_errors_are_not_retried(error: DomainError) -> None:
     assert decide(error) == GiveUp(error.code, error.detail)
 
 

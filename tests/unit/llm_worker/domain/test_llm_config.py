@@ -122,7 +122,7 @@ def test_a_key_shows_itself_to_nobody() -> None:
         {"fallbacks": (" a",)},
     ],
 )
-def test_what_contradicts_itself_is_refused(changes: dict[str, object]) -> None:
+def test_invalid_values_are_refused(changes: dict[str, object]) -> None:
     with pytest.raises(InvalidLLMConfig):
         replace(OPENAI, **changes)
 
@@ -137,7 +137,7 @@ def test_the_ends_of_the_ranges_are_in() -> None:
         assert all(getattr(config, name) == value for name, value in changes.items())
 
 
-def test_what_is_not_said_has_a_usual_value() -> None:
+def test_defaults() -> None:
     assert (OPENAI.min_answer_length, OPENAI.fallbacks, OPENAI.context_tokens) == (1, (), None)
     assert OPENAI.structured_output == "auto"
     assert OPENAI.fits(10**9)

@@ -32,7 +32,7 @@ def test_it_renders_and_knows_its_names() -> None:
         ({"description": "\0"}, InvalidPromptTemplate),
     ],
 )
-def test_what_cannot_be_kept_is_refused(changes: dict[str, Any], error: type[Exception]) -> None:
+def test_invalid_template_is_refused(changes: dict[str, Any], error: type[Exception]) -> None:
     with pytest.raises(error):
         replace(GREETING, **changes)
 

@@ -53,7 +53,7 @@ def test_all_that_is_missing_is_named_at_once() -> None:
     assert told.value.data == {"names": ["a", "b", "nothing", "order.gone"]}
 
 
-def test_what_is_needed_somewhere_is_needed() -> None:
+def test_variable_is_required_if_any_use_is_required() -> None:
     with pytest.raises(TemplateValuesMissing):
         render("{{ a? }} {{ a }}", {})
 
@@ -143,7 +143,7 @@ def test_places_are_told_in_order() -> None:
     ]
 
 
-def test_what_is_rendered_has_a_longest_size() -> None:
+def test_rendered_text_has_a_size_limit() -> None:
     assert len(render("{{ a }}{{ a }}", {"a": "x" * 100_000})) == 200_000
     with pytest.raises(RenderedTooLong):
         render("{{ a }}{{ a }}.", {"a": "x" * 100_000})

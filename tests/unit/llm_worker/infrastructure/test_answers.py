@@ -188,7 +188,7 @@ def test_deep_arguments_are_a_problem_and_no_call() -> None:
     assert (call.args, call.problem) == ({}, "arguments are nested too deeply")
 
 
-def test_what_cannot_be_written_down_is_left_out() -> None:
+def test_control_characters_and_surrogates_are_removed() -> None:
     call = {
         "id": "call\0_1",
         "name": "search_products",

@@ -57,7 +57,7 @@ async def test_no_retries_means_one_try() -> None:
         CircuitOpenError("x", retry_after=timedelta(seconds=1), cause=None),
     ],
 )
-async def test_what_would_fail_again_is_not_tried_again(error: Exception) -> None:
+async def test_permanent_errors_are_not_retried(error: Exception) -> None:
     call, calls = failing(error)
     with pytest.raises(type(error)):
         await retry_with_backoff(call, sleep=FakeTime().sleep)

@@ -152,7 +152,7 @@ async def test_a_refused_key_opens_at_once(breaker: CircuitBreaker, error: Excep
         KeyError("bug"),
     ],
 )
-async def test_what_says_nothing_against_the_provider_is_not_counted(
+async def test_errors_that_are_not_the_providers_fault_do_not_open_the_circuit(
     breaker: CircuitBreaker, error: Exception
 ) -> None:
     await fail(breaker, error, 10)

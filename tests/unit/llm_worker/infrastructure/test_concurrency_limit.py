@@ -70,7 +70,7 @@ async def test_each_destination_has_its_own_places(calls: Calls) -> None:
     await asyncio.gather(*tasks)
 
 
-async def test_who_is_cancelled_while_waiting_frees_the_turn_for_the_next(calls: Calls) -> None:
+async def test_cancelled_waiter_gives_its_place_to_the_next(calls: Calls) -> None:
     tasks = {name: await calls.begin(name) for name in "abcd"}
     tasks["c"].cancel()
     await calls.end("a")
@@ -108,7 +108,7 @@ async def test_a_call_that_fails_frees_its_place() -> None:
                 raise ValueError
 
 
-async def test_who_finds_no_place_in_time_is_told_so(calls: Calls) -> None:
+async def test_waiting_too_long_for_a_slot_raises_model_at_capacity(calls: Calls) -> None:
     for name in "ab":
         await calls.begin(name)
     with pytest.raises(ModelAtCapacity) as raised:

@@ -156,7 +156,7 @@ async def test_a_verdict_unreadable_after_one_repair_goes_to_the_fallback(second
     assert len(models.record.attempts) == 3
 
 
-async def test_what_the_moderators_provider_refuses_to_read_is_a_violation() -> None:
+async def test_refusal_by_the_moderation_provider_counts_as_a_violation() -> None:
     models = Models(moderation=[ModelRefused()], fallback=["Itu tidak bisa saya bantu ya, kak."])
     assert (await models.answer(needs_moderation=True))[1] is AgentType.FALLBACK
     assert models.record.moderation is not None
@@ -261,7 +261,7 @@ async def test_a_single_question_is_one_call_and_its_tokens() -> None:
     assert (attempt.tokens_in, attempt.tokens_out, attempt.cost_nanos) == (12, 3, 54_000)
 
 
-async def test_what_a_provider_leaves_out_of_its_bill_is_estimated() -> None:
+async def test_missing_token_counts_are_estimated() -> None:
     models = Models(main=[said("4", tokens=(0, 3))])
     await models.runner.run(a_config("main"), "Be brief.", "2+2?", record=models.record)
     [attempt] = models.record.attempts

@@ -67,7 +67,7 @@ def test_a_response_is_judged_by_its_form(response: str | None, quality: Respons
     assert bool(result.reason) is not result.is_valid
 
 
-def test_who_is_asked_to_decline_may_do_so() -> None:
+def test_refusal_is_valid_only_where_declining_is_allowed() -> None:
     text = "Maaf, saya tidak bisa membantu permintaan ini. Silakan tanyakan hal lain."
     assert validate_response(text).quality is Q.REFUSAL
     assert validate_response(text, may_decline=True).is_valid

@@ -51,7 +51,7 @@ def test_a_call_that_cannot_be_read_is_none() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "good", "[1, 2]", '"good"', "{broken"])
-def test_what_holds_no_object_is_no_form(text: str) -> None:
+def test_text_without_a_json_object_is_refused(text: str) -> None:
     with pytest.raises(ValueError, match="there is no JSON object"):
         FORM.read(Completion(text))
 

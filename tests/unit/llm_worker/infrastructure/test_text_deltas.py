@@ -75,7 +75,9 @@ async def test_thoughts_are_not_told_however_their_tags_are_cut(listener: Listen
     assert "".join(map(str, await listener.hears(1))).endswith("<b>Ya</b>.")
 
 
-async def test_what_turns_out_to_have_been_a_thought_is_taken_back(listener: Listener) -> None:
+async def test_streamed_text_is_retracted_when_it_turns_out_to_be_reasoning(
+    listener: Listener,
+) -> None:
     listener.deltas.begin()
     listener.deltas.add("rahasia")
     assert await listener.hears(2) == [1, "rahasia"]

@@ -7,12 +7,12 @@ from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from llm_worker.infrastructure.llm.timeout import LLMTimeoutError, with_timeout
 
 
-async def test_what_is_quick_passes() -> None:
+async def test_quick_call_returns_its_result() -> None:
     assert await with_timeout(asyncio.sleep(0, "done"), 5) == "done"
 
 
 @pytest.mark.parametrize("limit", [0.01, timedelta(seconds=0.01)])
-async def test_what_is_slow_is_cancelled(limit: float | timedelta) -> None:
+async def test_slow_call_is_cancelled(limit: float | timedelta) -> None:
     cancelled = asyncio.Event()
 
     async def slow() -> None:

@@ -181,7 +181,7 @@ async def test_an_answer_is_written_with_what_it_took() -> None:
     assert scene.news.told == ["PROCESSING", "COMPLETED"]
 
 
-async def test_what_is_not_to_be_done_any_more_is_not_done() -> None:
+async def test_job_that_cannot_be_started_is_skipped() -> None:
     scene = a_scene()
     scene.job_store.job = None
     await scene.handler(CLAIM)

@@ -71,7 +71,7 @@ async def test_an_error_is_that_of_its_wish_alone() -> None:
     assert (fine, str(failed)) == (2, "-1")
 
 
-async def test_what_the_work_raises_is_everybodys_error_and_ends_nothing() -> None:
+async def test_batch_error_reaches_every_caller_and_the_batcher_goes_on() -> None:
     away = [True]
 
     async def together(group: str, wishes: Sequence[int]) -> Sequence[int]:
@@ -87,7 +87,7 @@ async def test_what_the_work_raises_is_everybodys_error_and_ends_nothing() -> No
     assert await gathered.submit("a", 1) == 1
 
 
-async def test_who_stops_waiting_stops_nobody_else() -> None:
+async def test_cancelling_one_caller_does_not_affect_the_others() -> None:
     work = Work()
     gathered = Batcher(work)
     work.gate.clear()

@@ -54,7 +54,7 @@ def test_a_file_is_what_its_bytes_say(called: str) -> None:
 
 
 @pytest.mark.parametrize("called", REFUSED)
-def test_what_runs_or_hides_something_is_no_file_of_a_chat(called: str) -> None:
+def test_executables_and_containers_are_refused(called: str) -> None:
     assert file_type(REFUSED[called]) is None
 
 

@@ -35,7 +35,7 @@ SERVICES = Path(__file__).parents[4] / "services"
     ],
     ids=lambda value: value.replace(str(OWN), "own").lower().replace(str(OTHER), "other"),
 )
-async def test_what_a_shop_may_do_with_a_path(tmp_path, path, allowed):
+async def test_allowed_operations_by_path(tmp_path, path, allowed):
     store = MediaFolder(tmp_path)
     files = ShopMedia(store, OWN)
     await store.put(path, JPEG)

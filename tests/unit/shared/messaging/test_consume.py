@@ -248,9 +248,7 @@ async def test_postponed_work_waits_and_counts_no_attempt(shop: Shop) -> None:
         TooMany(retry_after=timedelta(minutes=1)),
     ],
 )
-async def test_what_is_unavailable_is_tried_later_as_was_asked(
-    shop: Shop, error: Exception
-) -> None:
+async def test_unavailable_error_is_retried_after_its_delay(shop: Shop, error: Exception) -> None:
     shop.put()
     async with shop.open(brew(shop.handler(error), shop.give_up)):
         await shop.until(lambda: bool(shop.seen) and shop.row().lease_id is None)
@@ -260,7 +258,7 @@ async def test_what_is_unavailable_is_tried_later_as_was_asked(
     assert (shop.row().attempts, shop.given_up) == (0, [])
 
 
-async def test_what_is_unavailable_is_never_given_up(shop: Shop) -> None:
+async def test_unavailable_error_is_never_dead_lettered(shop: Shop) -> None:
     shop.put()
     async with shop.open(brew(shop.handler(*[Unavailable() for _ in range(5)]), shop.give_up)):
         await shop.pass_time_until_empty()

@@ -45,7 +45,7 @@ def test_a_hint_says_version_kind_tenant_and_id() -> None:
 
 
 @pytest.mark.parametrize("body", [b"", b"{", b"null", b"[]", b"7", b'{"id": null}', b'{"id": "x"}'])
-def test_what_is_no_hint_names_no_row(body: bytes) -> None:
+def test_malformed_hint_has_no_row_id(body: bytes) -> None:
     assert row_id(body) is None
 
 

@@ -36,5 +36,5 @@ def test_the_plaintext_is_not_in_the_repr() -> None:
     "text",
     ["", "aip_", "Bearer x", "aip_abc_def", "aip_abcdefghijkl_" + "x" * 42, "x" * 10_000],
 )
-def test_what_is_no_key_has_no_prefix(text: str) -> None:
+def test_malformed_key_has_no_prefix(text: str) -> None:
     assert api_keys.split(text) is None

@@ -22,7 +22,7 @@ def cipher(ring: KeyRing) -> TenantCipher:
     return ring.tenant(TENANT, ring.new_wrapped_key(TENANT))
 
 
-def test_what_is_sealed_opens_at_its_place(cipher: TenantCipher) -> None:
+def test_sealed_value_opens_with_the_same_context(cipher: TenantCipher) -> None:
     sealed = cipher.seal("rahasia ☕", table="channels", column="api_key", row=ROW)
     assert cipher.open(sealed, table="channels", column="api_key", row=ROW) == "rahasia ☕"
     assert b"rahasia" not in sealed
@@ -68,7 +68,7 @@ def test_an_altered_byte_is_noticed(cipher: TenantCipher, position: int) -> None
 
 
 @pytest.mark.parametrize("sealed", [b"", b"\x01", b"\x01" + b"x" * 12, b"\x02" + b"x" * 40])
-def test_what_was_never_sealed_is_refused(cipher: TenantCipher, sealed: bytes) -> None:
+def test_malformed_ciphertext_is_refused(cipher: TenantCipher, sealed: bytes) -> None:
     with pytest.raises(DecryptionFailed):
         cipher.open(sealed, table="t", column="c", row=ROW)
 

@@ -49,7 +49,7 @@ def test_one_form_for_every_way_to_write_it(raw: object, expected: str) -> None:
         "6" * 200 + "@c.us",
     ],
 )
-def test_what_is_no_address_is_none(raw: object) -> None:
+def test_invalid_address_normalises_to_none(raw: object) -> None:
     assert normalise(raw) is None
 
 

@@ -85,7 +85,7 @@ def test_one_sign_of_being_our_own_is_enough(payload: dict[str, Any], id: str) -
         ({"from": SHOP, "to": SHOP, "fromMe": True}, f"true_{SHOP}_X", "own_chat"),
     ],
 )
-def test_what_is_no_chat_with_one_person_has_a_reason(
+def test_chats_other_than_one_to_one_are_refused_with_a_reason(
     payload: dict[str, Any], id: str, refusal: str
 ) -> None:
     found = find_chat(payload, read_id(id), ME)

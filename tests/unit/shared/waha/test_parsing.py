@@ -254,7 +254,9 @@ def test_a_hidden_number_comes_with_its_alternate(hooks: Webhooks) -> None:
 
 
 @pytest.mark.parametrize("kind", ["group", "status", "newsletter", "broadcast"])
-def test_what_is_not_for_the_shop_is_ignored(hooks: Webhooks, kind: str) -> None:
+def test_group_status_newsletter_and_broadcast_events_are_ignored(
+    hooks: Webhooks, kind: str
+) -> None:
     event = parse_event(hooks.elsewhere(kind).body)
     assert event == IgnoredEvent(session="shop", reason=kind, event="message.any")
 
@@ -389,7 +391,7 @@ def test_history_reads_as_recovered(hooks: Webhooks) -> None:
         b'{"event": "message.any", "session": {}, "payload": {}}',
     ],
 )
-def test_what_is_no_event_is_unreadable(body: bytes) -> None:
+def test_incomplete_event_is_unreadable(body: bytes) -> None:
     with pytest.raises(Unreadable):
         parse_event(body)
 

@@ -33,7 +33,7 @@ AT = datetime(2022, 11, 4, 11, 31, 25, tzinfo=UTC)
         b'{"a": ' + b"9" * 5_000 + b"}",
     ],
 )
-def test_what_is_no_json_object_is_unreadable(body: bytes) -> None:
+def test_body_that_is_no_json_object_is_unreadable(body: bytes) -> None:
     with pytest.raises(Unreadable):
         read_json(body)
 

@@ -85,7 +85,7 @@ def test_our_webhook_is_put_right_and_there_is_one(webhook: dict[str, Any]) -> N
     assert config_with_webhook(wanted, TARGET) is None
 
 
-def test_what_the_operator_configured_is_kept() -> None:
+def test_operators_session_settings_are_kept() -> None:
     present = {
         "metadata": {"toko": "1"},
         "proxy": None,

@@ -66,7 +66,7 @@ async def test_after_a_refund_that_failed_another_one_can_succeed(paid: Paid) ->
     assert fake.money(payment.reference) == 0
 
 
-async def test_what_went_back_by_hand_and_at_the_provider_is_shown(paid: Paid) -> None:
+async def test_refund_both_by_hand_and_at_the_provider_opens_a_ticket(paid: Paid) -> None:
     """Staff did not want to wait, and the provider's refund came through after all."""
     payment_env, fake, payment = paid
     await payment_env.payments.refund(payment_env.tenant_id, payment.id, actor="Ani")

@@ -199,7 +199,7 @@ async def test_asked_again_there_is_still_one_page_to_pay_on(wired: Wired) -> No
     assert (status.state, status.amount) == (TransactionState.PAID, rupiah(125_000))
 
 
-async def test_what_was_paid_is_told_with_its_amount_and_moment(wired: Wired) -> None:
+async def test_paid_transaction_reports_its_amount_and_time(wired: Wired) -> None:
     page = a_page()
     made = await wired.gateway.create_transaction(page)
     await wired.outside.pay(page.reference, 124_999)
@@ -224,7 +224,7 @@ async def test_a_reference_that_was_paid_makes_no_second_page(wired: Wired) -> N
         await wired.gateway.create_transaction(page)
 
 
-async def test_what_nobody_opened_is_unknown(wired: Wired) -> None:
+async def test_unknown_reference_has_the_state_unknown(wired: Wired) -> None:
     for ask in (
         wired.gateway.check_transaction_status,
         wired.gateway.cancel,

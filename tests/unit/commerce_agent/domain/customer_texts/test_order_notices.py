@@ -77,7 +77,7 @@ def test_quiet_hours_go_over_midnight() -> None:
     assert QuietHours(time(8), time(8)).over_at(at(8)) is None
 
 
-def test_who_is_a_vip() -> None:
+def test_vip_rule_needs_either_threshold() -> None:
     assert not VipRule().includes(orders=99, spent=10**9)
     assert VipRule(orders=3).includes(orders=3, spent=0)
     assert VipRule(orders=3, spent=500).includes(orders=1, spent=500)

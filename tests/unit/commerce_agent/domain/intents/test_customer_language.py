@@ -33,7 +33,7 @@ def test_a_text_tells_its_language_or_nothing(text: str, language: str | None) -
     assert detect_language(text) == language
 
 
-def test_what_the_customer_has_set_wins() -> None:
+def test_customers_language_setting_overrides_detection() -> None:
     assert choose_language("en", ["halo, ada kopi apa?"], "id") == "en"
 
 

@@ -23,5 +23,5 @@ def test_a_courtesy_asks_for_nothing(text: str) -> None:
         "makasih ya 2 lagi", "😡", "thanks for nothing, it broke", "!!!", "kasih tahu dong",
     ],
 )  # fmt: skip
-def test_whatever_could_be_more_is_none(text: str | None) -> None:
+def test_message_with_more_than_thanks_is_no_courtesy(text: str | None) -> None:
     assert not is_courtesy(text)

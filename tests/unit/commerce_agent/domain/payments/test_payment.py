@@ -81,7 +81,7 @@ def test_a_second_payment_under_one_reference_is_counted_apart() -> None:
     assert posted(payment) == [("captured", "unapplied", 150_000)]
 
 
-def test_what_pays_for_nothing_goes_back_first() -> None:
+def test_refund_takes_unallocated_money_first() -> None:
     payment = a_payment(paid=ASKED)
     payment.receive(Money(10_000, "IDR"), paid_id="trx-2", applied=False, method="", at=NOW)
     payment.pull_postings()
@@ -95,7 +95,7 @@ def test_what_pays_for_nothing_goes_back_first() -> None:
     )
 
 
-def test_what_the_provider_takes_back_was_never_captured() -> None:
+def test_reversal_undoes_the_capture() -> None:
     payment = a_payment(paid=ASKED)
 
     payment.reverse(at=NOW)
@@ -144,7 +144,7 @@ def test_after_a_refund_that_came_to_nothing_the_same_amount_has_another_key() -
     assert payment.refund_key != first
 
 
-def test_what_staff_sent_themselves_takes_the_place_of_what_is_due() -> None:
+def test_manual_refund_replaces_the_pending_one() -> None:
     payment = a_payment(paid=ASKED)
     payment.ask_refund(50_000, actor="Rina", reason="")
 
@@ -193,7 +193,7 @@ def test_money_is_asked_about_for_half_a_year_and_at_least_once_a_week() -> None
     assert len(waits) == 33
 
 
-def test_who_does_not_answer_about_an_old_payment_is_asked_rarely() -> None:
+def test_check_interval_grows_with_the_age_of_a_paid_payment() -> None:
     assert a_payment().check_interval(NOW + 9 * HOUR) == timedelta(minutes=1)
     paid = a_payment(paid=ASKED)
     assert paid.check_interval(NOW) == timedelta(minutes=1)

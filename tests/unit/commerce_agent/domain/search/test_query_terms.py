@@ -69,7 +69,7 @@ def test_small_talk_prices_and_counts_are_left_out(query: str, wanted: list[str]
     assert extract_query_terms(query) == wanted
 
 
-def test_what_the_catalogue_calls_so_is_meant_after_all() -> None:
+def test_filler_words_and_numbers_are_kept_when_the_catalogue_uses_them() -> None:
     known = frozenset({"menu", "60", "kue2"})
 
     assert extract_query_terms("ada menu?", known) == ["menu"]

@@ -35,7 +35,7 @@ def test_a_block_keeps_every_character() -> None:
     assert insert_blocks("[[payment kb-2611-0042]]", [LINK]) == LINK.text
 
 
-def test_what_was_only_looked_up_appears_where_the_model_wants_it_or_not_at_all() -> None:
+def test_lookup_block_appears_only_at_its_placeholder() -> None:
     assert insert_blocks("Sudah di jalan.", [LOOKUP]) == "Sudah di jalan."
     assert insert_blocks("Ini:\n[[KB-2611-0042]]", [LOOKUP]) == "Ini:\n\ndikirim"
 

@@ -148,7 +148,7 @@ def test_text_without_any_place_to_cut_is_cut_at_the_cap() -> None:
         "🏴\U000e0067\U000e0062\U000e0065\U000e006e\U000e0067\U000e007f",
     ],
 )
-def test_what_a_reader_sees_as_one_character_is_never_broken(character: str) -> None:
+def test_grapheme_clusters_are_never_split(character: str) -> None:
     for bubble in split_message(character * 3000):
         assert bubble == character * (len(bubble) // len(character))
 

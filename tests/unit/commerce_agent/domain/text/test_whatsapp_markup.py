@@ -119,7 +119,7 @@ _OWN = st.lists(
 
 @given(_OWN)
 @settings(max_examples=200, deadline=None)
-def test_what_it_wrote_once_it_leaves_alone(text: str) -> None:
+def test_conversion_is_idempotent(text: str) -> None:
     once = to_whatsapp(text)
     assert to_whatsapp(once) == once
 
