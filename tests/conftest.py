@@ -1,4 +1,4 @@
-"""What every test may ask for. Servers are started once per test process and shared."""
+"""Fixtures for all tests. Servers are started once per test process and shared."""
 
 import gc
 import os

@@ -1,4 +1,4 @@
-"""What one of the staff may see and do in the console, and what they do when something fails."""
+"""Permissions of staff in the console, and recovery from errors, in a browser."""
 
 from base64 import b64encode
 

@@ -1,4 +1,4 @@
-"""What only a browser shows of the inbox: live updates, the composer and the keyboard."""
+"""The inbox in a browser: live updates, the composer and the keyboard."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What every fault test may ask for: a seed that repeats its schedule of faults, a stack, fakes."""
+"""Fixtures of the fault tests: a seed that repeats the schedule of faults, a stack and fakes."""
 
 import random
 from collections.abc import AsyncIterator

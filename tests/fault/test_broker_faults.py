@@ -1,4 +1,4 @@
-"""What RabbitMQ may do, while customers write: it carries hints, so all it can cost is time."""
+"""RabbitMQ faults while customers write. The broker carries only hints, so they cost only time."""
 
 import asyncio
 import random

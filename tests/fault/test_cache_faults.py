@@ -1,5 +1,4 @@
-"""What Redis may do, while customers write: it holds what can be forgotten, so nothing depends on
-it. (What the broker may lose is in `test_broker_faults`.)"""
+"""Redis faults while customers write. No result depends on the cache."""
 
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager

@@ -1,4 +1,4 @@
-"""Processes are struck at every I/O boundary they have, and the customer is answered all the same.
+"""Processes crash at every I/O boundary, and the customer is still answered.
 
 A boundary is one statement, commit, request, answer, publish or acknowledgement of a running
 service. It is listed once, in a run where nothing breaks; then a run of its own strikes it: the

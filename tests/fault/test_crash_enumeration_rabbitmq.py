@@ -1,4 +1,4 @@
-"""The same blows where RabbitMQ carries the hints: at what the relay and the consumers do.
+"""Crashes at the I/O boundaries of the RabbitMQ relay and consumers.
 
 The rest of a run is the same code as without a broker, and is struck in `test_crash_enumeration`.
 """

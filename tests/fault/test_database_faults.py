@@ -1,5 +1,5 @@
-"""What PostgreSQL may do, while customers write: it is the truth, so nothing goes on without it,
-nothing is lost that was promised, and nothing happens twice."""
+"""PostgreSQL faults while customers write: work pauses, and nothing acknowledged is lost or done
+twice."""
 
 import asyncio
 import os

@@ -1,4 +1,4 @@
-"""What the tests that fork services rely on."""
+"""The fork server that starts service processes for tests."""
 
 import json
 import os

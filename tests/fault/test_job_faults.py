@@ -1,5 +1,5 @@
-"""Models and their providers on a bad day, on the path of a job: what becomes of the job, what is
-kept of its calls, what an outage costs. Rows are numbered as on docs/testing/faults.md."""
+"""Provider faults during a job: its final state, its recorded calls and the cost of an outage. Rows
+are numbered as in docs/testing/faults.md."""
 
 import asyncio
 import json

@@ -1,4 +1,4 @@
-"""Models and their providers on a bad day: what the customer gets, what is kept, what it costs."""
+"""Provider faults during a turn: the customer's reply, the stored records and the cost."""
 
 import asyncio
 import json

@@ -1,4 +1,4 @@
-"""What `/openapi.json` says is what the routes do, for requests that fit it and for others.
+"""Routes respond as `/openapi.json` documents, to valid and invalid requests.
 
 Schemathesis makes the requests; they go to the application with a real database and a key that may
 do everything. No answer is a 5xx, none has a status, a content type or a shape that the document

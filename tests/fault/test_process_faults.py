@@ -1,5 +1,5 @@
-"""Processes that die, stand still, are told to end, or run twice. Real ones, on the embedded
-servers; every boundary of a run is killed one by one in `test_crash_enumeration`."""
+"""Real processes that are killed, suspended, terminated or run twice. `test_crash_enumeration`
+covers crashes at each I/O boundary."""
 
 import asyncio
 import contextlib

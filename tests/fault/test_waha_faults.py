@@ -1,4 +1,5 @@
-"""WAHA and the phone behind it on a bad day: refused, signed out, unclear, silent, slow."""
+"""WAHA faults: refused sends, a signed-out phone, unknown outcomes, and slow or missing
+responses."""
 
 import asyncio
 from collections.abc import AsyncIterator

@@ -1,4 +1,4 @@
-"""Faults of callbacks: who is told what, when, how often, and at which address."""
+"""Faults of callbacks: their recipients, content, timing and repetition."""
 
 from tests.mutants.job_mutants import JOB_STORE, STATEMENTS
 from tests.mutants.mutant import Mutant

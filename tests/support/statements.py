@@ -1,4 +1,4 @@
-"""What an engine sends to PostgreSQL, counted.
+"""Counts the statements that an engine sends to PostgreSQL.
 
     with Statements(database) as sent:
         ...

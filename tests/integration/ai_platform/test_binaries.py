@@ -1,4 +1,4 @@
-"""Which programs the embedded servers are."""
+"""Finding the executables of the embedded servers."""
 
 import os
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""The first wall between tenants: every query names its tenant.
+"""Every query filters by its tenant.
 
 The database would refuse the rest (row-level security), and so hide a forgotten filter. Here the
 unit of work runs as the owner of the tables, who sees everybody's rows: what still keeps two shops

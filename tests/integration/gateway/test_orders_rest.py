@@ -1,4 +1,4 @@
-"""Orders over HTTP: a sale from the basket to the door, and refusals that change nothing."""
+"""Orders over HTTP: a sale from basket to delivery, and refusals that change nothing."""
 
 from typing import Any
 

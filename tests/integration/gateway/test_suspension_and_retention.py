@@ -1,4 +1,4 @@
-"""What the API and the console show of a suspended shop and of removed data."""
+"""Suspended shops and removed data in the API and the console."""
 
 from commerce_agent.infrastructure.persistence.retention.sweeper import SqlRetention
 from shared.kernel.ids import new_id

@@ -1,4 +1,4 @@
-"""Which agents answer the jobs of a configuration."""
+"""The repository of agent configurations."""
 
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager

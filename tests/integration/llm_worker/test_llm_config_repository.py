@@ -1,4 +1,4 @@
-"""Who sees which model, and that keys rest sealed."""
+"""The repository of model configurations: visibility per tenant, and encrypted keys."""
 
 import asyncio
 from collections.abc import AsyncIterator

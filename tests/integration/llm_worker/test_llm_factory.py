@@ -1,4 +1,4 @@
-"""Which key goes where, what the environment may say, and what is loaded when."""
+"""`LLMFactory`: the choice of keys, isolation from the environment, and lazy loading."""
 
 import asyncio
 import os

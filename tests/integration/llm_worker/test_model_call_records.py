@@ -1,5 +1,4 @@
-"""What a job asks of `ModelCaller` beyond an answer: its attempts, its text on the way, a form that
-has to be filled in, its own number of retries."""
+"""`ModelCaller` for jobs: recorded attempts, streamed text, structured output and retry limits."""
 
 import asyncio
 from datetime import timedelta

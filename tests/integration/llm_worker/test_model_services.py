@@ -1,4 +1,4 @@
-"""What each service refuses: the model test, forms and stored settings work with all of them."""
+"""The model test, structured output and stored settings, against each service's restrictions."""
 
 import asyncio
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""What OpenAI-compatible servers send besides what OpenAI sends."""
+"""Responses of OpenAI-compatible servers that differ from OpenAI's."""
 
 from typing import Any
 

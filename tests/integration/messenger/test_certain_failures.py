@@ -1,4 +1,4 @@
-"""What certainly did not leave: refused for good, or held until the number works again."""
+"""Sends that certainly failed: refused permanently, or held until the number works again."""
 
 from datetime import UTC, datetime, timedelta
 

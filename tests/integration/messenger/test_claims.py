@@ -1,4 +1,4 @@
-"""What ``claim_send`` refuses, and what follows: nothing the AI wrote leaves after a takeover."""
+"""The refusals of ``claim_send``: no AI message is sent after a takeover."""
 
 import itertools
 from uuid import UUID

@@ -1,4 +1,5 @@
-"""When nobody knows whether a message left: echo, read-back, or a person; no blind repeat."""
+"""A send with an unknown outcome is resolved by its echo, the history or staff, and not repeated
+blindly."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""The process: it works until it is told to stop, and leaves nothing leased."""
+"""The messenger's worker runs until it is stopped, and releases its leases."""
 
 import asyncio
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""What is acknowledged is committed, once, with its work, whoever else fails."""
+"""An acknowledged webhook is committed once, with its task, even if others fail."""
 
 import asyncio
 import hashlib

@@ -1,4 +1,4 @@
-"""The promises of the messenger's channel port, kept by WAHA, the Cloud API and the simulator."""
+"""The contract of the messenger's channel port, for WAHA, the Cloud API and the simulator."""
 
 from ast import literal_eval
 from base64 import b64decode

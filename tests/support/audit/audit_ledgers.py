@@ -1,4 +1,4 @@
-"""What the fakes have seen, compared with what the database says of it."""
+"""Compares the ledgers of the fake servers with the database."""
 
 import json
 import re

@@ -1,4 +1,4 @@
-"""Where strings are that must not be there: another tenant's rows, a log line."""
+"""Finds leaked strings in other tenants' rows and in logs."""
 
 import json
 import re

@@ -1,4 +1,4 @@
-"""What the fakes of payment providers share: a real HTTP server for JSON, faults, and a ledger.
+"""The base of the fake payment providers: an HTTP server for JSON, with faults and a ledger.
 
 Faults are those of `tests.support.fakes.fake_waha` (``Status``, ``Hang``, ``Reset``, ``Delay``):
 

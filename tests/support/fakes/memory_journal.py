@@ -1,4 +1,4 @@
-"""A turn's journal in memory, with the promises of the real one and a way to lose it half-way."""
+"""A turn's journal in memory, which can simulate a crash half-way."""
 
 from collections.abc import Iterable, Sequence
 

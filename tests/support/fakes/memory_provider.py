@@ -1,4 +1,4 @@
-"""A payment provider that keeps the port's promises in memory, and knows the truth about its money.
+"""An in-memory payment provider that records the true state of each transaction.
 
 provider = MemoryProvider()
 gateways = MemoryGateways(account, provider)

@@ -1,4 +1,4 @@
-"""A task queue in memory that keeps the promises of the port; the contract suite watches it."""
+"""An in-memory task queue. It passes the same contract tests as the real ones."""
 
 import asyncio
 from collections.abc import Collection, Sequence

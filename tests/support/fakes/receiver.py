@@ -1,4 +1,4 @@
-"""Somebody who wants to be told: a real HTTP server that keeps what it got and answers as told.
+"""A webhook receiver: an HTTP server that records requests and responds as scripted.
 
 async with Receiver() as receiver:
     receiver.script(Reply(500), Reply(200))

@@ -1,4 +1,4 @@
-"""What customers and staff do in a run, and exactly what must have come of it, whatever broke.
+"""The scenarios of the crash tests, and the exact results that each must have after any crash.
 
 The recording, in which nothing breaks, says what a run leaves behind. Every other run must leave
 the same: the same bubbles in the same order, the same events, as often. It may differ in this:

@@ -1,4 +1,4 @@
-"""What tests plant in a forked service: ``start(service, patch="…plants:poison")``.
+"""Faults to inject into a forked service: ``start(service, patch="…plants:poison")``.
 
 Only a message that says the word sets it off, so the service does everything else as ever.
 """

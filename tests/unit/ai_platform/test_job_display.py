@@ -1,4 +1,4 @@
-"""What jobs and queues look like on a terminal, without its colours."""
+"""Terminal output for jobs and queues, without colours."""
 
 import io
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""What the documentation points at exists."""
+"""Links and paths in the documentation exist."""
 
 import re
 from pathlib import Path

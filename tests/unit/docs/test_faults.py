@@ -1,4 +1,4 @@
-"""What docs/testing/faults.md says is tested, is."""
+"""The tests that docs/testing/faults.md names exist."""
 
 import re
 from pathlib import Path

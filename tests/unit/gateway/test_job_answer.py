@@ -1,4 +1,4 @@
-"""A job is told in the same bytes, whether or not its answer was judged by the schema."""
+"""A job's response has the same bytes with and without schema validation."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

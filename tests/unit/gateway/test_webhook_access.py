@@ -1,4 +1,4 @@
-"""How webhook signatures are judged, and how often the database is asked about them."""
+"""Checking webhook signatures, and caching their secrets."""
 
 from collections.abc import Sequence
 from uuid import UUID

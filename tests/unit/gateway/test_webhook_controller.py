@@ -1,4 +1,4 @@
-"""The webhook's door: slow senders, senders that hang up, an inbox that hangs."""
+"""The webhook controller under slow senders, disconnects and a stalled inbox."""
 
 import asyncio
 from contextlib import suppress

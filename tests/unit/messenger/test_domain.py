@@ -1,4 +1,4 @@
-"""How fast, how long, how patient."""
+"""The messenger's pacing, typing times and retry delays."""
 
 from datetime import timedelta
 from random import Random

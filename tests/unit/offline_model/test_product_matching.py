@@ -1,4 +1,4 @@
-"""How customers' words are held against a shop's products and rules."""
+"""Matching customers' words with a shop's products and rules."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""What customers write when they buy, and what they mean."""
+"""Parsing purchase messages."""
 
 import pytest
 

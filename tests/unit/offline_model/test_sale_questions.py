@@ -1,4 +1,4 @@
-"""What customers say around a sale: rules they ask for, prices they offer, slips they correct."""
+"""Messages around a sale: questions about rules, haggling and corrections."""
 
 from collections.abc import Callable
 

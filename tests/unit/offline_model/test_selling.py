@@ -1,4 +1,4 @@
-"""Whole sales with the offline model, at a counter in memory. What they leave behind is exact."""
+"""Whole sales with the offline model in an in-memory shop, checked by their exact results."""
 
 from pathlib import Path
 

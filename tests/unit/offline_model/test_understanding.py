@@ -1,4 +1,4 @@
-"""What customers write, as they write it, and what they mean."""
+"""Parsing customers' messages into requests."""
 
 import pytest
 

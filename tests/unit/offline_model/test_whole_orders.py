@@ -1,4 +1,4 @@
-"""What customers say of an order as a whole: the same again, only this of it, where it goes."""
+"""Messages about a whole order: repeating it, keeping a part, and its destination."""
 
 from collections.abc import Callable
 

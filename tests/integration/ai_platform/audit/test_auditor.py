@@ -1,5 +1,4 @@
-"""What the tests' auditor finds beyond the database: in ledgers that do not fit it, in words where
-they must not be, in logs."""
+"""The auditor's checks beyond the database: the fakes' ledgers, leaked text and logs."""
 
 import asyncio
 import json

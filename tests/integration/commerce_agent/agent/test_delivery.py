@@ -1,4 +1,4 @@
-"""What a model can and cannot do about shipping."""
+"""The agent's delivery tools, and the limits on a model that uses them."""
 
 from dataclasses import replace
 from datetime import datetime, time, timedelta

@@ -1,4 +1,4 @@
-"""The customer hears of every order they place, and the conversation follows that order."""
+"""Every placed order is confirmed to the customer, and the conversation follows that order."""
 
 import asyncio
 from functools import partial

@@ -1,4 +1,4 @@
-"""What a customer reads when money comes and goes in other ways than the usual one."""
+"""Messages to the customer about unusual payments, cancellations and refunds."""
 
 import random
 from collections.abc import Sequence

@@ -1,4 +1,4 @@
-"""What real turns leave in the reports."""
+"""Reports count the turns of the real agent."""
 
 from datetime import date
 

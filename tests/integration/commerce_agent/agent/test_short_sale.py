@@ -1,4 +1,4 @@
-"""What the model sees of a sale, and how few calls an order takes."""
+"""Tool results during a sale, and the number of model calls that an order takes."""
 
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.sales import ADD, SEARCH, results

@@ -1,4 +1,4 @@
-"""Who gets a broadcast, on each kind of number, and what its report counts."""
+"""The recipients of a broadcast on each kind of number, and the counts in its report."""
 
 import json
 from dataclasses import astuple

@@ -1,4 +1,4 @@
-"""What the lists of screens and REST promise."""
+"""The catalogue's list queries, as the console and REST use them."""
 
 from datetime import UTC, datetime
 

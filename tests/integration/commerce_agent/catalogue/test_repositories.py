@@ -1,4 +1,4 @@
-"""What repositories promise, kept by memory and SQL alike."""
+"""The contract of the catalogue's repositories, in memory and over SQL."""
 
 import pytest
 

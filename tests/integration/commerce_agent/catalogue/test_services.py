@@ -1,4 +1,4 @@
-"""What the catalogue's services promise, over memory and SQL alike."""
+"""The catalogue's services, in memory and over SQL."""
 
 import pytest
 

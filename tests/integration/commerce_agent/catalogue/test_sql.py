@@ -1,4 +1,4 @@
-"""What only the database can promise: locks, events, effects and what orders do meanwhile."""
+"""The catalogue in PostgreSQL: locks, events, effects and concurrent orders."""
 
 import asyncio
 import json

@@ -1,4 +1,4 @@
-"""Who wants to be forgotten is: in every table, and in the folder of files."""
+"""Erasing a customer removes their data from every table, and their files."""
 
 from dataclasses import replace
 from functools import partial

@@ -1,4 +1,4 @@
-"""How staff keep their inbox, and how the AI comes back."""
+"""Managing conversations in the inbox, and returning them to the AI."""
 
 from datetime import datetime, timedelta
 from functools import partial

@@ -1,4 +1,4 @@
-"""Customers are told what becomes of their orders: once, in the shop's words, if they want it."""
+"""Order notices are sent once, in the shop's wording, unless the customer has opted out."""
 
 from datetime import UTC, datetime, time, timedelta
 from functools import partial

@@ -1,4 +1,4 @@
-"""What screens and REST are shown."""
+"""The conversation and message queries of the console and REST."""
 
 import time
 

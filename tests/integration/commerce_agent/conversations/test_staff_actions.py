@@ -1,4 +1,4 @@
-"""What people do in conversations, and what the AI must not do then."""
+"""Staff actions in a conversation, and the limits that they put on the AI."""
 
 import asyncio
 

@@ -1,4 +1,4 @@
-"""The worker's process: it beats when it can answer, answers, and stops when told."""
+"""The commerce agent's worker: heartbeat, replies and shutdown."""
 
 import asyncio
 import subprocess

@@ -1,4 +1,4 @@
-"""What a channel told nobody is read from its history, with the same identities."""
+"""Messages whose webhooks were missed are read from the channel's history, under the same ids."""
 
 import time
 from collections.abc import AsyncIterator

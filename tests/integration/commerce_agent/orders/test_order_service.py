@@ -1,4 +1,4 @@
-"""What staff and the agent's tools can do with orders."""
+"""The order service, as staff and the agent's tools use it."""
 
 import asyncio
 import re

@@ -1,4 +1,4 @@
-"""Where order changes, vouchers, payment methods and agreed times meet."""
+"""Order changes, vouchers, payment methods and agreed times in combination."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""Where a shop's money arrives, and who holds the keys to it."""
+"""A shop's payment accounts and their credentials."""
 
 import asyncio
 from datetime import UTC, datetime

@@ -1,4 +1,4 @@
-"""Those who meet over one order: whoever comes second finds what the first one did."""
+"""Concurrent operations on one order: the second sees the result of the first."""
 
 import asyncio
 from collections.abc import Awaitable

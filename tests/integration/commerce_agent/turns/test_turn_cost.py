@@ -1,4 +1,4 @@
-"""What a turn with one tool call asks of the database, counted: growth shall be noticed.
+"""A limit on the number of SQL statements in a turn with one tool call.
 
 From the claim of its row to the commit of its reply, with the real agent and a scripted model. The
 bench says what that costs in time (``make bench ARGS=turn``).

@@ -1,4 +1,4 @@
-"""Who may do what: keys, scopes, tenants."""
+"""Authorisation by API key, scope and tenant."""
 
 from datetime import UTC, datetime, timedelta
 

@@ -1,5 +1,5 @@
-"""What each role and each scope may do: every operation of the API's own list, held against the
-table in docs/api/authentication.md."""
+"""Every API operation, checked against the table of roles and scopes in
+docs/api/authentication.md."""
 
 import re
 from collections.abc import Iterator

@@ -1,4 +1,5 @@
-"""Whatever the API offers, another tenant's things do not exist: generated from its own list."""
+"""No API operation reaches another tenant's data. The cases are generated from the list of
+operations."""
 
 from collections.abc import Iterator
 from typing import Any

@@ -1,4 +1,4 @@
-"""Who is at a conversation, and what each has begun to write."""
+"""Presence and drafts of staff in a conversation."""
 
 import asyncio
 from collections.abc import AsyncIterator

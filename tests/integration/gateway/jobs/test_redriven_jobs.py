@@ -1,4 +1,4 @@
-"""What becomes of a job whose work was given up, and of its dead letter when that is put back."""
+"""Dead-lettered jobs, and redriving their dead letters."""
 
 from collections.abc import AsyncIterator
 

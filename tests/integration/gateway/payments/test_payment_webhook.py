@@ -1,5 +1,4 @@
-"""What a payment webhook promises: only who knows the account's secret is heard, and what they say
-is stored before 200."""
+"""Payment webhooks are authenticated by the account's secret, and stored before the 200."""
 
 from uuid import UUID
 

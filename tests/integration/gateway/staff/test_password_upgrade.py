@@ -1,4 +1,4 @@
-"""Which shops a password opens that was stored when an account had only one."""
+"""Signing in with a password that was stored before passwords were per shop."""
 
 from datetime import timedelta
 

@@ -1,4 +1,4 @@
-"""What a webhook promises: stored before 200, and nothing that is not ours is stored."""
+"""WhatsApp webhooks are stored before the 200, and only if they are authentic."""
 
 import asyncio
 from collections.abc import AsyncIterator

@@ -1,5 +1,4 @@
-"""Endpoints are told of every event that they asked for: over real HTTP, by the deliveries that the
-callbacks of jobs have."""
+"""Webhook endpoints receive every event that they subscribed to, over real HTTP."""
 
 import re
 from collections.abc import AsyncIterator

@@ -1,4 +1,4 @@
-"""The webhook's promises for a request that comes over a socket in one piece."""
+"""The webhook's fast path, for a request that arrives on the socket in one piece."""
 
 import asyncio
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""The statements by which a worker moves jobs: each wall alone, and what they tell."""
+"""`SqlJobStore`: the guard of each state change, and the events that it writes."""
 
 import asyncio
 import json

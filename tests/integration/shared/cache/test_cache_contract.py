@@ -1,4 +1,4 @@
-"""What every cache promises, kept by memory and by Redis alike."""
+"""The contract of the cache port, in memory and on Redis."""
 
 import asyncio
 from collections.abc import AsyncIterator

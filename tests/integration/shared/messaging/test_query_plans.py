@@ -1,4 +1,4 @@
-"""How the database finds the queue's rows."""
+"""The query plans of the queue's statements."""
 
 from datetime import timedelta
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""What RabbitMQ may do to hints, and that the work does not mind."""
+"""Work completes despite RabbitMQ faults that affect its hints."""
 
 import asyncio
 import gc

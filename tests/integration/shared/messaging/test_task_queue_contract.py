@@ -1,4 +1,4 @@
-"""What a task queue promises, kept by PostgreSQL, by RabbitMQ and by the double alike."""
+"""The contract of the task queue, on PostgreSQL, on RabbitMQ and in memory."""
 
 import asyncio
 from collections.abc import Awaitable, Callable

@@ -1,4 +1,4 @@
-"""A statement that is its own transaction stands behind the same wall as any other."""
+"""Row-level security also applies to a statement that is its own transaction."""
 
 from collections.abc import AsyncIterator
 from typing import Any

@@ -1,4 +1,4 @@
-"""Statements that go straight to the driver keep the promises of the transaction they stand in."""
+"""Prepared statements that go straight to the driver take part in the surrounding transaction."""
 
 import asyncio
 from collections.abc import AsyncIterator

@@ -1,4 +1,4 @@
-"""The second wall between tenants: what the database itself refuses."""
+"""Row-level security isolates tenants in the database."""
 
 from collections.abc import Sequence
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""What may be there once, the database refuses twice, whatever the code before it believed.
+"""Unique constraints refuse duplicates, independently of the checks in code.
 
 The code inserts first and lets these refuse; here nothing of it stands before them.
 """

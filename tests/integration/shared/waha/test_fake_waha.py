@@ -1,4 +1,4 @@
-"""The fake keeps what it promises to the tests that lean on it."""
+"""`FakeWaha` behaves as the tests that use it assume."""
 
 import asyncio
 import json

@@ -1,4 +1,4 @@
-"""Did it leave? Every way in which a send can end."""
+"""Every outcome of a send to WAHA."""
 
 import logging
 from datetime import timedelta

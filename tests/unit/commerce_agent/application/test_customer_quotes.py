@@ -1,4 +1,4 @@
-"""What a model may pass on as the customer's address or note."""
+"""A model may pass on an address or a note only in the customer's own words."""
 
 import pytest
 

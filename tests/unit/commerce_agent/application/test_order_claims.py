@@ -1,4 +1,4 @@
-"""What a reply may claim of an order: what its state makes true, and nothing that comes later."""
+"""A reply may claim only what the order's current state makes true."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

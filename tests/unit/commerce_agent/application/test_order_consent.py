@@ -1,4 +1,4 @@
-"""When the customer's words place an order: only a plain yes to a recap that they have read."""
+"""Only a plain yes to a recap that the customer has read places an order."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta

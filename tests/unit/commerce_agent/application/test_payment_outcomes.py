@@ -1,4 +1,4 @@
-"""Whatever a provider says, in whatever order and however often: money, order and goods agree.
+"""Money, order and stock stay consistent under any sequence of provider statuses.
 
 Every state that any row of events can lead to is looked at once, so all permutations are among the
 ways that are walked.

@@ -1,4 +1,4 @@
-"""What a channel promises."""
+"""The `Channel` entity."""
 
 from datetime import UTC, datetime
 from typing import Any

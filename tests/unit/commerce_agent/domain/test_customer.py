@@ -1,4 +1,4 @@
-"""What a customer promises."""
+"""The `Customer` entity."""
 
 from datetime import UTC, datetime
 from typing import Any

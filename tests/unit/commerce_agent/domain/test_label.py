@@ -1,4 +1,4 @@
-"""What labels promise, under the names that the guide gives them."""
+"""Labels, under the names that the guide gives them."""
 
 from uuid import UUID
 

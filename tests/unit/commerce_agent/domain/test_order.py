@@ -1,4 +1,4 @@
-"""What an order promises."""
+"""The `Order` entity."""
 
 from collections.abc import Callable
 from datetime import timedelta

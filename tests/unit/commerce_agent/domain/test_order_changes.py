@@ -1,4 +1,4 @@
-"""Which orders can be changed, what a change inherits, and the receipt."""
+"""Changing an order: the allowed states, inherited details and the receipt."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""What an order costs beyond its lines."""
+"""An order's charges in addition to its lines."""
 
 import math
 

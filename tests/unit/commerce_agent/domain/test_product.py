@@ -1,4 +1,4 @@
-"""What a product promises."""
+"""The `Product` entity."""
 
 from dataclasses import replace
 from datetime import UTC, datetime

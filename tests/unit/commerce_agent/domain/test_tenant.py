@@ -1,4 +1,4 @@
-"""What a tenant promises."""
+"""The `Tenant` entity."""
 
 from datetime import UTC, datetime
 from typing import Any

@@ -1,4 +1,4 @@
-"""When a turn runs, what it may answer, how long it waits."""
+"""The rules for a turn's start time, the messages that it answers, and its delays."""
 
 import random
 from datetime import UTC, datetime, timedelta

@@ -1,4 +1,4 @@
-"""What cells mean, as people and Excel leave them."""
+"""Parsing spreadsheet cells as people and Excel write them."""
 
 from decimal import Decimal
 

@@ -1,4 +1,4 @@
-"""Midtrans' rules and habits, as its reference tells them."""
+"""The Midtrans adapter, against the behaviour that Midtrans documents."""
 
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta

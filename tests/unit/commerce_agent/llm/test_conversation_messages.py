@@ -1,4 +1,4 @@
-"""What a model is shown: data stays data, and nothing secret is in it."""
+"""The messages sent to a model: untrusted text is marked as data, and no secret is included."""
 
 import json
 from dataclasses import replace

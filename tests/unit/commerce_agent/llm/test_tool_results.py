@@ -1,4 +1,4 @@
-"""Whatever an executor returns or waits for, the turn ends with a reply."""
+"""A turn ends with a reply even if a tool returns bad data or hangs."""
 
 import asyncio
 

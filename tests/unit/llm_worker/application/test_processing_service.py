@@ -1,4 +1,4 @@
-"""Which models, prompt and agents a job is answered with."""
+"""Choosing the models, prompt and agents of a job."""
 
 from collections.abc import Mapping, Sequence
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""What follows when a job's run has failed."""
+"""The retry decision after a failed run of a job."""
 
 import random
 from datetime import timedelta

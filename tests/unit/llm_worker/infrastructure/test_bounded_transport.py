@@ -1,4 +1,4 @@
-"""What of a model's answer reaches the SDK, and how much is read to find that out."""
+"""The transport's limits on the responses that reach the SDK."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterable

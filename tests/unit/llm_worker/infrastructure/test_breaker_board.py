@@ -1,4 +1,4 @@
-"""What a worker tells of its breakers, and how it hears that one is to be reset."""
+"""Publishing a worker's circuit breaker states, and receiving reset requests."""
 
 import asyncio
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""The text of an answer, told while it is written."""
+"""Streaming an answer's text as deltas."""
 
 import asyncio
 from collections.abc import AsyncIterator

@@ -1,4 +1,4 @@
-"""How a job's run ends: what is written, in which order, and what happens when it cannot be."""
+"""Ending a job's run: the writes, their order, and their failures."""
 
 import asyncio
 import random

@@ -1,4 +1,4 @@
-"""What many ask for at once is done together, and each gets its own answer."""
+"""`Batcher` handles concurrent calls together, and returns each its own result."""
 
 import asyncio
 from collections.abc import Sequence

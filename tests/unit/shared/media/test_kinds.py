@@ -1,4 +1,4 @@
-"""What files are: by their bytes, whatever anybody calls them."""
+"""Detecting a file's type from its bytes."""
 
 import io
 import zipfile

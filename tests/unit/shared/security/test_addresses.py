@@ -1,4 +1,4 @@
-"""What a URL's text alone says about whether it may be called. Nothing is resolved or called."""
+"""Checks on a URL's text before it may be called. Nothing is resolved or called."""
 
 import pytest
 

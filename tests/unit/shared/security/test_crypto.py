@@ -1,4 +1,4 @@
-"""Secrets at rest open where they were sealed and nowhere else."""
+"""A sealed secret opens only for its own table, column and row."""
 
 from uuid import UUID
 

@@ -1,4 +1,4 @@
-"""A session is configured so that we hear of everything, and keeps what others told it."""
+"""Configuring a WAHA session adds our webhook events and keeps its other settings."""
 
 import copy
 from typing import Any

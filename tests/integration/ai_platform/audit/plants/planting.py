@@ -1,4 +1,5 @@
-"""How a promise is broken on purpose: by raw SQL, on a story that keeps all of them.
+"""The registry of planted violations. Each breaks one audit rule by raw SQL in otherwise valid
+data.
 
 Where a constraint would not let it, the constraint goes first, as a faulty migration would have it.
 """

@@ -1,4 +1,5 @@
-"""A refund that Xendit takes on may fail days later: then staff are told, and it is not stuck."""
+"""A refund that Xendit accepted and that fails days later is reported to staff and can be
+resolved."""
 
 from collections.abc import AsyncIterator
 from typing import TypeAlias

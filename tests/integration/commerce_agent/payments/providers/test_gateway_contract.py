@@ -1,4 +1,4 @@
-"""What every payment provider promises a shop, kept over HTTP and in the sandbox alike."""
+"""The contract of the payment gateway port, for the HTTP providers and the sandbox."""
 
 from collections.abc import AsyncIterator
 from contextlib import aclosing

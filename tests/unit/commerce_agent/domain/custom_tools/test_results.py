@@ -1,4 +1,4 @@
-"""What a reply may state because a custom tool returned it."""
+"""The facts that a custom tool's result allows a reply to state."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""Which schemas a custom tool may have, and which arguments pass them."""
+"""Validation of a custom tool's schema and arguments."""
 
 import re
 

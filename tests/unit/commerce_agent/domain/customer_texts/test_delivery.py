@@ -1,4 +1,4 @@
-"""What customers are told of delivery before they order."""
+"""Delivery information shown to customers before they order."""
 
 from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule

@@ -1,4 +1,4 @@
-"""What customers are told, and when they are left alone."""
+"""The texts of order notices, and the rules for sending them."""
 
 from datetime import datetime, time
 from zoneinfo import ZoneInfo

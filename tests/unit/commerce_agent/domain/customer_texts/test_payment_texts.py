@@ -1,4 +1,4 @@
-"""What a customer hears of their money is true in every state."""
+"""Payment texts are accurate in every payment state."""
 
 from datetime import UTC, datetime, timedelta
 from typing import Any

@@ -1,4 +1,4 @@
-"""Which places an address means, and whether they are in an area."""
+"""Resolving an address to places, and matching them with delivery areas."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""How an address is served, what its zone charges, and which service the customer means."""
+"""Delivery routes for an address, zone fees, and the customer's choice of service."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""When a customer wants an order cancelled."""
+"""Recognising a request to cancel an order."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What code refuses when the model proposes a message as consent, and what it keeps of one."""
+"""Checks on a message that the model proposes as consent, and the evidence that is stored."""
 
 import pytest
 from hypothesis import given

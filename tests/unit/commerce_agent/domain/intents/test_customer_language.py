@@ -1,4 +1,4 @@
-"""Which language a customer is answered in."""
+"""Choosing the language of a reply."""
 
 import pytest
 

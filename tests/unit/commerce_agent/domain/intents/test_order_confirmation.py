@@ -1,4 +1,4 @@
-"""What counts as a yes to a recap."""
+"""Recognising a yes to a recap."""
 
 import pytest
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""Which requests for a person code acts on without the model."""
+"""Requests for staff that are handled without the model."""
 
 import re
 

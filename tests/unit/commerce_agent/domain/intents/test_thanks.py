@@ -1,4 +1,4 @@
-"""What only thanks or nods, and what does not."""
+"""Recognising messages that only thank or acknowledge."""
 
 import pytest
 

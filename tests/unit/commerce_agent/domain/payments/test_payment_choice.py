@@ -1,4 +1,4 @@
-"""Which method fits an order, what customers call the methods, and what a reply may claim."""
+"""Choosing a payment method: availability, customers' names for it, and claims in replies."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""How customers name a provider's QRIS code or a virtual account."""
+"""Recognising customers' names for a provider's QRIS code or a virtual account."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What is asked for in the words of a chat."""
+"""Extracting search terms from a chat message."""
 
 import pytest
 

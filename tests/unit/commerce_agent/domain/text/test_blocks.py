@@ -1,4 +1,4 @@
-"""Where code's own texts stand in a reply, whatever the model writes around them."""
+"""Placing code-written blocks in the model's reply."""
 
 import pytest
 

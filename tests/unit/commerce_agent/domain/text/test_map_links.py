@@ -1,4 +1,4 @@
-"""Which places a link points to."""
+"""Reading a location from a map link."""
 
 import pytest
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""Clocks that hold a shop to its promises."""
+"""The SLA clocks of tickets."""
 
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo

@@ -1,4 +1,4 @@
-"""What a ticket promises."""
+"""The `Ticket` entity."""
 
 from datetime import UTC, datetime, timedelta
 
