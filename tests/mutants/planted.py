@@ -25,7 +25,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Payment providers", PROVIDERS),
     ("Money and stock", MONEY),
     ("Vouchers", DISCOUNTS),
-    ("Shipping", SHIPPING),
+    ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),
     ("Retention", RETENTION),
     ("Between tenants", TENANCY),
