@@ -98,9 +98,14 @@ def test_data_of_another_major_version_is_refused(server: EmbeddedPostgres) -> N
     assert server.process is None
 
 
-def test_a_start_that_was_killed_halfway_does_no_harm(server: EmbeddedPostgres) -> None:
+async def test_a_start_that_was_killed_halfway_does_no_harm(server: EmbeddedPostgres) -> None:
     (server._data_dir / "postgres" / "base").mkdir(parents=True)
     server.start()
+    connection = await asyncpg.connect(plain(server.url(SUPERUSER, "postgres")))
+    try:
+        assert await connection.fetchval("SELECT 1") == 1
+    finally:
+        await connection.close()
 
 
 async def test_errors_are_logged_without_what_people_wrote(server: EmbeddedPostgres) -> None:

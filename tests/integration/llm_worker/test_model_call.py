@@ -30,8 +30,12 @@ from llm_worker.infrastructure.llm.circuit_breaker import (
 from llm_worker.infrastructure.llm.completions import read_completion
 from llm_worker.infrastructure.llm.errors import (
     ContextTooLong,
+    ModelCallFailed,
     ModelKeyInvalid,
+    ModelNotFound,
+    ModelQuotaSpent,
     ModelRefused,
+    ModelRequestInvalid,
     ModelUnavailable,
 )
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
@@ -169,14 +173,24 @@ async def test_retries_end(caller: ModelCaller, provider: Provider) -> None:
     assert len(provider.llm.requests) == 4
 
 
-@pytest.mark.parametrize("status", [400, 401, 402, 403, 404, 413])
+@pytest.mark.parametrize(
+    ("status", "error"),
+    [
+        (400, ModelRequestInvalid),
+        (401, ModelKeyInvalid),
+        (402, ModelQuotaSpent),
+        (403, ModelKeyInvalid),
+        (404, ModelNotFound),
+        (413, ContextTooLong),
+    ],
+)
 async def test_permanent_error_is_not_retried(
-    caller: ModelCaller, provider: Provider, status: int
+    caller: ModelCaller, provider: Provider, status: int, error: type[Exception]
 ) -> None:
     provider.llm.script(Fault(status))
-    with pytest.raises(Exception) as caught:
+    with pytest.raises(error) as caught:
         await caller.call([provider.config()], QUESTION, deadline=TURN)
-    assert not isinstance(caught.value, ModelUnavailable)
+    assert caught.type is error
     assert len(provider.llm.requests) == 1
 
 
@@ -350,9 +364,10 @@ async def test_the_next_model_answers_when_the_first_cannot(
     reply = await caller.call_recorded(chain, QUESTION, deadline=TURN)
     assert (reply.record.config_name, reply.record.attempts) == ("second", 5)
     provider.llm.requests.clear()
-    for _ in range(3):  # once the circuit is open, the first is not even asked
+    for _ in range(3):
         await caller.call(chain, QUESTION, deadline=TURN)
-    assert [request.body["model"] for request in provider.llm.requests][-1] == "second"
+    asked = [request.body["model"] for request in provider.llm.requests]
+    assert asked == ["first", "second", "second", "second"], "the fifth failure opens the circuit"
 
 
 def _two_models(provider: Provider, first: Any, second: Any) -> list[LLMConfig]:
@@ -666,7 +681,7 @@ async def test_a_bug_is_not_retried_and_opens_nothing(
 ) -> None:
     caller = make_caller(factory=make_factory(scripted=lambda _: _Forgetful()))
     config = LLMConfig(name="s", provider=ProviderType.SCRIPTED, model=ModelName("s"))
-    with pytest.raises(Exception, match="with an unexpected error") as caught:
+    with pytest.raises(ModelCallFailed, match="with an unexpected error") as caught:
         await caller.call([config], QUESTION, deadline=TURN)
     assert isinstance(caught.value.__cause__, RuntimeError)
     assert set(circuits.states().values()) == {CircuitState.CLOSED}

@@ -1,7 +1,6 @@
 """The contract of every adapter, over HTTP: what is sent, read and refused."""
 
 import asyncio
-from contextlib import suppress
 from datetime import timedelta
 from typing import Any
 from unittest.mock import Mock
@@ -210,9 +209,10 @@ async def test_the_sdk_tries_nothing_again(factory: LLMFactory, provider: Provid
     """There is one layer that retries, and it is ours; for streams too."""
     provider.llm.script(*[Fault(500)] * 5)
     model = factory.create(provider.config())
-    with suppress(Exception):
+    with pytest.raises(Exception, match="500"):  # each SDK has its own error class
         await model.ainvoke(QUESTION)
-    with suppress(Exception):
+    assert len(provider.llm.requests) == 1
+    with pytest.raises(Exception, match="500"):
         _ = [chunk async for chunk in model.astream(QUESTION)]
 
     assert len(provider.llm.requests) == 2
@@ -265,8 +265,7 @@ async def test_garbage_with_a_200_is_unavailable(
 
 async def test_redirects_are_not_followed(factory: LLMFactory, provider: Provider) -> None:
     provider.llm.script(Raw("", status=307, headers={"location": provider.llm.openai_url}))
-    error = await failure(factory, provider)
-    assert not isinstance(error, errors.ModelKeyInvalid)
+    assert type(await failure(factory, provider)) is errors.ModelRequestInvalid
 
 
 async def test_a_refusal_is_no_answer(factory: LLMFactory, provider: Provider) -> None:
@@ -291,6 +290,7 @@ async def test_the_key_is_in_no_repr(factory: LLMFactory, provider: Provider) ->
     with pytest.raises(Exception) as caught:
         await model.ainvoke(QUESTION)
     error = as_platform_error(caught.value)
+    assert type(error) is errors.ModelKeyInvalid
     assert KEY not in f"{model!r} {model} {error!r} {error.detail}"
     assert KEY not in str(model.model_dump())
 

@@ -123,7 +123,10 @@ def test_floods_of_many_tenants_leave_places_to_another() -> None:
         for flooding in floods:
             with suppress(TooBusy):
                 room.enter(flooding)
-    room.enter(TenantId(uuid4()))
+    for flooding in floods:
+        with pytest.raises(TooBusy):
+            room.enter(flooding)
+    room.enter(TenantId(uuid4()))  # does not raise
 
 
 def test_there_are_no_more_places_than_there_are() -> None:

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 import asyncpg
 import pytest
-from sqlalchemy.exc import IntegrityError
+from sqlalchemy.exc import DBAPIError, IntegrityError
 
 from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.domain.entities.order import Order, OrderNotFound
@@ -238,7 +238,7 @@ async def test_a_movement_can_be_neither_changed_nor_taken_back(
 ) -> None:
     async with shop.work() as work:
         for statement in ("UPDATE stock_movements SET on_hand = 0", "DELETE FROM stock_movements"):
-            with pytest.raises(Exception, match="permission denied"):
+            with pytest.raises(DBAPIError, match="permission denied"):
                 async with work.tx.connection.begin_nested():
                     await work.tx.connection.exec_driver_sql(statement)
 

@@ -50,5 +50,5 @@ def test_invalid_values_are_refused(changes: dict[str, Any], error: type[Excepti
 
 
 def test_the_ends_of_the_ranges_are_in() -> None:
-    for changes in ({"max_retries": 0}, {"max_retries": 20}, {"max_tokens": 1}):
-        replace(AGENT, **changes)
+    for field, limit in (("max_retries", 0), ("max_retries", 20), ("max_tokens", 1)):
+        assert getattr(replace(AGENT, **{field: limit}), field) == limit

@@ -1,9 +1,12 @@
 """A heartbeat exists while a service can work, and tells its age."""
 
+import asyncio
 import os
 import subprocess
 import sys
 from pathlib import Path
+
+import pytest
 
 from shared.observability.heartbeat import STALE_AFTER, age, heartbeat, is_alive
 
@@ -24,9 +27,17 @@ async def test_missed_beats_are_noticed(tmp_path: Path) -> None:
         assert not is_alive(tmp_path, "messenger")
 
 
-async def test_without_a_folder_nothing_is_written() -> None:
+async def test_without_a_folder_nothing_is_written(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    touched = []
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(Path, "touch", lambda path: touched.append(path))
+    tasks = asyncio.all_tasks()
     async with heartbeat(None, "messenger"):
-        pass
+        assert asyncio.all_tasks() <= tasks
+        assert touched == []
+        assert list(tmp_path.iterdir()) == []
 
 
 def _check(run_dir: Path | None, *arguments: str) -> subprocess.CompletedProcess[str]:
