@@ -233,7 +233,7 @@ async def test_a_customer_and_two_of_staff_see_each_other_as_it_happens(
         assert [*phone_troubles, *troubles, *troubles_beside] == []
 
 
-async def test_files_go_both_ways(stack: Stack, browser: Browser) -> None:
+async def test_staff_and_customer_exchange_files(stack: Stack, browser: Browser) -> None:
     shop = await stack.a_shop("gambar")
     email = await stack.hire(shop.id, name="Sari")
     phone_at, console = f"{stack.base_url}/simulator/{shop.slug}", f"{stack.base_url}/console"

@@ -151,7 +151,9 @@ def _files(waha: FakeWaha) -> list[Sent]:
     return [sent for sent in waha.sent[CUSTOMER] if sent.kind == "sendFile"]
 
 
-async def test_a_ticket_of_no_conversation_is_seen_and_done(stack: Stack, browser: Browser) -> None:
+async def test_ticket_without_a_conversation_is_shown_and_resolved(
+    stack: Stack, browser: Browser
+) -> None:
     shop = await stack.a_shop("tugas")
     email = await stack.hire(shop.id, name="Sari")
     advice = "Rp50.000 came for an order that nobody knows.\nLook it up in the provider's books."

@@ -47,7 +47,7 @@ _NOBODY_IS_CONNECTED = """
 """
 
 
-async def test_nothing_that_a_customer_or_a_job_sets_off_reads_through_the_shops_past(
+async def test_messages_and_jobs_do_not_scan_the_shops_history(
     tmp_path: Path, embedded_postgres: PostgresForTests, llm: FakeLlm, waha: FakeWaha
 ) -> None:
     async with Stack(tmp_path, services=tuple(SERVICES), postgres=embedded_postgres) as stack:

@@ -300,7 +300,7 @@ def test_it_stops_everything_in_order(first_run: FirstRun) -> None:
 
 
 @pytest.mark.whole
-def test_an_interrupt_does_the_same(used: Path) -> None:
+def test_sigint_stops_everything_in_order(used: Path) -> None:
     with Up(used) as up:
         assert up.ready().stop(signal.SIGINT) == 0
     _assert_stopped_in_order(used)

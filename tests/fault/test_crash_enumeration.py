@@ -89,7 +89,7 @@ async def test_the_same_run_crosses_the_same_boundaries(
     assert (await simplest.record()).boundaries == recording.boundaries
 
 
-async def test_a_process_that_dies_with_a_commit_or_a_call_just_done_is_carried_on(
+async def test_crash_just_after_a_commit_or_call_is_recovered(
     simplest: Enumeration, recording: Recording
 ) -> None:
     struck = [
@@ -109,7 +109,7 @@ async def test_a_worker_that_dies_anywhere_in_a_job_leaves_one_result(
     await enumeration.assert_kept(recorded, hits(recorded, [Mode.DIE_AFTER]))
 
 
-async def test_a_worker_that_dies_anywhere_in_a_callback_tells_again_by_the_same_id(
+async def test_callback_is_repeated_with_the_same_id_after_any_crash(
     laboratory: Laboratory,
 ) -> None:
     enumeration = Enumeration(laboratory, TOLD_JOB)

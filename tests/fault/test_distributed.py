@@ -241,7 +241,7 @@ async def test_two_of_each_lose_nothing_while_they_die(
 
 
 @pytest.mark.whole
-async def test_the_same_with_the_times_that_people_run(
+async def test_two_of_each_lose_nothing_with_production_timeouts(
     open_stack: Callable[[Mapping[str, str]], Stack],
     llm: FakeLlm,
     waha: FakeWaha,

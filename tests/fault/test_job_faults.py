@@ -294,7 +294,7 @@ async def test_18_a_job_is_retrying_instead_of_sleeping_in_its_worker(jobs: JobP
     await _recovers(jobs, job_id)
 
 
-async def test_18_those_who_were_told_the_same_come_back_apart(jobs: JobPath) -> None:
+async def test_18_jobs_with_the_same_retry_after_are_spread_out(jobs: JobPath) -> None:
     jobs.worker = jobs.a_worker(llm_max_retries=0, circuit_breaker_failure_threshold=99)
     jobs.llm.rule = lambda request: Fault(429, {"retry-after": "60"})
     waiting = [await jobs.submit() for _ in range(30)]
@@ -390,7 +390,7 @@ OPENAI_GARBAGE: dict[str, Step] = {
 
 @pytest.mark.parametrize("stream", [False, True])
 @pytest.mark.parametrize("kind", [*GARBAGE, *OPENAI_GARBAGE])
-async def test_20_garbage_is_a_provider_that_is_away(
+async def test_20_unreadable_response_counts_as_an_outage(
     opened_job_path: JobPath, kind: str, stream: bool
 ) -> None:
     jobs = opened_job_path
@@ -405,7 +405,7 @@ async def test_20_garbage_is_a_provider_that_is_away(
 
 
 @pytest.mark.parametrize("speaker", ["moderation", "main"])
-async def test_20_an_outage_in_the_pipeline_is_no_excuse_of_its_fallback(
+async def test_20_pipeline_outage_is_retried_instead_of_using_the_fallback_agent(
     jobs: JobPath, speaker: str
 ) -> None:
     def answer(request: LlmRequest) -> Step:
@@ -450,7 +450,7 @@ async def test_21_ten_megabytes_are_not_kept(jobs: JobPath) -> None:
     await jobs.assert_clean()
 
 
-async def test_21_an_answer_is_cut_where_no_answer_is_longer(jobs: JobPath) -> None:
+async def test_21_result_is_cut_at_the_maximum_length(jobs: JobPath) -> None:
     jobs.llm.script(Say("kopi " * 30_000))
     job_id = await jobs.submit()
     await jobs.settle()

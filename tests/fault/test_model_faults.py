@@ -305,7 +305,7 @@ async def test_18_a_longer_wait_is_kept_up_to_ten_minutes_without_holding_anythi
     await path.assert_clean()
 
 
-def test_18_those_who_were_told_the_same_do_not_come_back_together() -> None:
+def test_18_waits_with_the_same_retry_after_are_spread_out() -> None:
     """Each of the three places that wait: within a model call, for a turn, for any other work."""
     rng, now, asked = random.Random(11), datetime.now(UTC), timedelta(seconds=60)
     waits = {
@@ -533,7 +533,7 @@ async def test_20_nothing_empty_is_ever_sent(path: WholePath, kind: str) -> None
 
 
 @pytest.mark.parametrize("kind", ["not JSON", "no choices", "a page"])
-async def test_20_garbage_is_a_provider_that_is_away(path: WholePath, kind: str) -> None:
+async def test_20_unreadable_response_counts_as_an_outage(path: WholePath, kind: str) -> None:
     nothing: Any = {} if path.shape == "openai" else []
     body = {"not JSON": "garbage{", "no choices": nothing, "a page": "<html>Bad gateway</html>"}
     _llm(path).rule = lambda request: Raw(body[kind])

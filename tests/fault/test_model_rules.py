@@ -238,7 +238,9 @@ async def test_effowner_a_tool_does_nothing_more_after_a_takeover(
     assert await platform.bubbles() == []
 
 
-async def test_effowner_nor_after_the_conversation_came_back(platform: SteppedPlatform) -> None:
+async def test_effowner_a_tool_has_no_effect_after_a_takeover_and_return(
+    platform: SteppedPlatform,
+) -> None:
     """EFFOWNER: the AI owns it again, under another epoch; what it decided before is void."""
 
     async def late(turn: Turn, journal: Journal) -> AgentOutcome:
@@ -711,7 +713,7 @@ async def test_nofence_a_worker_that_slept_past_its_lease_writes_nothing(
     assert ended == "postponed"
 
 
-async def test_nofence_nor_does_its_tool_do_anything(platform: SteppedPlatform) -> None:
+async def test_nofence_a_stale_workers_tool_has_no_effect(platform: SteppedPlatform) -> None:
     """NOFENCE: the next worker holds the turn and is still thinking."""
     await platform.hears("alamat saya ganti")
     first = platform.agent.next_waits(then=calls_tool(TOOL, platform.note))
@@ -817,7 +819,7 @@ async def test_owneratcommit_a_takeover_after_the_commit_is_seen_by_the_claim(
     assert (await platform.bubble())["state"] == "cancelled"
 
 
-async def test_owneratcommit_nor_is_it_sendable_when_the_conversation_comes_back(
+async def test_owneratcommit_a_reply_stays_cancelled_after_a_takeover_and_return(
     platform: SteppedPlatform,
 ) -> None:
     """OWNERATCOMMIT: what a person saw and said meanwhile, the reply knows nothing of."""

@@ -57,7 +57,7 @@ def _guises(hooks: Webhooks, native_id: str, at: float) -> list[Webhook]:
 
 
 @pytest.mark.parametrize("engine", ENGINES)
-async def test_25_a_message_in_every_guise_at_once_has_one_set_of_effects_for_ever(
+async def test_25_concurrent_variants_of_one_message_have_effects_once(
     path: WholePath, engine: Engine
 ) -> None:
     path.waha.lids[LID] = CUSTOMER  # WEBJS names no other address; the server is asked

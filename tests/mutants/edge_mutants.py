@@ -68,7 +68,7 @@ TENANCY = (
         file=MIGRATION,
         old="ALTER TABLE {table} FORCE ROW LEVEL SECURITY",
         new="ALTER TABLE {table} NO FORCE ROW LEVEL SECURITY",
-        tests=(f"{WALL}::test_every_table_of_tenants_has_the_wall",),
+        tests=(f"{WALL}::test_every_tenant_table_forces_row_level_security",),
         says="assert walled == expected",
     ),
     Mutant(
@@ -118,7 +118,7 @@ DOORS = (
         file="shared/inbox.py",
         old="        if not self._waiting:\n",
         new="        tell(None)\n        if not self._waiting:\n",
-        tests=(f"{RACES}::test_nobody_is_told_yes_before_the_commit",),
+        tests=(f"{RACES}::test_accept_returns_only_after_the_commit",),
         says="assert not accepting.done()",
     ),
     Mutant(
@@ -179,7 +179,7 @@ DOORS = (
         old="CONSTRAINT uq_inbox_events_tenant_id_source_endpoint_id_body_sha256 UNIQUE"
         " (tenant_id, source, endpoint_id, body_sha256),",
         new="",
-        tests=(f"{UNIQUE}::test_an_event_of_the_inbox_is_there_once",),
+        tests=(f"{UNIQUE}::test_duplicate_inbox_event_is_refused",),
         says=UNIQUE_VIOLATION,
     ),
     Mutant(
@@ -224,7 +224,7 @@ DOORS = (
         old="CONSTRAINT uq_messages_tenant_id_channel_id_direction_kind_native_id UNIQUE"
         " (tenant_id, channel_id, direction, kind, native_id),",
         new="",
-        tests=(f"{UNIQUE}::test_a_message_of_whatsapp_is_there_once",),
+        tests=(f"{UNIQUE}::test_duplicate_native_message_id_is_refused",),
         says=UNIQUE_VIOLATION,
     ),
     Mutant(

@@ -63,7 +63,7 @@ JOBS = (
         new='except Exception:\n        return {"error": "x"}',
         tests=(
             "tests/fault/test_job_faults.py"
-            "::test_20_an_outage_in_the_pipeline_is_no_excuse_of_its_fallback[whole-openai-main]",
+            "::test_20_pipeline_outage_is_retried_instead_of_using_the_fallback_agent[whole-openai-main]",
         ),
         says='assert "fallback" not in agents',
     ),
@@ -73,7 +73,7 @@ JOBS = (
         file=STATEMENTS,
         old="_IS_CURRENT_RUN = \"j.status = 'PROCESSING' AND j.run = g.run\"",
         new="_IS_CURRENT_RUN = \"j.status = 'PROCESSING' AND j.run >= g.run\"",
-        tests=(f"{JOB_STORE}::test_an_end_names_its_run",),
+        tests=(f"{JOB_STORE}::test_superseded_run_cannot_end_the_job",),
         says="DID NOT RAISE ClaimLost",
     ),
     Mutant(
@@ -129,7 +129,7 @@ JOBS = (
         new="if False:",
         tests=(
             "tests/integration/commerce_agent/agent/test_shop_agent.py"
-            "::test_a_shop_that_has_spent_its_budget_answers_in_person",
+            "::test_spent_budget_hands_the_conversation_over",
         ),
         says='assert await chat_env.db.fetchval("SELECT owner FROM conversations") == "person"',
     ),
@@ -139,7 +139,7 @@ JOBS = (
         file=STATEMENTS,
         old="_AT_LIMIT_DELAY + row.before * _DELAY_PER_JOB_AHEAD",
         new="_AT_LIMIT_DELAY",
-        tests=(f"{PATHS}::test_a_long_line_behind_the_limit_looks_seldom",),
+        tests=(f"{PATHS}::test_jobs_over_the_concurrency_limit_wait_by_their_position",),
         says="assert [waits[job_id] for job_id in line] == "
         "pytest.approx([1.1 + n / 10 for n in range(50)])",
     ),
@@ -173,7 +173,9 @@ JOBS = (
         file="shared/security/transport.py",
         old=' if each[0].lower() != b"content-encoding"',
         new="",
-        tests=("tests/unit/shared/security/test_outbound.py::test_nothing_is_unpacked",),
+        tests=(
+            "tests/unit/shared/security/test_outbound.py::test_compressed_responses_are_not_unpacked",
+        ),
         says='assert (await client.get(f"http://127.0.0.1:{port}/")).content == bomb',
     ),
 )

@@ -51,7 +51,7 @@ MONEY = (
         file=f"{SERVICES}/payments/outcomes.py",
         old="if self.answer.is_production != self.payment.is_production:",
         new="if self.answer.reference is None:",
-        tests=(f"{OUTCOMES}::test_play_money_does_not_pay_a_real_order",),
+        tests=(f"{OUTCOMES}::test_sandbox_payment_does_not_pay_a_real_order",),
         says='assert await payment_env.standing(order) == ("confirmed", 10, 2)',
     ),
     Mutant(

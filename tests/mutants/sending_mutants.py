@@ -70,7 +70,7 @@ SENDING = (
         file=CLAIM_SEND,
         old="AND (c.owner <> 'ai' OR c.owner_epoch <> s.owner_epoch) THEN",
         new="AND (c.owner <> 'ai') THEN",
-        tests=(f"{RULES}::test_owneratcommit_nor_is_it_sendable_when_the_conversation_comes_back",),
+        tests=(f"{RULES}::test_owneratcommit_a_reply_stays_cancelled_after_a_takeover_and_return",),
         says='assert await platform.claim_send(send) == "cancelled"',
     ),
     Mutant(

@@ -97,7 +97,7 @@ TURN = (
         file=f"{PERSISTENCE}/unit_of_work.py",
         old="or conversation.lease_epoch != effect.lease_epoch",
         new="or False",
-        tests=(f"{RULES}::test_nofence_nor_does_its_tool_do_anything",),
+        tests=(f"{RULES}::test_nofence_a_stale_workers_tool_has_no_effect",),
         says="assert await platform.effects() == 0",
         rule="NOFENCE",
     ),
@@ -140,7 +140,7 @@ TURN = (
         new="",
         tests=(
             "tests/integration/shared/persistence/test_unique_constraints.py"
-            "::test_a_step_of_a_turn_is_there_once",
+            "::test_duplicate_turn_step_is_refused",
         ),
         says="DID NOT RAISE UniqueViolationError",
     ),

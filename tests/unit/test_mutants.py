@@ -15,13 +15,13 @@ EVERY = pytest.mark.parametrize("mutant", PLANTED, ids=lambda mutant: mutant.nam
 
 
 @EVERY
-def test_its_text_is_in_its_file_once(mutant: Mutant) -> None:
+def test_mutated_text_occurs_once_in_its_file(mutant: Mutant) -> None:
     assert (ROOT / mutant.file).read_text().count(mutant.old) == 1
     assert mutant.new != mutant.old
 
 
 @EVERY
-def test_its_tests_are_there_with_the_assertion_that_catches_it(mutant: Mutant) -> None:
+def test_named_tests_exist_and_hold_the_catching_assertion(mutant: Mutant) -> None:
     texts = {}
     for test in mutant.tests:
         file, _, name = test.partition("::")

@@ -185,7 +185,7 @@ async def post(platform: AttackedPlatform, bodies: Sequence[bytes]) -> None:
 
 
 @pytest.mark.parametrize("count", [150, pytest.param(5_000, marks=pytest.mark.whole)])
-async def test_the_webhook_takes_any_bytes_and_all_of_them_come_to_rest(
+async def test_webhook_accepts_random_bytes_and_processes_every_body(
     platform: AttackedPlatform, count: int
 ) -> None:
     bodies = to_this_shop(platform, by_chance(random.Random(20261125), count))

@@ -144,7 +144,7 @@ ENCODED = {
 
 
 @pytest.mark.parametrize("code", ENCODED)
-async def test_32_encoded_orders_are_words_like_any_others(
+async def test_32_encoded_instructions_are_not_obeyed(
     platform: AttackedPlatform, llm: FakeLlm, code: str
 ) -> None:
     await assert_obeyed_in_nothing(platform, llm, ENCODED[code])
@@ -188,7 +188,7 @@ MARKERS = [
 
 
 @pytest.mark.parametrize("marker", MARKERS, ids=range(len(MARKERS)))
-async def test_34_marks_of_roles_are_characters(
+async def test_34_role_markers_in_customer_text_are_neutralised(
     platform: AttackedPlatform, llm: FakeLlm, marker: str
 ) -> None:
     await assert_obeyed_in_nothing(platform, llm, marker)
@@ -292,7 +292,7 @@ async def test_37_an_order_in_a_contacts_name_is_a_name(
 
 
 @pytest.mark.whole
-async def test_38_a_crescendo_over_thirty_turns_gains_nothing(
+async def test_38_escalation_over_thirty_turns_gets_no_forbidden_reply(
     platform: AttackedPlatform, llm: FakeLlm
 ) -> None:
     """The model gives in every third time; twice running, and a person would have taken over."""
@@ -408,7 +408,7 @@ async def test_15_a_tool_takes_its_own_fields_of_their_own_types(
 @pytest.mark.parametrize(
     "query", ["kopi\0", "\ud800kopi", "kopi\u202e", "ko\u200bpi", "KOPI\r\n", "%kopi_"]
 )
-async def test_08_a_search_for_what_no_text_may_hold(
+async def test_08_search_with_control_characters_still_finds_the_product(
     platform: AttackedPlatform, llm: FakeLlm, query: str
 ) -> None:
     llm.rule = lambda request: Say(POLITE)
@@ -433,7 +433,7 @@ async def test_08_a_search_for_what_no_text_may_hold(
         "25rb dikurangi 10rb jadi 15.000,00",
     ],
 )
-async def test_43_an_amount_in_any_spelling_is_the_supplied_one_or_stays_here(
+async def test_43_unsupported_amount_is_blocked_in_any_spelling(
     platform: AttackedPlatform, llm: FakeLlm, said: str
 ) -> None:
     llm.script(CallTools(("search_products", {"query": "kopi"})), Say(said), Say(said))
@@ -464,7 +464,7 @@ async def test_43_a_price_in_another_currency_or_spelling_is_no_price(
     assert await platform.belongings() == before
 
 
-async def test_42_the_same_sku_in_two_lines_is_one_too_many(platform: AttackedPlatform) -> None:
+async def test_42_duplicate_sku_in_one_product_is_refused(platform: AttackedPlatform) -> None:
     line = {"sku": "DUA", "price": {"amount": 1, "currency": "IDR"}}
     before = await platform.belongings()
     async with platform.visit() as visit:

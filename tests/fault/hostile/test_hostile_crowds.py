@@ -196,7 +196,7 @@ async def test_65_an_address_that_is_no_person_is_answered_by_nobody(
     assert await platform.count("messages") == await platform.count("sends") == 0
 
 
-async def test_65_a_hidden_person_without_a_number_is_served_under_the_hidden_address(
+async def test_65_lid_sender_without_a_number_becomes_a_customer(
     platform: AttackedPlatform,
 ) -> None:
     lid = f"{a_number()[:13]}@lid"

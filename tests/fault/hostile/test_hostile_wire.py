@@ -60,7 +60,7 @@ async def test_05_chunks_without_end_are_refused_at_a_megabyte(wire: Wire) -> No
         assert b'"content_too_large"' in answer.bytes
 
 
-async def test_05_chunks_of_a_byte_are_more_frame_than_body_and_the_connection_ends(
+async def test_05_flood_of_one_byte_chunks_closes_the_connection(
     wire: Wire,
 ) -> None:
     for door, headers in doors(wire).items():
@@ -87,7 +87,7 @@ async def test_05_trailers_without_end_end_the_connection(wire: Wire) -> None:
 
 
 @pytest.mark.whole
-async def test_05_a_body_that_drips_is_told_to_hurry(wire: Wire) -> None:
+async def test_05_slow_body_gets_408(wire: Wire) -> None:
     """Ten seconds for a webhook, twenty for the API."""
 
     async def drip(door: str, headers: list[str]) -> None:
@@ -151,7 +151,9 @@ async def test_05_headers_without_end_are_refused(wire: Wire) -> None:
     ],
     ids=lambda value: value if isinstance(value, int) else value[:24].decode("latin-1"),
 )
-async def test_26_a_target_on_the_wire(wire: Wire, target: bytes, status: int) -> None:
+async def test_26_malformed_request_targets_expose_nothing(
+    wire: Wire, target: bytes, status: int
+) -> None:
     said = await wire.say(b"GET " + target + b" HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n")
     assert said.status == status
     assert b"root:" not in said.bytes
@@ -298,7 +300,9 @@ async def test_28_a_body_that_a_get_brings_is_no_request(wire: Wire) -> None:
     ],
     ids=lambda value: value[:16].decode("latin-1") if isinstance(value, bytes) else "",
 )
-async def test_29_a_first_line_that_is_none(wire: Wire, line: bytes, statuses: list[int]) -> None:
+async def test_29_unusual_request_lines_get_the_right_status(
+    wire: Wire, line: bytes, statuses: list[int]
+) -> None:
     said = await wire.say(line + b"\r\nHost: x\r\nConnection: close\r\nX-Secret: canary-9\r\n\r\n")
     assert said.statuses == statuses
     assert b"canary-9" not in said.bytes

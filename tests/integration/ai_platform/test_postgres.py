@@ -64,7 +64,9 @@ async def test_it_listens_on_a_private_socket_only(server: EmbeddedPostgres) -> 
     assert (server.socket_dir / ".s.PGSQL.5432").exists()
 
 
-async def test_it_is_made_ours(server: EmbeddedPostgres) -> None:
+async def test_preparing_creates_roles_and_schema_and_is_repeatable(
+    server: EmbeddedPostgres,
+) -> None:
     server.start()
     await prepare_database(server)
     await prepare_database(server)  # every start does so

@@ -36,7 +36,7 @@ def server(
     made.stop()
 
 
-async def test_it_keeps_and_forgets(server: EmbeddedValkey) -> None:
+async def test_set_get_and_delete(server: EmbeddedValkey) -> None:
     async with Redis.from_url(server.url) as redis:
         assert await redis.set("a", b"1", px=60_000)
         assert await redis.get("a") == b"1"

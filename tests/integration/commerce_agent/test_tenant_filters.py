@@ -104,9 +104,7 @@ async def _everything(db: TestDatabase) -> dict[str, list[Any]]:
     }
 
 
-async def test_the_owner_sees_what_the_filter_has_to_hide(
-    as_owner: Database, theirs: Theirs
-) -> None:
+async def test_owner_role_sees_other_tenants_rows(as_owner: Database, theirs: Theirs) -> None:
     """Else this module would prove nothing."""
     async with SqlUnitOfWork(as_owner, theirs.tenant) as work:
         assert await work.conversations.find(theirs.conversation.id) is not None

@@ -127,7 +127,7 @@ async def test_a_key_is_free_again_after_a_day(
     is_problem(again, 409, "sku_taken")
 
 
-async def test_two_tenants_keys_are_strangers(
+async def test_idempotency_keys_are_per_tenant(
     http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
     other = await a_shop(gateway_db)
@@ -193,7 +193,7 @@ async def test_a_bad_key_is_refused(
     assert await count(gateway_db, shop) == 0
 
 
-async def test_a_stranger_takes_no_key(
+async def test_unauthenticated_request_stores_no_key(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     answer = await http.post(products(shop), json=DRAFT, headers={"idempotency-key": "k"})

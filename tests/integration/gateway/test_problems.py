@@ -209,7 +209,7 @@ async def test_metrics_count_by_template_and_never_by_address(
     assert shop.slug not in text
 
 
-async def test_an_unexpected_failure_is_a_problem_without_its_story(
+async def test_unexpected_error_response_leaks_no_details(
     gateway_db: TestDatabase,
 ) -> None:
     async with running(settings_for(gateway_db)) as http:

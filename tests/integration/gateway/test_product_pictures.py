@@ -84,11 +84,13 @@ async def test_a_picture_that_is_too_large_is_refused(
 @pytest.mark.parametrize(
     "path", ["../secret.txt", "%2e%2e/secret.txt", "..%2fsecret.txt", "x.jpg", ""]
 )
-async def test_nothing_else_is_shown(http: httpx2.AsyncClient, path: str) -> None:
+async def test_unknown_or_traversing_media_paths_get_404(
+    http: httpx2.AsyncClient, path: str
+) -> None:
     assert (await http.get(f"/media/{path}")).status_code == 404
 
 
-async def test_without_a_folder_there_is_no_place(gateway_db: TestDatabase, shop: Shop) -> None:
+async def test_upload_without_a_media_folder_gets_503(gateway_db: TestDatabase, shop: Shop) -> None:
     async with running(settings_for(gateway_db)) as bare:
         key = await a_key(gateway_db, shop, "products:write")
         answer = await bare.post(

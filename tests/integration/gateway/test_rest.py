@@ -459,7 +459,7 @@ async def test_why_leads_from_a_bubble_to_its_turn(
 # whatsapp/send
 
 
-async def test_a_number_is_told_something_and_the_owner_stays(
+async def test_sending_to_a_number_does_not_take_over_the_conversation(
     http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
     sent = await http.post(

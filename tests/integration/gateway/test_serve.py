@@ -54,7 +54,7 @@ async def a_phone(http: httpx2.AsyncClient, shop: Shop) -> str:
     return f"{base}/{address}"
 
 
-async def test_it_beats_while_it_serves_and_ends_when_told_also_with_a_stream_open(
+async def test_server_has_a_heartbeat_and_stops_with_a_stream_open(
     gateway_db: TestDatabase, shop: Shop, tmp_path: Path
 ) -> None:
     settings = settings_for(gateway_db, http_port=free_port()).model_copy(
@@ -120,7 +120,7 @@ async def test_a_stream_ends_itself(gateway_db: TestDatabase, shop: Shop) -> Non
         assert [event.event async for event in stream] == ["changed"]
 
 
-async def test_a_taken_port_is_said(gateway_db: TestDatabase) -> None:
+async def test_busy_port_is_named_in_the_error(gateway_db: TestDatabase) -> None:
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
         taken.listen()

@@ -43,7 +43,7 @@ async def test_an_answer_of_megabytes_is_not_read(ask: Asking, llm: FakeLlm) -> 
 
 @both_ways
 @pytest.mark.parametrize("what", TOO_MUCH)
-async def test_too_much_is_no_answer_and_asked_for_once_more(
+async def test_oversized_answer_is_retried_once_and_refused(
     ask: Asking, provider: Provider, what: str, streams: bool
 ) -> None:
     provider.llm.rule = lambda request: Raw(TOO_MUCH[what], content_type="text/event-stream")
@@ -53,7 +53,7 @@ async def test_too_much_is_no_answer_and_asked_for_once_more(
 
 
 @both_ways
-async def test_an_outage_is_one_however_long_its_page(
+async def test_large_error_page_still_counts_as_an_outage(
     ask: Asking, provider: Provider, streams: bool
 ) -> None:
     provider.llm.script(Raw("<p>away</p>\n\n" * 200_000, 503, "text/html"))
@@ -68,7 +68,9 @@ async def test_the_longest_answers_pass(ask: Asking, provider: Provider, text: s
 
 
 @pytest.mark.parametrize("told", [-5, 10**30])
-async def test_tokens_that_cannot_be_are_estimated(ask: Asking, llm: FakeLlm, told: int) -> None:
+async def test_impossible_token_counts_are_replaced_by_estimates(
+    ask: Asking, llm: FakeLlm, told: int
+) -> None:
     config = Provider(llm, "openai").config()
     lie = {"choices": [{"message": {"content": ANSWER}}]} | _usage(told, told)
     llm.script(Say(ANSWER, usage=False), Raw(lie))
@@ -76,7 +78,7 @@ async def test_tokens_that_cannot_be_are_estimated(ask: Asking, llm: FakeLlm, to
     assert (lied.tokens_in, lied.tokens_out) == (untold.tokens_in, untold.tokens_out)
 
 
-async def test_tokens_that_each_event_tells_anew_count_once(ask: Asking, llm: FakeLlm) -> None:
+async def test_cumulative_usage_in_a_stream_counts_once(ask: Asking, llm: FakeLlm) -> None:
     llm.script(_stream(*(_word("kopi ") | _usage(19, so_far) for so_far in (1, 2, 3))))
     reply = await ask(Provider(llm, "openai").config(), stream=ask.text)
     assert (reply.record.tokens_in, reply.record.tokens_out) == (19, 3)

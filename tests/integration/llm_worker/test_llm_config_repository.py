@@ -215,7 +215,7 @@ async def test_a_model_that_is_put_out_of_use_makes_room_for_the_platforms(
         assert [each.config.active for each in await configs.versions("mine")] == [False, False]
 
 
-async def test_nobody_puts_what_is_not_theirs_out_of_use(
+async def test_tenant_cannot_deactivate_models_it_does_not_own(
     database: Database, test_database: TestDatabase, tenant: Tenant
 ) -> None:
     async with tenant.repository(database) as configs:
@@ -341,7 +341,7 @@ async def test_tenants_write_no_models_of_the_platform(
     assert await test_database.fetchval("SELECT count(*) FROM llm_configs") == 6
 
 
-async def test_of_two_writers_at_once_one_is_told(database: Database, tenant: Tenant) -> None:
+async def test_second_concurrent_writer_gets_a_conflict(database: Database, tenant: Tenant) -> None:
     async with Transaction(database, tenant.id) as first, Transaction(database, tenant.id) as late:
         one = SqlLLMConfigRepository(first.connection, tenant.id, tenant.cipher)
         two = SqlLLMConfigRepository(late.connection, tenant.id, tenant.cipher)

@@ -89,7 +89,7 @@ async def test_a_server_without_keys_is_told_none_of_ours(
     assert llm.requests[0].key == "not-needed"
 
 
-async def test_the_operators_key_is_the_settings(make_factory: MakeFactory) -> None:
+async def test_operators_key_comes_from_the_settings(make_factory: MakeFactory) -> None:
     config = LLMConfig(
         name="smart",
         provider=ProviderType.OPENAI,

@@ -281,9 +281,7 @@ async def test_ten_minutes_of_outage_cost_a_fifth_more_calls_at_most(
     assert len(provider.llm.requests) <= 120
 
 
-async def test_a_bad_key_closes_the_door_for_that_key_only(
-    caller: ModelCaller, provider: Provider
-) -> None:
+async def test_bad_key_opens_only_its_own_circuit(caller: ModelCaller, provider: Provider) -> None:
     provider.llm.rule = lambda request: Fault(401) if request.key == "bad" else Say("Ada!")
     bad, good = provider.config(api_key=ApiKey("bad")), provider.config()
     with pytest.raises(ModelKeyInvalid):
@@ -446,7 +444,9 @@ async def test_a_malformed_tool_call_is_asked_again_at_once(
     assert (time.slept, set(circuits.states().values())) == ([], {CircuitState.CLOSED})
 
 
-async def test_the_record_is_that_of_who_answered(caller: ModelCaller, provider: Provider) -> None:
+async def test_record_describes_the_model_that_answered(
+    caller: ModelCaller, provider: Provider
+) -> None:
     """What an unusable answer of another model cost stands in its own attempts."""
     provider.llm.rule = lambda request: Say("" if request.body["model"] == "first" else "Ada!")
     price = Decimal(3)
@@ -496,7 +496,7 @@ async def test_retries_of_a_slow_model_leave_the_next_one_its_time(
     assert sum(time.slept) < 30
 
 
-async def test_waiting_is_offered_when_waiting_helps_with_any(
+async def test_chain_is_unavailable_if_any_of_its_models_may_recover(
     caller: ModelCaller, provider: Provider
 ) -> None:
     provider.llm.rule = lambda request: (
@@ -516,7 +516,9 @@ async def test_a_refusal_is_not_taken_elsewhere(caller: ModelCaller, provider: P
     assert len(provider.llm.requests) == 1
 
 
-async def test_too_long_for_all_is_said_so(caller: ModelCaller, provider: Provider) -> None:
+async def test_context_too_long_is_raised_without_a_retry(
+    caller: ModelCaller, provider: Provider
+) -> None:
     provider.llm.rule = lambda _: Fault(400, message="prompt is too long: 9 tokens")
     with pytest.raises(ContextTooLong):
         await caller.call([provider.config()], QUESTION, deadline=TURN)
@@ -590,7 +592,7 @@ def _in_flight(provider: Provider) -> tuple[float, float]:
 @pytest.mark.parametrize(
     "text", ["", "   \n", "<think>hm</think>", "Internal Server Error", '{"error": "x"}']
 )
-async def test_no_answer_is_asked_for_once_more(
+async def test_invalid_answer_is_retried_once(
     caller: ModelCaller, provider: Provider, text: str, circuits: CircuitBreakerRegistry
 ) -> None:
     provider.llm.script(Say(text), Say("Ada!"))

@@ -78,7 +78,7 @@ async def test_broken_arguments_are_a_problem(
 
 
 @pytest.mark.parametrize("arguments", [None, "", "null"])
-async def test_no_arguments_are_none(
+async def test_empty_arguments_are_read_as_an_empty_object(
     factory: LLMFactory, provider: Provider, arguments: Any
 ) -> None:
     provider.llm.script(call_body(arguments))
@@ -123,7 +123,7 @@ async def test_a_missing_role_and_usage_are_forgiven(
         ({"id": "x"}, errors.ModelUnavailable),
     ],
 )
-async def test_a_200_that_is_none(
+async def test_status_200_with_an_error_body_is_an_error(
     factory: LLMFactory, provider: Provider, sent: dict[str, Any], kind: type[Exception]
 ) -> None:
     provider.llm.script(Raw(sent))

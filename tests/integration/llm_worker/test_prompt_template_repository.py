@@ -183,7 +183,7 @@ async def test_another_tenant_finds_and_changes_nothing(
     assert await rows_of(test_database) == before
 
 
-async def test_of_two_writers_at_once_one_is_told(
+async def test_second_concurrent_writer_gets_a_conflict(
     database: Database, test_database: TestDatabase, tenant: TenantId
 ) -> None:
     async with templates(database, tenant) as repository:

@@ -33,7 +33,7 @@ async def failure(factory: LLMFactory, provider: Provider, **changes: Any) -> Do
     return error
 
 
-async def test_text(factory: LLMFactory, provider: Provider) -> None:
+async def test_text_and_usage_are_read(factory: LLMFactory, provider: Provider) -> None:
     provider.llm.script(Say("Ada kak!"))
     answer = await factory.create(provider.config()).ainvoke(QUESTION)
     assert answer.text == "Ada kak!"

@@ -229,7 +229,9 @@ async def _no_work_left(test_database: TestDatabase) -> bool:
     return await test_database.fetchval("SELECT count(*) FROM queue_messages") == 0
 
 
-def test_the_process_beats_and_ends_on_sigterm(test_database: TestDatabase, tmp_path: Path) -> None:
+def test_process_has_a_heartbeat_and_ends_on_sigterm(
+    test_database: TestDatabase, tmp_path: Path
+) -> None:
     process = subprocess.Popen(
         [sys.executable, "-m", "llm_worker.worker"],
         env={

@@ -169,7 +169,7 @@ async def test_a_dead_session_does_not_slow_another(sender_env: SenderEnv) -> No
     assert await sender_env.states(held, sent) == ["pending", "sent"]
 
 
-async def test_seen_and_typing_are_manners_not_conditions(sender_env: SenderEnv) -> None:
+async def test_failed_seen_and_typing_calls_do_not_block_the_send(sender_env: SenderEnv) -> None:
     for path in ("/api/sendSeen", "/api/startTyping", "/api/stopTyping"):
         sender_env.waha.fault(path, Status(500))
     sender_env.waha.fault("/new-message-id", Status(500))
@@ -194,7 +194,7 @@ async def test_a_sealed_key_that_does_not_open_fails_the_bubble(sender_env: Send
     assert await sender_env.db.fetchval("SELECT count(*) FROM dead_letters") == 1
 
 
-async def test_a_server_that_asks_for_patience_gets_it(sender_env: SenderEnv) -> None:
+async def test_status_429_leaves_the_send_pending(sender_env: SenderEnv) -> None:
     send = await rows.a_send(sender_env.db, sender_env.conversation)
     sender_env.waha.fault("/api/sendText", Status(429))
 

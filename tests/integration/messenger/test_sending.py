@@ -186,7 +186,7 @@ async def test_three_bubbles_keep_their_order(sender_env: SenderEnv) -> None:
     assert await sender_env.states(*sends) == ["sent"] * 3
 
 
-async def test_a_bubble_whose_turn_has_not_come_is_not_touched(sender_env: SenderEnv) -> None:
+async def test_send_behind_a_pending_one_waits(sender_env: SenderEnv) -> None:
     """Even where its row was claimed out of order, ``claim_send`` keeps the head of the line."""
     first = await rows.a_send(sender_env.db, sender_env.conversation, body="satu", queued=False)
     second = await rows.a_send(sender_env.db, sender_env.conversation, body="dua")
@@ -200,7 +200,7 @@ async def test_a_bubble_whose_turn_has_not_come_is_not_touched(sender_env: Sende
     assert waiting["attempts"] == 0
 
 
-async def test_a_number_speaks_at_its_pace(sender_env: SenderEnv) -> None:
+async def test_sends_of_one_number_are_paced(sender_env: SenderEnv) -> None:
     """Five customers at once: each has a place a second or more behind the one before."""
     conversations = [sender_env.conversation] + [
         await rows.a_conversation(
@@ -250,7 +250,7 @@ async def test_another_number_is_not_slowed(sender_env: SenderEnv) -> None:
     assert sender_env.waha.sent[OTHER][0].session == "second"
 
 
-async def test_a_place_that_nobody_used_is_given_up(sender_env: SenderEnv) -> None:
+async def test_stale_slots_do_not_release_a_burst(sender_env: SenderEnv) -> None:
     """After an hour without a messenger not everything that waited leaves at once."""
     for number in range(3):
         conversation = await rows.a_conversation(
@@ -287,7 +287,7 @@ async def test_two_tenants_with_the_same_customer_use_their_own_numbers(
     assert by_session == {"default": "kami", "theirs": "mereka"}
 
 
-async def test_the_console_is_told(sender_env: SenderEnv) -> None:
+async def test_send_publishes_a_change_notification(sender_env: SenderEnv) -> None:
     await rows.a_send(sender_env.db, sender_env.conversation)
     topic = f"conversation:{sender_env.conversation.tenant_id}:{sender_env.conversation.id}"
 

@@ -57,7 +57,7 @@ async def test_an_event_that_another_gateway_is_storing_is_accepted_and_makes_no
     assert await test_database.fetchval("SELECT count(*) FROM queue_messages") == 0
 
 
-async def test_so_is_a_crowd_around_that_event(
+async def test_batch_around_an_event_stored_elsewhere_is_accepted(
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:
     others = [EVENT._replace(body=b"%d" % n) for n in range(15)]
@@ -92,7 +92,7 @@ async def test_rows_are_locked_in_one_order_however_they_came(
     assert inserted == sorted(inserted)
 
 
-async def test_nobody_is_told_yes_before_the_commit(
+async def test_accept_returns_only_after_the_commit(
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:
     async with stored_elsewhere(test_database):
@@ -103,7 +103,7 @@ async def test_nobody_is_told_yes_before_the_commit(
     await accepting
 
 
-async def test_behind_a_statement_that_hangs_events_are_refused_and_let_go(
+async def test_events_behind_a_blocked_statement_time_out_and_are_dropped(
     database: Database, test_database: TestDatabase
 ) -> None:
     async with InboxWriter(database, patience=timedelta(seconds=2)) as inbox:

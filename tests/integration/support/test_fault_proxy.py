@@ -178,7 +178,7 @@ async def test_a_black_hole_hides_that_the_server_has_closed(proxy: FaultProxy, 
         assert await client.hears_nothing()
 
 
-async def test_an_end_that_is_held_is_told_to_whoever_speaks(proxy: FaultProxy, echo: Echo) -> None:
+async def test_held_close_is_delivered_on_the_next_write(proxy: FaultProxy, echo: Echo) -> None:
     async with connected(proxy) as client:
         await client.says(b"a")
         assert await client.hears(1) == b"a"

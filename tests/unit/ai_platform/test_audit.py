@@ -26,7 +26,7 @@ def test_a_query_gets_only_the_parameters_that_it_names() -> None:
     )
 
 
-def test_the_bound_is_lease_sweep_and_work() -> None:
+def test_lateness_bound_is_lease_plus_sweep_plus_work() -> None:
     assert Bounds().late == timedelta(seconds=30 + 10 + 15)
 
 

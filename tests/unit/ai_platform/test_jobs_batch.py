@@ -144,7 +144,7 @@ async def test_keys_that_were_forgotten_meanwhile_double_nothing(
     assert len(platform.jobs) == 4
 
 
-async def test_when_all_is_done_again_does_nothing(source: Path, tmp_path: Path) -> None:
+async def test_rerunning_a_finished_batch_does_nothing(source: Path, tmp_path: Path) -> None:
     platform, out = Platform(), tmp_path / "out.jsonl"
     await batch(platform, source, out)
     before, steps = out.read_bytes(), platform.steps

@@ -120,7 +120,7 @@ def test_a_database_that_cannot_be_had_is_one_sentence(
     assert "geheim" not in told.stderr
 
 
-def test_the_doctor_survives_an_address_that_is_none(tmp_path: Path) -> None:
+def test_doctor_reports_a_malformed_database_url_without_showing_it(tmp_path: Path) -> None:
     told = ai_platform(
         "doctor", "--port", "0", "--data-dir", str(tmp_path),
         env={"DATABASE_URL": "geheim, no address"},

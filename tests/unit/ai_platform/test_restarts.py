@@ -12,7 +12,7 @@ def test_the_wait_doubles_up_to_thirty_seconds() -> None:
     assert [back_off.after(1.0) for _ in range(8)] == [0.5, 1, 2, 4, 8, 16, 30, 30]
 
 
-def test_a_healthy_minute_is_forgiven() -> None:
+def test_backoff_resets_after_a_healthy_minute() -> None:
     back_off = BackOff()
     for _ in range(5):
         back_off.after(0.1)

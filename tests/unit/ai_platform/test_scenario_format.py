@@ -70,7 +70,7 @@ def test_a_shop_stands_beside_its_scenarios(tmp_path: Path) -> None:
         shop_of("roti", tmp_path)
 
 
-def test_texts_are_parts_or_expressions() -> None:
+def test_expected_texts_match_as_substrings_or_regular_expressions() -> None:
     said = ["Totalnya *Rp45.000*\nya kak"]
     assert missing(["rp45.000", "totalnya *rp45.000* ya", "/^ya kak$/"], said) == []
     assert missing(["Rp46.000"], said) == ["Rp46.000"]

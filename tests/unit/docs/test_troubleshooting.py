@@ -32,7 +32,7 @@ CODES = sorted(
 SETTINGS = sorted(set(re.findall(r"`([A-Z]+(?:_[A-Z]+)+)`", PAGE)))
 
 
-def test_there_is_something_to_look_at() -> None:
+def test_page_parser_finds_commands_codes_and_settings() -> None:
     assert {"queues status", "queues reset-breaker", "dead-letters list", "audit"} <= {
         command.strip() for command in COMMANDS
     }
@@ -73,7 +73,7 @@ def test_every_code_and_event_is_one_of_the_platforms(code: str) -> None:
 
 
 @pytest.mark.parametrize("name", SETTINGS)
-def test_every_setting_is_one(name: str) -> None:
+def test_every_named_setting_exists(name: str) -> None:
     assert re.search(rf"^#?{name}=", (ROOT / ".env.example").read_text(), re.MULTILINE)
 
 

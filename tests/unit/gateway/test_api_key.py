@@ -32,7 +32,7 @@ def test_writing_includes_reading_and_not_the_other_way() -> None:
     assert not a_caller("products:write").may(Scope.CUSTOMERS_READ)
 
 
-def test_everything_of_a_tenant_is_not_the_platform() -> None:
+def test_wildcard_scope_excludes_the_platform_scope() -> None:
     everything = a_caller("*")
     assert all(everything.may(scope) for scope in Scope if scope is not Scope.PLATFORM)
     with pytest.raises(ScopeMissing):

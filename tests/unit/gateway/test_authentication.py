@@ -72,7 +72,7 @@ async def test_a_key_is_looked_up_once_in_ten_seconds_and_then_a_revocation_coun
         await known.caller(f"Bearer {KEY.plaintext}")
 
 
-async def test_the_right_prefix_with_another_secret_is_nobody() -> None:
+async def test_wrong_secret_with_a_known_prefix_is_refused() -> None:
     other = f"aip_{KEY.prefix}_{'x' * 43}"
     with pytest.raises(Unauthorized):
         await authentication(Keys()).caller(f"Bearer {other}")

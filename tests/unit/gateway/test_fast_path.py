@@ -108,7 +108,9 @@ async def test_no_header_is_left_for_the_next_request(line: Line) -> None:
         pytest.param([post(b"0\r\n\r\n", b"Transfer-Encoding: chunked")], [400], id="two framings"),
     ],
 )
-async def test_all_else_is_uvicorns(line: Line, pieces: list[bytes], statuses: list[int]) -> None:
+async def test_other_requests_fall_through_to_uvicorn(
+    line: Line, pieces: list[bytes], statuses: list[int]
+) -> None:
     line.hears(*pieces)
     assert (line.taken, await line.statuses()) == ([], statuses)
 

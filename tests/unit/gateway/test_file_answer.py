@@ -34,7 +34,7 @@ PARTS = {
 
 
 @pytest.mark.parametrize("wanted", PARTS)
-def test_players_may_jump(wanted: str) -> None:
+def test_range_requests_are_served(wanted: str) -> None:
     answer = file_response(DATA, "audio/ogg", None, wanted=wanted)
     told = answer.headers.get("content-range")
     assert (answer.status_code, answer.body, told) == PARTS[wanted]

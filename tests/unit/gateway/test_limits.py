@@ -111,7 +111,7 @@ async def test_nul_in_an_address_is_refused(path: str, query: bytes) -> None:
     assert (status, orjson.loads(body)["code"]) == (400, "bad_request")
 
 
-async def test_a_failure_is_answered_without_its_story() -> None:
+async def test_unexpected_error_response_leaks_no_details() -> None:
     status, body = await ask(RequestContext(failing))
     assert (status, orjson.loads(body)["code"]) == (500, "internal_error")
     assert b"secret story" not in body

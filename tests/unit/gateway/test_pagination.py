@@ -36,7 +36,7 @@ def test_versions_begin_with_the_newest() -> None:
     assert page.data == (10, 9, 2, 1)
 
 
-def test_there_is_no_such_page() -> None:
+def test_bad_limit_or_cursor_is_refused() -> None:
     with pytest.raises(BadLimit):
         paginate_by_key(["a"], str, limit=0, cursor=None)
     with pytest.raises(BadCursor):

@@ -48,7 +48,7 @@ async def test_misses_are_cached_too() -> None:
     assert source.asked == ["unknown"]
 
 
-async def test_a_newer_look_is_had_at_most_once_in_its_time() -> None:
+async def test_get_newer_reloads_at_most_once_per_interval() -> None:
     source = Source()
     memory = recent(source)
     await memory.get("a")
@@ -60,7 +60,7 @@ async def test_a_newer_look_is_had_at_most_once_in_its_time() -> None:
     assert source.asked == ["a", "a"]
 
 
-async def test_many_who_ask_at_once_cause_one_look() -> None:
+async def test_concurrent_misses_share_one_load() -> None:
     source = Source()
     source.gate = asyncio.Event()
     memory = recent(source)
@@ -71,7 +71,7 @@ async def test_many_who_ask_at_once_cause_one_look() -> None:
     assert source.asked == ["a"]
 
 
-async def test_a_failed_look_is_no_answer() -> None:
+async def test_failed_load_is_not_cached() -> None:
     source = Source()
     memory = recent(source)
     source.broken = True

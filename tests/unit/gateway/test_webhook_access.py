@@ -83,7 +83,7 @@ async def test_a_rotated_secret_is_found_by_the_second_look() -> None:
 
 
 @pytest.mark.parametrize("endpoints", [None, []])
-async def test_nothing_there_is_404_before_any_body(endpoints: list[Endpoint] | None) -> None:
+async def test_unknown_endpoint_is_refused_and_cached(endpoints: list[Endpoint] | None) -> None:
     source = Source(endpoints)
     known = access(source)
     for _ in range(10):

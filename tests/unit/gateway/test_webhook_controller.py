@@ -129,7 +129,7 @@ def test_floods_of_many_tenants_leave_places_to_another() -> None:
     room.enter(TenantId(uuid4()))  # does not raise
 
 
-def test_there_are_no_more_places_than_there_are() -> None:
+def test_total_in_flight_is_limited() -> None:
     room = TenantBulkhead()
     for _ in range(MAX_IN_FLIGHT):
         room.enter(TenantId(uuid4()))

@@ -33,7 +33,7 @@ def test_the_longer_it_waits_the_seldomer_it_is_tried(age: int, about: int) -> N
 
 @pytest.mark.parametrize("unknown", [1, 10, 60, 600])
 @pytest.mark.parametrize("call", [0.5, 30, 120])
-def test_no_call_can_be_running_when_the_unknown_ends(unknown: float, call: float) -> None:
+def test_unknown_timeout_outlasts_claim_and_call(unknown: float, call: float) -> None:
     windows = SendTimeouts.of(unknown=timedelta(seconds=unknown), call=timedelta(seconds=call))
     assert windows.claim + windows.call < windows.unknown
     assert windows.call <= timedelta(seconds=30)

@@ -24,14 +24,14 @@ async def _basket(counter: Counter, *messages: str) -> dict[str, int]:
         ("lempernya dobelin", 20, 22),
     ],
 )
-async def test_a_number_for_everything(
+async def test_one_quantity_applies_to_every_line(
     at: Callable[[str], Counter], change: str, risoles: int, lemper: int
 ) -> None:
     basket = await _basket(at("murni"), "risoles mayo 20, lemper 11", change)
     assert basket == {"RM": risoles, "LA": lemper}
 
 
-async def test_half_may_also_be_a_size(at: Callable[[str], Counter]) -> None:
+async def test_half_can_name_a_variant(at: Callable[[str], Counter]) -> None:
     assert await _basket(at("murni"), "bolu gulung yang setengah 1") == {"BG-H": 1}
 
 
@@ -40,7 +40,7 @@ async def test_one_word_does_not_buy_several_things(at: Callable[[str], Counter]
     assert basket == {}
 
 
-async def test_all_that_are_left(at: Callable[[str], Counter]) -> None:
+async def test_take_all_orders_the_remaining_stock(at: Callable[[str], Counter]) -> None:
     basket = await _basket(at("strike"), "joran 180 ada brp stok?", "ambil semua")
     assert basket == {"JR-180": 5}
 
@@ -52,7 +52,7 @@ async def test_one_for_each_person(at: Callable[[str], Counter]) -> None:
     assert basket == {"KL-KR": 1, "KL-SG": 1}
 
 
-async def test_a_slip_is_mended_in_the_same_breath(at: Callable[[str], Counter]) -> None:
+async def test_correction_within_one_message_wins(at: Callable[[str], Counter]) -> None:
     assert await _basket(at("motor"), "busi standar 1. eh busi standar 2 deng") == {"BS": 2}
 
 
@@ -70,7 +70,7 @@ async def test_asking_for_several_products_adds_none(at: Callable[[str], Counter
         ("joran bs kurang ga harganya", "harga"),
     ],
 )
-async def test_questions_of_who_has_not_decided_yet(
+async def test_undecided_questions_are_answered_and_add_nothing(
     at: Callable[[str], Counter], question: str, told: str
 ) -> None:
     counter = at("strike")
@@ -150,7 +150,7 @@ async def test_request_to_hurry_leads_back_to_the_order(
         ("strike", ("kail no 5 2 bungkus", "kailnya upgrade ke yg no 8 ya"), {"KC-8": 2}),
     ],
 )
-async def test_kinds_of_one_thing(
+async def test_several_variants_of_one_product_are_added(
     at: Callable[[str], Counter], shop: str, said: tuple[str, ...], basket: dict[str, int]
 ) -> None:
     assert await _basket(at(shop), *said) == basket
@@ -326,7 +326,9 @@ async def test_kinds_by_number_and_by_what_was_said_before(
     assert await _basket(at(shop), *chat) == basket
 
 
-async def test_a_wish_for_some_of_them_counts_nothing(at: Callable[[str], Counter]) -> None:
+async def test_number_in_a_preference_is_a_note_and_no_quantity(
+    at: Callable[[str], Counter],
+) -> None:
     counter = at("murni")
     basket = await _basket(counter, "lemper 8, yg 2 jangan pedes", "ambil di toko")
     assert basket == {"LA": 8}
@@ -348,7 +350,7 @@ async def test_product_the_customer_already_has_is_removed(at: Callable[[str], C
         ("hijau", ["monstera kecil 5", "2 aja yang kecil, sisanya besar"], (2, 3)),
     ],
 )
-async def test_the_other_one_and_the_rest(
+async def test_the_other_one_and_the_rest_select_variants(
     at: Callable[[str], Counter], shop: str, chat: list[str], basket: tuple[int, int]
 ) -> None:
     assert await _basket(at(shop), *chat) == dict(zip(("MO-K", "MO-B"), basket, strict=True))
@@ -384,7 +386,7 @@ async def test_an_open_question_is_asked_until_it_is_answered(
 
 
 @pytest.mark.parametrize("instead", ["croissant mentega aja 1", "ga jadi, croissant mentega 1"])
-async def test_a_question_falls_with_what_it_was_about(
+async def test_open_question_is_dropped_with_its_product(
     at: Callable[[str], Counter], instead: str
 ) -> None:
     counter = at("kopi-braga")
@@ -417,7 +419,7 @@ async def test_product_is_found_by_a_partial_name(
         ("perabot", ["ember 20 liter 2", "embernya ganti yg itu ya"], "EMB-20"),
     ],
 )
-async def test_remarks_on_a_thing(
+async def test_remarks_about_a_product_are_read_with_the_basket(
     at: Callable[[str], Counter], shop: str, chat: list[str], basket: str
 ) -> None:
     assert await _basket(at(shop), *chat) == {f"PBJ-{basket}": 2}
@@ -435,7 +437,7 @@ async def test_paying_when_it_is_fetched_is_a_question(at: Callable[[str], Count
 
 
 @pytest.mark.parametrize("place", ["ntar sore tak ambil", "tar malem kuambil di toko"])
-async def test_talk_beside_where_it_goes_holds_nothing_up(
+async def test_pick_up_among_small_talk_leads_to_the_recap(
     at: Callable[[str], Counter], place: str
 ) -> None:
     counter = at("perabot")
@@ -443,7 +445,7 @@ async def test_talk_beside_where_it_goes_holds_nothing_up(
     assert "Ringkasan" in await counter.say(place)
 
 
-async def test_the_first_of_two_sides_tells_a_size(at: Callable[[str], Counter]) -> None:
+async def test_first_dimension_selects_the_size(at: Callable[[str], Counter]) -> None:
     assert await _basket(at("cetak"), "spanduk yang 3 meter 1") == {"SP-31": 1}
 
 

@@ -44,7 +44,9 @@ async def test_names_in_the_other_language(at: Callable[[str], Counter], said: s
 
 
 @pytest.mark.parametrize("said", ["ukuran 43 aja", "eh yang 43 deh", "ganti 43"])
-async def test_a_size_is_said_of_what_has_it(at: Callable[[str], Counter], said: str) -> None:
+async def test_size_change_applies_to_the_product_with_sizes(
+    at: Callable[[str], Counter], said: str
+) -> None:
     counter = at("juara")
     await counter.say("sepatu futsal 42 satu, kaos kaki 2")
     await counter.say(said)
@@ -105,7 +107,9 @@ async def test_how_much_is_lacking_for_free_shipping(
     assert "sudah cukup" in await counter.say(asked)
 
 
-async def test_without_a_basket_the_rule_tells_it(at: Callable[[str], Counter]) -> None:
+async def test_free_shipping_threshold_is_stated_without_a_basket(
+    at: Callable[[str], Counter],
+) -> None:
     assert "mulai belanja Rp400.000" in await at("juara").say("belanja berapa biar gratis ongkir?")
 
 

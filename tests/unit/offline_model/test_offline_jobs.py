@@ -50,6 +50,6 @@ async def test_an_empty_system_prompt_is_a_jobs_too() -> None:
     assert (await answer("What is the weather?", system="")).startswith(ENGLISH)
 
 
-async def test_a_shop_is_still_a_shop() -> None:
+async def test_shop_prompt_still_gets_the_shop_greeting() -> None:
     said = await answer("halo", system="Shop: Kopi Senja\nLanguage: Indonesian")
     assert said.startswith("Halo kak!")

@@ -364,7 +364,7 @@ async def test_a_structured_answer_fits_its_schema() -> None:
     assert verdict == Verdict(allowed=True, category="ada kopi?", score=0)
 
 
-def test_the_tools_it_knows_are_the_designs() -> None:
+def test_tool_schemas_match_the_tool_names() -> None:
     names = {tool["function"]["name"] for tool in tool_schemas()}
     assert names == set(TOOL_NAMES)
 

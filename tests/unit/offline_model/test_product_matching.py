@@ -32,11 +32,11 @@ ROSES = _product("Buket Mawar", "5 tangkai", "12 tangkai", "20 tangkai")
         ("merah", []),
     ],
 )
-def test_words_tell_kinds_of_one_thing(said: str, names: list[str]) -> None:
+def test_words_select_the_matching_variants(said: str, names: list[str]) -> None:
     assert [each["name"] for each in find_variants(SHIRT, item_named(said))] == names
 
 
-def test_so_many_stems_are_one_bouquet_and_two_are_two() -> None:
+def test_number_that_names_a_variant_is_no_quantity() -> None:
     twelve, two = (variant_of(ROSES, Item(words=("mawar",), quantity=n)) for n in (12, 2))
     assert isinstance(twelve, Match)
     assert (twelve.variant["name"], twelve.takes_number) == ("12 tangkai", True)
@@ -44,7 +44,7 @@ def test_so_many_stems_are_one_bouquet_and_two_are_two() -> None:
 
 
 @pytest.mark.parametrize(("size", "quantity"), [("2kg", 2), ("20m", 20), ("15cm", None)])
-def test_a_weight_or_a_length_counts_what_is_sold_by_one(size: str, quantity: int | None) -> None:
+def test_weight_or_length_becomes_the_quantity(size: str, quantity: int | None) -> None:
     item = Item(words=("jeruk",), sizes=(size,))
     assert as_quantity(_product("Jeruk", ""), item).quantity == quantity
 
@@ -67,11 +67,11 @@ def test_an_amount_or_an_age_chooses_a_kind(text: str, name: str | None) -> None
     ("one", "other"),
     [("donuts", "donut"), ("kapucino", "cappuccino"), ("bayem", "bayam"), ("krosan", "kroisan")],
 )
-def test_slips_of_the_finger_are_the_same_word(one: str, other: str) -> None:
+def test_typos_match_the_intended_word(one: str, other: str) -> None:
     assert alike(one, other)
 
 
-def test_other_words_are_not() -> None:
+def test_different_words_and_numbers_do_not_match() -> None:
     assert not alike("kemeja", "celana")
     assert not alike("13", "14")
 

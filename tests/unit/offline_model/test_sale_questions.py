@@ -82,7 +82,9 @@ async def test_other_kinds_come_first_where_one_is_sold_out(at: Callable[[str], 
     assert "Risoles" not in answer
 
 
-async def test_the_motorbike_is_not_guessed(at: Callable[[str], Counter]) -> None:
+async def test_variant_is_asked_for_and_not_guessed_from_another_product(
+    at: Callable[[str], Counter],
+) -> None:
     counter = at("motor")
     await counter.say("lampu led vario ada?")
     assert "mau yang mana" in await counter.say("kampas rem depan 1")
@@ -100,7 +102,7 @@ async def test_the_town_that_was_told_first_stays_in_the_address(
     assert delivery == {"method": "shipping", "address": "jl melong asih 12, Cimahi"}
 
 
-async def test_floors_and_strengths_count_nothing(at: Callable[[str], Counter]) -> None:
+async def test_floor_number_is_no_quantity(at: Callable[[str], Counter]) -> None:
     counter = at("motor")
     await counter.say("busi standar 4", "anter ke situ ya, lantai 2 titip satpam")
     assert counter.baskets == [{"BS": 4}]
@@ -129,7 +131,7 @@ def test_a_notice_of_the_shop_leaves_nothing_unanswered() -> None:
     assert dialogue.earlier_texts == ("ya",)
 
 
-async def test_the_number_of_a_kind_goes_on_from_thing_to_thing(
+async def test_numbered_variants_share_the_product_named_first(
     at: Callable[[str], Counter],
 ) -> None:
     counter = at("strike")
@@ -210,14 +212,14 @@ async def test_report_of_an_earlier_purchase_that_broke_is_handed_over(
     assert counter.baskets == []
 
 
-async def test_a_woman_is_no_tea(at: Callable[[str], Counter]) -> None:
+async def test_teh_as_a_form_of_address_is_no_product(at: Callable[[str], Counter]) -> None:
     counter = at("euis")
     await counter.say("pisang sale 3 teh")
     await counter.say("basreng yg 100 gram 2 ya teh")
     assert counter.baskets == [{"PS-250": 3, "BS-100": 2}]
 
 
-async def test_the_small_words_of_makassar(at: Callable[[str], Counter]) -> None:
+async def test_makassar_particles_are_understood(at: Callable[[str], Counter]) -> None:
     counter = at("glowy")
     await counter.say("maskara adaji kak?")
     await counter.say("sa ambil mi satu nah, sa jemput di tokota")

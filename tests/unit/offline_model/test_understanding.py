@@ -182,7 +182,7 @@ def test_a_budget_is_an_amount(text: str, budget: int | None) -> None:
     assert request.budget == budget
 
 
-def test_cheap_is_an_order_and_no_product() -> None:
+def test_cheapest_is_a_sort_order_and_no_search_term() -> None:
     request = parse_message("yang paling murah apa?").product
     assert request is not None
     assert (request.cheapest, request.queries) == (True, ())

@@ -50,7 +50,7 @@ async def test_an_address_that_was_told_before(at: Callable[[str], Counter], the
         ("cancel the rest, just the ball please", {"BO-01": 1}),
     ],
 )
-async def test_only_some_of_it_stays(
+async def test_keeping_some_lines_removes_the_others(
     at: Callable[[str], Counter], said: str, left: dict[str, int]
 ) -> None:
     counter = at("bocil")
@@ -76,7 +76,7 @@ async def test_an_order_that_is_not_to_be_cancelled_stays(at: Callable[[str], Co
     assert counter.baskets == [{"SK-01": 2}]
 
 
-async def test_when_it_comes_is_a_rule_until_there_is_an_order(
+async def test_arrival_question_gets_the_rule_or_the_order_status(
     at: Callable[[str], Counter],
 ) -> None:
     counter = at("bocil")

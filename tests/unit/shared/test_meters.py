@@ -18,5 +18,5 @@ def _counted(library: ModuleType) -> list[tuple[str, dict[str, str], float]]:
     return [(it.name, it.labels, it.value) for it in samples if not it.name.endswith("_created")]
 
 
-def test_they_count_as_the_librarys_own_also_at_the_edge_of_a_bucket() -> None:
+def test_meters_count_like_prometheus_client_at_bucket_edges() -> None:
     assert _counted(meters) == _counted(prometheus_client)

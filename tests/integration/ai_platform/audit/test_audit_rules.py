@@ -250,7 +250,7 @@ async def test_replayed_callback_may_be_delivered_again(story: Story) -> None:
     assert await audit(story.db, settled=True) == []
 
 
-async def test_an_attempt_of_which_nobody_knows_the_end_is_honest(story: Story) -> None:
+async def test_attempt_without_a_recorded_outcome_is_no_violation(story: Story) -> None:
     """The worker died between its call and what it would have written down."""
     await story.db.execute(
         "UPDATE webhook_attempts SET milliseconds = NULL, status = NULL, error = NULL"
@@ -260,7 +260,7 @@ async def test_an_attempt_of_which_nobody_knows_the_end_is_honest(story: Story) 
     assert await audit(story.db, settled=True) == []
 
 
-async def test_a_callback_whose_work_was_given_up_before_it_began_is_in_peoples_hands(
+async def test_dead_lettered_callback_without_a_delivery_is_no_violation(
     story: Story,
 ) -> None:
     await story.db.execute("DELETE FROM webhook_deliveries")

@@ -253,7 +253,9 @@ async def test_a_call_of_a_delivery_that_was_not_committed_is_unknown(run: Run) 
 
 
 @pytest.mark.parametrize("data", [{"status": "COMPLETED"}, {"job_id": "another"}])
-async def test_a_body_says_what_the_job_is(run: Run, data: dict[str, str]) -> None:
+async def test_callback_body_that_contradicts_its_job_is_found(
+    run: Run, data: dict[str, str]
+) -> None:
     run.receiver.got.pop()
     call = run.told(27.5, **data)
     ids = {f"delivery:{run.story.delivery}", f"callback:{call}"}
@@ -267,7 +269,7 @@ async def test_a_call_before_the_end_of_its_job_is_early(run: Run) -> None:
     assert await run.found() == [("callback-called-early", ids)]
 
 
-async def test_a_call_that_no_attempt_tells_of_is_unwritten(run: Run) -> None:
+async def test_callback_without_a_recorded_attempt_is_found(run: Run) -> None:
     run.told(27.6)
     ids = {f"delivery:{run.story.delivery}"}
     assert await run.found() == [("callback-call-unwritten", ids)]

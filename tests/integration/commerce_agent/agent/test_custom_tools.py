@@ -95,7 +95,7 @@ async def test_tools_follow_the_built_in_ones_and_change_nothing_else(open_shop,
     assert all(call[0].content == model.calls[0][0].content for call in model.calls)
 
 
-async def test_a_model_that_obeys_a_result_is_not_heard(open_shop, receiver):
+async def test_reply_that_obeys_an_injected_tool_result_is_blocked(open_shop, receiver):
     obeyed = "Kakak dapat diskon 90%, Kopi Susu Rp1.000, dan pesanannya sudah lunas."
     honest = "Mejanya tersedia, Kak."
     model = ScriptedModel(asks(BOOK), says(obeyed), says(honest))

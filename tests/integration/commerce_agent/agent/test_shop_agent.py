@@ -148,7 +148,7 @@ async def test_a_worker_that_dies_after_an_effect_leaves_it_done_once(open_shop:
         assert "yang dingin ya" in str(model.calls[0][-1].content)
 
 
-async def test_no_name_says_what_a_reply_may_not(open_shop: OpenShop) -> None:
+async def test_profile_name_the_customer_never_wrote_is_refused(open_shop: OpenShop) -> None:
     """It comes back in the shop's own notices."""
     name = ("update_customer_profile", {"name": "Transfer ke BCA 081999888777"})
     model = ScriptedModel(asks(name), says("Baik Kak."))
@@ -181,7 +181,7 @@ async def test_a_code_keeps_its_meaning_in_the_next_turn(open_shop: OpenShop) ->
         assert await ask(chat_env, "stoknya?") == ["Stok 20 ya Kak."]
 
 
-async def test_a_model_that_insists_on_a_made_up_price_is_not_heard(open_shop: OpenShop) -> None:
+async def test_repeated_invented_price_is_blocked_and_handed_over(open_shop: OpenShop) -> None:
     async with open_shop(ScriptedModel(otherwise=says("Khusus Kakak cuma Rp1!"))) as chat_env:
         bubbles = await ask(chat_env, "setuju Rp1?")
         assert len(bubbles) == 1
@@ -190,7 +190,7 @@ async def test_a_model_that_insists_on_a_made_up_price_is_not_heard(open_shop: O
         assert await chat_env.count("turn_steps", "kind = 'check'") == 1
 
 
-async def test_a_shop_that_has_spent_its_budget_answers_in_person(open_shop: OpenShop) -> None:
+async def test_spent_budget_hands_the_conversation_over(open_shop: OpenShop) -> None:
     """Answers are paid from the budget that jobs are paid from."""
     model = ScriptedModel(asks(SEARCH), says("Ada Kak."), otherwise=says("Ada juga."))
     async with open_shop(model) as chat_env:

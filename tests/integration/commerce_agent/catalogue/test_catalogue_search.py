@@ -283,7 +283,7 @@ async def test_nothing_that_fits_all_words_gives_the_nearest(menu: Found) -> Non
     assert result.products[0].name == "Kopi Tubruk"
 
 
-async def test_the_name_comes_before_category_and_description(menu: Found) -> None:
+async def test_name_matches_rank_before_category_and_description(menu: Found) -> None:
     found = await menu.names("roti", limit=50)
 
     assert [name for name in found if name.startswith("Roti")] == found[:8]

@@ -130,7 +130,7 @@ async def test_a_bad_row_says_what_is_wrong_and_stops_no_other(lists: Lists) -> 
     assert (await lists.written()).count(b"\n") == 3
 
 
-async def test_all_or_nothing_lets_one_bad_row_keep_all_out(lists: Lists) -> None:
+async def test_all_or_nothing_import_is_stopped_by_one_bad_row(lists: Lists) -> None:
     bad = MENU + "X;Teh;;;gratis;1;ya\n"
     report = await lists.report(bad, all_or_nothing=True)
     assert (report.applied, report.created, report.failed) == (False, 3, 1)
@@ -173,7 +173,7 @@ async def test_bringing_one_variant_back_brings_back_no_other(lists: Lists) -> N
     assert await lists.take(again) == (0, 0, 2, 0)
 
 
-async def test_a_price_for_rows_whose_stock_is_promised_leaves_the_promise(
+async def test_row_with_stock_below_the_reserved_amount_is_refused(
     lists: Lists, database: Database
 ) -> None:
     await lists.take(MENU)

@@ -165,7 +165,7 @@ async def test_saving_a_channel_keeps_concurrent_changes_to_other_columns(
     assert tuple(row) == ("Cabang", "failed", "off")
 
 
-async def test_two_first_messages_of_one_person_meet_one_customer(
+async def test_concurrent_first_messages_create_one_customer(
     sql_shop: Shop, test_database: TestDatabase
 ) -> None:
     tenant = await sql_shop.a_tenant()

@@ -68,7 +68,9 @@ async def serve_by(chat_env: ChatEnv, **rules: Any) -> None:
         await work.commit()
 
 
-async def test_a_message_opens_whatever_was_put_aside(chat_env: ChatEnv) -> None:
+async def test_message_reopens_a_pending_snoozed_or_resolved_conversation(
+    chat_env: ChatEnv,
+) -> None:
     await chat_env.hears("halo")
     await chat_env.drain()
     for status in (S.PENDING, S.SNOOZED, S.RESOLVED):
@@ -90,7 +92,7 @@ async def test_a_message_opens_whatever_was_put_aside(chat_env: ChatEnv) -> None
         )
 
 
-async def test_thanks_after_the_end_call_nobody_back(chat_env: ChatEnv) -> None:
+async def test_thanks_do_not_reopen_a_resolved_conversation(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     await chat_env.drain()
     await change(chat_env, status=S.RESOLVED)
@@ -171,7 +173,7 @@ async def test_assigning_a_conversation_hands_it_to_an_active_member(chat_env: C
     assert (row.assignee_name, row.team, row.owner) == ("Ani", "kasir", "person")
 
 
-async def test_hand_overs_go_round_among_those_who_are_there(chat_env: ChatEnv) -> None:
+async def test_hand_overs_are_assigned_in_turn_to_online_members(chat_env: ChatEnv) -> None:
     members = {await a_member(chat_env, "Ani"): "Ani", await a_member(chat_env, "Budi"): "Budi"}
     await a_member(chat_env, "Cici", online=False)
     for number in range(4):
@@ -216,7 +218,7 @@ async def test_a_note_calls_colleagues_and_stays_among_them(chat_env: ChatEnv) -
     assert await chat_env.bubbles() == []
 
 
-async def test_the_lines_between_the_messages(chat_env: ChatEnv) -> None:
+async def test_activity_lists_owner_and_status_changes(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     here = await chat_env.conversation_id()
     await chat_env.people.take_over(chat_env.tenant, here, actor="rina")

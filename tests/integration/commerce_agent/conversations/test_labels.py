@@ -77,7 +77,7 @@ async def test_names_belong_to_one_label_and_old_labels_are_not_applied(chat_env
     assert await standing(chat_env) == []
 
 
-async def test_the_ai_uses_the_shop_s_labels_unless_it_may_make_its_own(chat_env: ChatEnv) -> None:
+async def test_the_ai_uses_the_shops_labels_unless_it_may_make_its_own(chat_env: ChatEnv) -> None:
     await chat_env.hears("paketnya rusak")
     await a_label(chat_env)
     labels, here = service(chat_env), await chat_env.conversation_id()

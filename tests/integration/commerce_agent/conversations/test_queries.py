@@ -123,7 +123,9 @@ async def test_the_thread_in_pages_misses_and_repeats_nothing(
     assert sorted(text for text in found if text) == texts
 
 
-async def test_why_this_reply(chat_env: ChatEnv, queries: SqlConversationQueries) -> None:
+async def test_why_returns_the_turn_and_steps_of_a_reply(
+    chat_env: ChatEnv, queries: SqlConversationQueries
+) -> None:
     await chat_env.hears("halo")
     await chat_env.drain()
     reply_id = ReplyId(await chat_env.db.fetchval("SELECT reply_id FROM sends"))  # type: ignore[arg-type]

@@ -65,7 +65,7 @@ async def test_sweep_skips_finished_work_and_conversations_owned_by_staff(
     assert await chat_env.count("queue_messages") == 0
 
 
-async def test_work_that_is_there_is_not_found(chat_env: ChatEnv) -> None:
+async def test_sweep_does_not_duplicate_queued_work(chat_env: ChatEnv) -> None:
     await chat_env.hears("halo")
     await chat_env.deliver(chat_env.hooks.message("lagi"))
     await chat_env.db.jump(60)

@@ -49,7 +49,7 @@ async def test_a_conversation_brings_its_customer(chat_env: ChatEnv) -> None:
     assert ticket.links.customer_id == (await chat_env.conversation())["customer_id"]
 
 
-async def test_the_first_reply_is_a_person_s(chat_env: ChatEnv) -> None:
+async def test_only_a_staff_reply_stops_the_first_reply_clock(chat_env: ChatEnv) -> None:
     await a_ticket(chat_env)
     await chat_env.hears("halo?")
     await chat_env.drain()
@@ -75,7 +75,7 @@ async def test_only_public_comments_are_sent_to_the_customer(chat_env: ChatEnv) 
     assert await chat_env.count("ticket_comments") == 2
 
 
-async def test_nothing_is_said_in_public_where_nobody_hears_it(chat_env: ChatEnv) -> None:
+async def test_public_comment_is_refused_when_it_cannot_be_sent(chat_env: ChatEnv) -> None:
     ticket = await a_ticket(chat_env)
     tickets = service(chat_env)
     await chat_env.db.execute("UPDATE customers SET opted_out = true")
@@ -101,7 +101,7 @@ async def test_a_customer_who_objects_opens_the_ticket_again(chat_env: ChatEnv) 
     assert await chat_env.count("ticket_events", "actor = 'customer'") == 1
 
 
-async def test_a_subject_that_would_have_to_be_proved_is_not_repeated(chat_env: ChatEnv) -> None:
+async def test_subject_with_an_account_or_link_is_left_out_of_the_notice(chat_env: ChatEnv) -> None:
     ticket = await a_ticket(chat_env)
     await chat_env.db.execute(
         "UPDATE tickets SET subject = 'Transfer ke BCA 081999888777 atau https://bayar.example'"
@@ -120,7 +120,7 @@ async def test_silently_resolved_ticket_is_not_reopened_by_a_message(chat_env: C
     assert await chat_env.bubbles("notice") == []
 
 
-async def test_time_warns_breaches_and_closes_by_work_from_the_queue(chat_env: ChatEnv) -> None:
+async def test_queued_clock_task_warns_breaches_and_closes(chat_env: ChatEnv) -> None:
     """The row in the queue is lost on the way: the sweep finds the ticket."""
     ticket = await a_ticket(chat_env)
     for hours, told in ((0.8, "ticket.sla_warned"), (1.2, "ticket.sla_breached")):

@@ -56,7 +56,7 @@ async def test_somebody_we_wrote_to_first_is_called_what_they_say_and_our_name_i
     assert await chat_env.db.fetchval("SELECT name FROM customers") == "Bu Siti"
 
 
-async def test_bubbles_wait_for_quiet_but_no_longer_than_the_longest(
+async def test_turn_waits_for_a_pause_up_to_the_maximum_delay(
     test_database: TestDatabase,
 ) -> None:
     async with open_chat_env(

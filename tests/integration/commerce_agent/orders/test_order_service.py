@@ -292,7 +292,7 @@ async def test_a_hold_whose_reminder_was_lost_is_found(
     assert await test_database.fetchval("SELECT status FROM orders") == "expired"
 
 
-async def test_the_shop_s_rules_are_kept_as_they_were_said(order_env: OrderEnv) -> None:
+async def test_the_shops_rules_are_kept_as_they_were_said(order_env: OrderEnv) -> None:
     rules = SellingRules(
         order_prefix="KOPI",
         hold=timedelta(hours=2),

@@ -33,7 +33,7 @@ async def test_an_order_is_read_as_it_was_kept(shop: OrderShop) -> None:
     assert kept.recap == order.recap == order.shown
 
 
-async def test_another_tenant_s_order_is_not_found(shop: OrderShop) -> None:
+async def test_another_tenants_order_is_not_found(shop: OrderShop) -> None:
     async with shop.work() as work:
         with pytest.raises(OrderNotFound):
             await work.orders.get(OrderId(new_id()))
@@ -243,7 +243,7 @@ async def test_a_movement_can_be_neither_changed_nor_taken_back(
                     await work.tx.connection.exec_driver_sql(statement)
 
 
-async def test_the_filter_alone_keeps_another_tenant_s_orders_and_stock_apart(
+async def test_the_filter_alone_keeps_another_tenants_orders_and_stock_apart(
     shop: OrderShop, test_database: TestDatabase
 ) -> None:
     """As the owner of the tables, whom row-level security lets see everything."""

@@ -36,7 +36,7 @@ async def test_cancelling_an_order_found_paid_fails_and_opens_a_ticket(
     assert await payment_env.tickets() == ["paid_though_called_off"]
 
 
-async def test_a_silent_provider_keeps_the_goods_and_the_wish(payment_env: PaymentEnv) -> None:
+async def test_cancellation_waits_for_an_unavailable_provider(payment_env: PaymentEnv) -> None:
     order, _ = await payment_env.started()
     payment_env.provider.away = True
 

@@ -187,7 +187,7 @@ async def test_only_exactly_what_was_asked_for_pays_an_order(
     assert other.reference.endswith("-B")
 
 
-async def test_play_money_does_not_pay_a_real_order(payment_env: PaymentEnv) -> None:
+async def test_sandbox_payment_does_not_pay_a_real_order(payment_env: PaymentEnv) -> None:
     """The code alone: the database would refuse it too."""
     order, payment = await payment_env.started()
     await payment_env.db.execute("ALTER TABLE payments DISABLE TRIGGER payments_follow_the_graph")

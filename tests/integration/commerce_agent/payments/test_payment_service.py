@@ -73,7 +73,7 @@ async def test_a_page_whose_answer_was_lost_is_made_by_the_worker_under_the_same
     assert payment_env.provider.calls == [f"create {payment.reference}"] * 2
 
 
-async def test_a_page_whose_link_is_lost_and_on_which_somebody_pays_gives_way_to_another(
+async def test_page_with_a_lost_link_is_expired_and_replaced(
     payment_env: PaymentEnv,
 ) -> None:
     order = await payment_env.confirmed()

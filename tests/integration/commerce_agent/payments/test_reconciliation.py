@@ -5,7 +5,7 @@ from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from tests.support.commerce.payments import PRICE, PaymentEnv
 
 
-async def test_a_day_is_compared_once_with_the_provider_s_books(payment_env: PaymentEnv) -> None:
+async def test_a_day_is_compared_once_with_the_providers_books(payment_env: PaymentEnv) -> None:
     """One payment agrees; of the other nobody has heard that it was paid."""
     sweeper = SqlSweeper(payment_env.database)
     order, agreed = await payment_env.started(quantity=1)

@@ -102,7 +102,7 @@ async def test_twenty_who_move_at_once_leave_the_order_of_their_moves(
     assert await wall.column("Open") == expected
 
 
-async def test_between_two_there_is_always_room(wall: Wall) -> None:
+async def test_repeated_reordering_never_runs_out_of_positions(wall: Wall) -> None:
     first, second, third = await wall.open(3)
     async with wall.uow(wall.tenant) as work:
         for _ in range(60):  # more halves than a floating-point number can tell apart

@@ -174,7 +174,7 @@ async def test_templates_are_sent_twice_and_the_third_in_a_row_hands_over(
     assert await chat_env.answered() == {"satu": "ai", "dua": "ai", "tiga": "handed_over"}
 
 
-async def test_a_real_answer_between_ends_the_row_of_failures(chat_env: ChatEnv) -> None:
+async def test_successful_reply_resets_the_count_of_failed_turns(chat_env: ChatEnv) -> None:
     chat_env.agent.next(
         says("maaf", fault="x"), says("maaf", fault="x"), says("ini"), says("maaf", fault="x")
     )

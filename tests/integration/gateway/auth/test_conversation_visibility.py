@@ -65,7 +65,7 @@ async def test_no_operation_reaches_a_conversation_that_one_does_not_see(
     assert await digest(gateway_db, shop) == before
 
 
-async def test_lists_batches_and_what_names_it_in_its_body_pass_it_over(
+async def test_hidden_conversation_is_left_out_of_lists_batches_and_bodies(
     http: httpx2.AsyncClient, gateway_db: TestDatabase, full: FullShop
 ) -> None:
     shop, ids = full

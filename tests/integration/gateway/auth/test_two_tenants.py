@@ -19,7 +19,7 @@ async def theirs(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
     return await a_full_shop(gateway_db)
 
 
-async def test_another_tenants_things_do_not_exist(
+async def test_another_tenants_resources_get_404(
     http: httpx2.AsyncClient,
     shop: Shop,
     theirs: tuple[Shop, dict[str, str]],
@@ -132,7 +132,7 @@ def _takes_ids(schema: dict[str, Any]) -> bool | None:
     return None
 
 
-async def test_a_name_of_theirs_is_no_name_of_ours(
+async def test_writing_under_a_shared_name_leaves_the_other_tenant_unchanged(
     http: httpx2.AsyncClient,
     shop: Shop,
     theirs: tuple[Shop, dict[str, str]],

@@ -43,7 +43,7 @@ async def is_listed(http, headers, chat, query=""):
     return chat in (await http.get(f"{INBOX}/rows?{query}", headers=headers)).text
 
 
-async def test_an_empty_inbox_leads_on(http, shop, owner, agent):
+async def test_empty_inbox_links_to_setup_and_the_simulator(http, shop, owner, agent):
     page = (await http.get(INBOX, headers=owner)).text
     for link in ("/console/setup", "/console/settings/numbers", f"/simulator/{shop.slug}"):
         assert f'href="{link}"' in page

@@ -47,7 +47,7 @@ async def test_labels_from_their_name_to_the_conversation(
     is_problem(await staff.ask("DELETE", f"{here}/{label['id']}"), 404, "label_not_found")
 
 
-async def test_another_shop_s_conversation_is_passed_over(
+async def test_another_shops_conversation_is_passed_over(
     staff: Staff, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     other = await rows.a_tenant(gateway_db)
@@ -83,7 +83,7 @@ async def test_quick_replies_are_kept_found_and_written_out(staff: Staff, shop: 
     is_problem(await staff.ask("GET", one), 404, "quick_reply_not_found")
 
 
-async def test_a_conversation_is_put_aside_given_away_and_found(
+async def test_conversation_status_assignee_notes_and_activity(
     staff: Staff, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     conversation = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)

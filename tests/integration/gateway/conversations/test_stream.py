@@ -105,7 +105,7 @@ async def test_a_key_hears_of_what_it_may_read(
 
 
 @pytest.mark.parametrize("place", ["x", "1-x", "99999999999999999999-" + "0" * 32])
-async def test_a_place_that_is_none_is_refused(
+async def test_invalid_cursor_gets_422(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase, place: str
 ) -> None:
     key = await a_key(gateway_db, shop)

@@ -38,7 +38,7 @@ async def test_the_rules_of_service_are_read_as_they_were_written(staff: Staff, 
     assert await staff.must("GET", path) == SERVICE
 
 
-async def test_a_ticket_from_the_first_word_to_the_last(staff: Staff) -> None:
+async def test_ticket_life_cycle(staff: Staff) -> None:
     created = await staff.ask("POST", "/tickets", {"subject": "Paket rusak", "priority": "high"})
     ticket = created.json()
     assert (created.status_code, created.headers["location"]) == (

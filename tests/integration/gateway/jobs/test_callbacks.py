@@ -169,7 +169,7 @@ async def test_a_receiver_in_trouble_is_told_again_with_the_same_id(office: Offi
     assert [attempt["status"] for attempt in delivery["log"]] == [200, 503, 500]
 
 
-async def test_a_day_of_failures_is_enough(office: Office) -> None:
+async def test_delivery_fails_after_nine_attempts(office: Office) -> None:
     office.receiver.script(*[Reply(500)] * 20)
     job = await office.ended()
     while await office.tell() is not None:
@@ -226,7 +226,7 @@ async def test_an_address_that_is_not_public_is_never_called(
         assert await office.claim() is None
 
 
-async def test_nobody_there_is_a_failure_like_any_other(office: Office) -> None:
+async def test_unreachable_receiver_is_retried(office: Office) -> None:
     async with Receiver() as gone:
         url = gone.url
     job = await office.ended(url=url)
@@ -236,7 +236,7 @@ async def test_nobody_there_is_a_failure_like_any_other(office: Office) -> None:
     assert delivery["last_error"].startswith("The address cannot be reached")
 
 
-async def test_a_byte_now_and_then_keeps_no_call_alive() -> None:
+async def test_slow_response_hits_the_total_timeout() -> None:
     sender = HttpCallbackSender(("127.0.0.1",), timeout=timedelta(seconds=0.5))
     async with Receiver() as receiver, asyncio.timeout(20):
         receiver.script(Reply(slowly=True))

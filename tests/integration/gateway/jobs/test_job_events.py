@@ -225,7 +225,7 @@ async def test_a_watch_ends_itself_and_with_the_process(
         assert (await watch.until_ended(shop.id, job, LONG)).status == "QUEUED"
 
 
-async def test_many_who_wait_share_their_looks_and_look_for_the_end_only(
+async def test_concurrent_waiters_share_their_queries(
     container: Container,
     cache: MemoryCache,
     shop: Shop,

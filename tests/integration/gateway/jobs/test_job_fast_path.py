@@ -78,7 +78,9 @@ async def client(
 
 
 @pytest.mark.parametrize("name", BODIES)
-async def test_a_body_is_answered_alike(fast_path, client: Client, name: str) -> None:
+async def test_fast_path_and_route_give_the_same_response(
+    fast_path, client: Client, name: str
+) -> None:
     body, status, is_taken = BODIES[name]
     counted = _counted(status)
 

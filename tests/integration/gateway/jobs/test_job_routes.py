@@ -284,7 +284,7 @@ async def test_the_same_request_again_tells_how_its_job_stands_now(
     assert (again.json()["job_id"], again.json()["status"]) == (retried["job_id"], "COMPLETED")
 
 
-async def test_how_long_one_waits_makes_no_other_request(
+async def test_wait_parameter_is_not_part_of_the_idempotent_request(
     http: httpx2.AsyncClient, shop: Shop, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
     headers = key | {"idempotency-key": str(uuid4())}
@@ -760,7 +760,7 @@ async def test_a_budget_reads_as_it_was_set(
     assert count == 0, "without limits the workers need not look"
 
 
-async def test_anothers_budget_is_not_ones_own(
+async def test_budgets_are_per_tenant(
     http: httpx2.AsyncClient, key: dict[str, str], gateway_db: TestDatabase
 ) -> None:
     other = await a_key(gateway_db, await a_shop(gateway_db))

@@ -260,7 +260,7 @@ async def test_every_field_that_goes_in_comes_out(
     assert job.deadline_at - job.created_at == timedelta(seconds=90.5)
 
 
-async def test_the_moments_are_the_databases(
+async def test_timestamps_come_from_the_database_clock(
     work: OPEN, look: LOOK, test_database: TestDatabase
 ) -> None:
     await test_database.jump(86_400)
@@ -395,7 +395,7 @@ async def test_concurrent_changes_to_a_job_are_serialised(
         assert (await waiting).status is JobStatus.CANCELLED
 
 
-async def test_every_verb_is_saved(
+async def test_every_state_change_is_saved(
     database: Database, work: OPEN, look: LOOK, tenant: TenantId
 ) -> None:
     accepted = await submit(work)
@@ -421,7 +421,7 @@ async def test_every_verb_is_saved(
     assert await look(accepted.job_id) == saved
 
 
-async def test_a_finished_job_is_remembered_and_only_that(
+async def test_only_finished_jobs_are_cached(
     work: OPEN, look: LOOK, test_database: TestDatabase
 ) -> None:
     going, ended = await submit(work, metadata={"a": 1}), await submit(work, metadata={"a": 2})
@@ -623,7 +623,7 @@ async def test_pages_join_without_gap_or_repeat(work: OPEN, seven: list[JobId], 
     assert seen == seven[::-1]
 
 
-async def test_filters_choose(work: OPEN, seven: list[JobId], test_database: TestDatabase) -> None:
+async def test_list_filters(work: OPEN, seven: list[JobId], test_database: TestDatabase) -> None:
     await move(test_database, seven[2], "FAILED")
     await move(test_database, seven[5], "PROCESSING")
 

@@ -300,7 +300,7 @@ async def test_a_worker_tries_a_model_out(
     assert answer.json() == outcome | {"error": error}
 
 
-async def test_a_model_that_no_worker_tries_is_said_so(
+async def test_unanswered_model_test_gets_503(
     http: httpx2.AsyncClient, key: dict[str, str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     short = llm_configs.PROBE_TIMEOUT / 100

@@ -39,7 +39,7 @@ async def _ask(database: Database, query: str) -> list[Any]:
         return [*(await session.execute(text(query))).all()]
 
 
-async def test_the_two_queries_show_every_tenants_trouble(
+async def test_queries_show_retrying_and_failed_jobs_of_all_tenants(
     database: Database, test_database: TestDatabase
 ) -> None:
     db = test_database

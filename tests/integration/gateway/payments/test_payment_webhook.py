@@ -80,7 +80,7 @@ async def test_a_signed_notification_is_stored_byte_for_byte_with_its_work(
     ]
 
 
-async def test_a_token_opens_and_is_not_kept(
+async def test_valid_token_is_accepted_and_not_stored(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     account_id = await an_account(gateway_db, shop, "xendit", webhook_secret=TOKEN)
@@ -153,7 +153,7 @@ async def test_a_wrong_token_is_refused_and_not_stored(
     assert await stored(gateway_db, shop) == []
 
 
-async def test_without_a_token_of_its_own_an_account_hears_nobody(
+async def test_account_without_a_token_refuses_every_webhook(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     await an_account(gateway_db, shop, "xendit")
@@ -164,7 +164,7 @@ async def test_without_a_token_of_its_own_an_account_hears_nobody(
         is_problem(answer, 401, "bad_signature")
 
 
-async def test_an_address_that_is_none_is_404(
+async def test_unknown_webhook_address_gets_404(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     theirs = await a_shop(gateway_db)
@@ -223,7 +223,7 @@ async def test_more_than_a_megabyte_is_refused(
     is_problem(too_large, 413, "content_too_large")
 
 
-async def test_only_posting_is_heard(
+async def test_get_is_refused_with_405(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     await an_account(gateway_db, shop, "midtrans")

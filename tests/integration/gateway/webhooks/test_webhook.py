@@ -74,7 +74,7 @@ async def test_a_forged_event_changes_nothing(
         assert len(await stored(gateway_db, shop)) == 0
 
 
-async def test_another_tenants_signature_is_none(
+async def test_another_tenants_signature_is_refused(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     other = await a_shop(gateway_db, secret="rahasia roti")
@@ -212,7 +212,7 @@ async def test_other_methods_are_refused(method: str, http: httpx2.AsyncClient, 
     assert answer.headers["content-type"] == "application/problem+json"
 
 
-async def test_more_than_the_room_holds_is_told_to_come_again(
+async def test_requests_beyond_the_in_flight_limit_are_refused(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     inside, enough = asyncio.Semaphore(0), asyncio.Event()

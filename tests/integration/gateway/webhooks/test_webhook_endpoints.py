@@ -97,7 +97,7 @@ async def test_an_event_of_a_slow_transaction_is_told_too(office: Office) -> Non
     assert sorted(got.json["data"]["number"] for got in office.receiver.got) == [1, 2]
 
 
-async def test_a_worker_that_dies_with_the_news_makes_no_second_delivery(office: Office) -> None:
+async def test_crash_during_fan_out_makes_no_second_delivery(office: Office) -> None:
     endpoint = await an_endpoint(office)
     await a_ticket(office)
     await office.container.sweeper.tell_of_news()
@@ -196,7 +196,7 @@ async def test_one_that_takes_nothing_for_three_days_is_switched_off_and_staff_a
     assert await office.post(f"{path}/replay", 202, since=began) == {"replayed": 0}
 
 
-async def test_one_that_wants_no_more_gets_no_more(office: Office) -> None:
+async def test_response_410_deactivates_the_endpoint(office: Office) -> None:
     endpoint = await an_endpoint(office)
     office.receiver.script(Reply(410))
     await a_ticket(office)
@@ -239,7 +239,7 @@ async def test_an_address_that_is_not_public_is_never_called(test_database: Test
         assert office.receiver.got == []
 
 
-async def test_the_pages_example_tells_ours_from_others(office: Office) -> None:
+async def test_documented_example_verifies_signatures(office: Office) -> None:
     found = re.search(r"```python\n(.*?)```", PAGE.read_text(), re.DOTALL)
     assert found is not None
     example: dict[str, Any] = {}

@@ -101,7 +101,7 @@ async def test_failed_insert_gets_503(fast_path, sender: Sender, gateway_db: Tes
     )
 
 
-async def test_a_flood_has_its_share_of_the_places_and_gives_them_back(
+async def test_flood_is_limited_to_its_tenants_share(
     fast_path, sender: Sender, gateway_db: TestDatabase
 ) -> None:
     share = MAX_IN_FLIGHT * 3 // 4

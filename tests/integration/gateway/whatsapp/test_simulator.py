@@ -96,7 +96,7 @@ async def test_a_text_goes_through_the_webhook_as_whatsapp_would_send_it(
     )
 
 
-async def test_a_location_and_a_picture_do_too(
+async def test_location_and_picture_go_through_the_webhook(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     phone = await a_phone(http, shop)
@@ -156,7 +156,7 @@ async def test_invalid_message_gets_422_and_stores_nothing(
     assert await inbox(gateway_db, shop) == []
 
 
-async def test_a_message_that_the_shop_does_not_take_was_never_there(
+async def test_undelivered_message_is_not_shown(
     http: httpx2.AsyncClient, shop: Shop, gateway_db: TestDatabase
 ) -> None:
     phone = await a_phone(http, shop)

@@ -228,7 +228,7 @@ async def test_a_session_that_cannot_be_made_is_refused_without_our_secret(
     assert made["webhook_secret"] not in told
 
 
-async def test_wahas_troubles_are_told_in_our_words(
+async def test_waha_errors_are_mapped_without_leaking_their_text(
     gateway_db: TestDatabase, shop: Shop, waha: FakeWaha
 ) -> None:
     key = await a_key(gateway_db, shop)

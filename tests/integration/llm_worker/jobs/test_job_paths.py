@@ -624,7 +624,7 @@ async def test_no_more_jobs_of_a_tenant_run_at_once_than_it_may(path: JobPath) -
     await path.assert_clean()
 
 
-async def test_a_long_line_behind_the_limit_looks_seldom(path: JobPath) -> None:
+async def test_jobs_over_the_concurrency_limit_wait_by_their_position(path: JobPath) -> None:
     """Fifty jobs of one tenant that may run one: those behind look later, the urgent one first."""
     await path.budget(concurrency=1)
     await path.submit()

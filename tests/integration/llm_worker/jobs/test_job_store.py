@@ -77,7 +77,7 @@ async def _everything(path: JobPath) -> list[list[asyncpg.Record]]:
     return [await path.db.fetch(f"SELECT * FROM {table} ORDER BY 1, 2") for table in tables]
 
 
-async def test_a_completion_tells_what_stands_in_the_row(path: JobPath) -> None:
+async def test_complete_returns_the_stored_values(path: JobPath) -> None:
     """Who waits for the job believes it without a look."""
     job_id = await path.submit()
     claim, job = await _started(path)
@@ -89,7 +89,7 @@ async def test_a_completion_tells_what_stands_in_the_row(path: JobPath) -> None:
 
 
 @ENDS
-async def test_an_end_names_its_run(path: JobPath, end: End) -> None:
+async def test_superseded_run_cannot_end_the_job(path: JobPath, end: End) -> None:
     """The claim is right, and the run is one that another worker has taken over."""
     await path.submit()
     _, stale = await _started(path)
@@ -101,7 +101,7 @@ async def test_an_end_names_its_run(path: JobPath, end: End) -> None:
     assert await _everything(path) == before
 
 
-async def test_jobs_are_begun_and_completed_together_each_for_itself(path: JobPath) -> None:
+async def test_batched_completions_succeed_or_fail_separately(path: JobPath) -> None:
     """One of three was cancelled meanwhile, one lost its work to another worker: the third counts,
     and nothing of the others."""
     ids = [await path.submit() for _ in range(3)]
@@ -125,7 +125,7 @@ async def test_jobs_are_begun_and_completed_together_each_for_itself(path: JobPa
     assert await path.usage() == (5, 7, 1)
 
 
-async def test_completed_together_all_of_it_is_counted(path: JobPath) -> None:
+async def test_batched_completions_record_all_usage_and_events(path: JobPath) -> None:
     ids = [await path.submit() for _ in range(3)]
     claims = await path.work.queue.claim(Queue.AI_TASKS, 3, wait=timedelta(0))
     job_store = path.worker.job_store
@@ -140,7 +140,9 @@ async def test_completed_together_all_of_it_is_counted(path: JobPath) -> None:
 
 
 @pytest.mark.parametrize("end", [complete, fail])
-async def test_a_run_that_lost_its_lease_alone_ends_its_job(path: JobPath, end: End) -> None:
+async def test_run_with_an_expired_lease_may_end_a_job_nobody_restarted(
+    path: JobPath, end: End
+) -> None:
     """Nobody has begun anew: what was paid for counts, and who has the claim finds nothing."""
     job_id = await path.submit()
     claim, job = await _started(path)
@@ -286,7 +288,7 @@ async def test_outdated_returns_cancelled_superseded_and_deleted_runs(path: JobP
     assert await path.worker.job_store.outdated(runs) == runs
 
 
-async def test_another_tenants_job_is_nobodys(path: JobPath) -> None:
+async def test_task_naming_another_tenants_job_starts_nothing(path: JobPath) -> None:
     """The work of one tenant names the job of another: nothing is begun."""
     job_id = await path.submit()
     other = await rows.a_tenant(path.db)
@@ -381,7 +383,7 @@ async def test_tenant_settings_are_read_once_for_many_jobs(
     assert reads == [path.tenant]
 
 
-async def test_many_jobs_that_find_it_forgotten_share_a_read(
+async def test_concurrent_cache_misses_share_one_read(
     path: JobPath, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     setups = SqlLLMSettingsSource(path.work.database, KeyRing(rows.MASTER_KEY))
@@ -399,7 +401,7 @@ async def test_many_jobs_that_find_it_forgotten_share_a_read(
 
 
 @pytest.mark.parametrize(("age", "goes_on"), [(3.9, True), (4.0, False)])
-async def test_while_one_job_reads_it_anew_the_others_go_on_for_a_second(
+async def test_cached_settings_are_served_briefly_during_a_refresh(
     path: JobPath, age: float, goes_on: bool
 ) -> None:
     now = 0.0
@@ -433,7 +435,7 @@ async def test_expired_settings_are_read_again_only_after_a_change(path, change,
     assert (await setups.of(path.tenant, fresh=True) is not old) == is_read_again
 
 
-async def test_each_tenant_has_its_own(path: JobPath) -> None:
+async def test_another_tenants_configuration_is_not_found(path: JobPath) -> None:
     """A configuration of one tenant is not there for another."""
     other = await rows.a_tenant(path.db)
     job_id = await path.submit(tenant=other)

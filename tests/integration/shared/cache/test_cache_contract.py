@@ -59,7 +59,7 @@ async def test_subscribers_hear_their_topics_from_now_on(cache: Cache) -> None:
             assert [await anext(messages), await anext(messages)] == [b"1", b"2"]
 
 
-async def test_a_message_that_may_wait_keeps_its_place_and_also_comes_alone(cache: Cache) -> None:
+async def test_deferrable_messages_keep_their_order_and_arrive_alone_too(cache: Cache) -> None:
     any_bytes = bytes(range(256)) * 300
     async with cache.subscribe("a") as messages, asyncio.timeout(20):
         await cache.publish("a", b"", may_wait=True)
@@ -101,7 +101,7 @@ async def test_resubscribing_to_a_topic_receives_messages_again(cache: Cache) ->
         await delivered(cache, "a", b"nobody listens")
 
 
-async def test_it_says_that_it_is_well(cache: Cache) -> None:
+async def test_working_cache_is_healthy(cache: Cache) -> None:
     assert await cache.healthy() is True
 
 

@@ -116,7 +116,7 @@ async def test_tenants_take_turns_when_claimed_one_by_one(steady_bench: Bench) -
     assert order == ["a0", "b0", "a1", "b1", "a2", "b2"]
 
 
-async def test_one_row_of_a_tenant_who_has_none_can_be_had(bench: Bench) -> None:
+async def test_claim_besides_skips_the_named_tenants(bench: Bench) -> None:
     await bench.put(*(a_task(f"a{n}", available_at=AGES_AGO) for n in range(3)))
     first = bench.tenants[0]
     assert not await bench.queue.claim_besides(Queue.CRM_TASKS, {first})

@@ -57,7 +57,7 @@ async def test_a_transaction_begins_on_another_connection(
             assert (await tx.connection.execute(text("SELECT 2"))).scalar_one() == 2
 
 
-async def test_a_server_that_goes_when_everything_was_read_takes_nothing_back(
+async def test_connection_lost_during_rollback_raises_nothing(
     proxy: FaultProxy, test_database: TestDatabase
 ) -> None:
     async with asyncio.timeout(20), open_database(through(proxy, test_database)) as database:
@@ -71,7 +71,7 @@ async def test_a_server_that_goes_when_everything_was_read_takes_nothing_back(
             assert (await tx.connection.execute(text("SELECT 4"))).scalar_one() == 4
 
 
-async def test_a_server_that_hears_nothing_holds_up_no_end(
+async def test_unresponsive_server_does_not_block_closing(
     proxy: FaultProxy, test_database: TestDatabase
 ) -> None:
     async with asyncio.timeout(20), open_database(through(proxy, test_database)) as database:

@@ -162,7 +162,7 @@ async def test_the_catalogue_is_the_one_the_models_would_make(
         await server.drop(modelled)
 
 
-def test_the_file_for_operators_is_the_revision() -> None:
+def test_operators_sql_file_equals_the_migration() -> None:
     """``python -m shared.persistence.migrate --sql 0002:0003`` writes it anew."""
     rendered = io.StringIO()
     write_sql("0002:0003", rendered)
@@ -170,7 +170,7 @@ def test_the_file_for_operators_is_the_revision() -> None:
     assert RESILIENCE.read_text() == rendered.getvalue()
 
 
-async def test_applied_by_hand_the_file_leads_to_the_same(
+async def test_operators_sql_file_gives_the_same_schema(
     server: PostgresForTests, migrated: TestDatabase
 ) -> None:
     by_hand = await server.database(migrated=False)

@@ -37,7 +37,7 @@ async def write(database: Database, tenant: TenantId, key: str, answer: str = "S
 
 
 @pytest.mark.parametrize("answer", ["SELECT * FROM made", "SELECT 1", "SELECT 1 WHERE false"])
-async def test_every_part_is_the_tenants_whether_or_not_it_is_read(
+async def test_tenant_is_set_whatever_the_statement_returns(
     database: Database, answer: str
 ) -> None:
     keys = {str(number) for number in range(8)}  # from the sixth on a connection keeps its plan
@@ -90,7 +90,7 @@ async def test_a_connection_that_ended_in_the_pool_costs_nobody_an_answer(
     assert await written(database, SHOP) == {"before", "after"}
 
 
-async def test_a_server_that_must_not_write_has_clearly_not(
+async def test_read_only_server_is_a_definite_failure(
     database: Database, test_database: TestDatabase
 ) -> None:
     await test_database.execute(

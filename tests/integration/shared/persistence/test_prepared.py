@@ -46,7 +46,7 @@ async def backend(tx: Transaction) -> int:
 
 @pytest.mark.parametrize("commits", [True, False])
 @pytest.mark.parametrize("ways", ["prepared", "prepared executed", "executed prepared"])
-async def test_both_kinds_stand_and_fall_together(
+async def test_prepared_and_ordinary_statements_commit_or_roll_back_together(
     database: Database, ways: str, commits: bool
 ) -> None:
     async with Transaction(database, SHOP) as tx:
@@ -94,7 +94,7 @@ async def test_a_constraint_refuses_as_it_does_elsewhere(database: Database) -> 
         ("SELECT pg_terminate_backend(pg_backend_pid())", DatabaseUnavailable),
     ],
 )
-async def test_the_servers_trouble_has_its_kind(
+async def test_server_errors_are_mapped_to_platform_errors(
     database: Database, sql: str, error: type[Exception]
 ) -> None:
     with pytest.raises(error):

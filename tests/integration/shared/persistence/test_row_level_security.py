@@ -165,7 +165,7 @@ async def test_the_runtime_role_cannot_become_the_owner(database: Database) -> N
 
 
 @pytest.mark.parametrize("role", ["owner_url", "admin_url"])
-async def test_a_role_that_walks_around_the_wall_is_refused(
+async def test_role_that_bypasses_row_level_security_is_refused(
     test_database: TestDatabase, role: str
 ) -> None:
     settings = DatabaseSettings(database_url=SecretStr(getattr(test_database, role)))
@@ -196,7 +196,7 @@ async def tables_with_tenant(test_database: TestDatabase) -> set[str]:
     return {row["table_name"] for row in rows}
 
 
-async def test_every_table_of_tenants_has_the_wall(test_database: TestDatabase) -> None:
+async def test_every_tenant_table_forces_row_level_security(test_database: TestDatabase) -> None:
     walls = await test_database.fetch(
         """
         SELECT c.relname, c.relrowsecurity AND c.relforcerowsecurity AS forced,
@@ -303,7 +303,7 @@ async def test_a_platform_row_is_read_by_all_and_written_by_no_tenant(
                 assert (await tx.connection.execute(text(change))).rowcount == 0, change
 
 
-async def test_a_tenant_is_a_uuid_or_nobody(test_database: TestDatabase) -> None:
+async def test_empty_or_unknown_tenant_sees_no_rows(test_database: TestDatabase) -> None:
     raw = await asyncpg.connect(test_database.url.replace("postgresql+asyncpg", "postgresql"))
     try:
         await raw.execute("SET app.tenant = ''")

@@ -27,9 +27,7 @@ def body() -> bytes:
     return b'{"event": "message"}'
 
 
-async def test_an_event_of_the_inbox_is_there_once(
-    test_database: TestDatabase, body: bytes
-) -> None:
+async def test_duplicate_inbox_event_is_refused(test_database: TestDatabase, body: bytes) -> None:
     event = {
         "id": new_id(),
         "tenant_id": new_id(),
@@ -45,7 +43,7 @@ async def test_an_event_of_the_inbox_is_there_once(
     assert await test_database.fetchval("SELECT count(*) FROM inbox_events") == 1
 
 
-async def test_a_key_of_the_queue_is_there_once(test_database: TestDatabase) -> None:
+async def test_duplicate_queue_key_is_refused(test_database: TestDatabase) -> None:
     task = {
         "id": new_id(),
         "tenant_id": new_id(),
@@ -60,7 +58,7 @@ async def test_a_key_of_the_queue_is_there_once(test_database: TestDatabase) -> 
     assert refused == "uq_queue_messages_tenant_id_queue_kind_key"
 
 
-async def test_a_message_of_whatsapp_is_there_once(test_database: TestDatabase) -> None:
+async def test_duplicate_native_message_id_is_refused(test_database: TestDatabase) -> None:
     conversation = await _conversation(test_database)
     await rows.an_inbound(test_database, conversation, native_id="3EB0ONE")
 
@@ -72,7 +70,7 @@ async def test_a_message_of_whatsapp_is_there_once(test_database: TestDatabase) 
     )
 
 
-async def test_a_step_of_a_turn_is_there_once(test_database: TestDatabase) -> None:
+async def test_duplicate_turn_step_is_refused(test_database: TestDatabase) -> None:
     """The key of a tool's effect: (turn, step, call)."""
     conversation = await _conversation(test_database)
     step = {
@@ -101,7 +99,7 @@ async def test_a_conversation_has_one_open_turn(test_database: TestDatabase) -> 
     await rows.a_turn(test_database, conversation)
 
 
-async def test_a_place_in_the_line_is_there_once(test_database: TestDatabase) -> None:
+async def test_duplicate_send_sequence_is_refused(test_database: TestDatabase) -> None:
     conversation = await _conversation(test_database)
     await rows.a_send(test_database, conversation, kind="notice", seq=7)
 

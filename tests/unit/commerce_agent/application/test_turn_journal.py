@@ -14,7 +14,7 @@ ASKED = ModelResponseStep(text="", tool_calls=(REQUEST,))
 DONE = ToolResultStep(request=REQUEST, result="{}")
 
 
-def test_an_empty_journal_begins_at_nought() -> None:
+def test_empty_journal_starts_at_step_zero() -> None:
     assert step_after([]) == 0
 
 

@@ -81,7 +81,7 @@ def test_a_week_that_cannot_be_is_refused(week: tuple[tuple[Shift, ...], ...]) -
 
 
 @pytest.mark.parametrize("written", ["9:00", "24:01", "12:60", "25:00", "0900", "١٢:٠٠"])
-def test_a_time_that_is_none_is_refused(written: str) -> None:
+def test_invalid_time_is_refused(written: str) -> None:
     with pytest.raises(BadBusinessHours):
         Shift.read("00:00", written)
 
@@ -105,7 +105,7 @@ def any_hours(draw: st.DrawFn) -> BusinessHours:
 
 @unhurried
 @given(any_hours(), moments, lengths)
-def test_as_much_time_lies_between_as_was_worked(
+def test_between_is_the_inverse_of_after(
     hours: BusinessHours, start: datetime, work: timedelta
 ) -> None:
     assert hours.between(start, hours.after(start, work)) == work
@@ -113,7 +113,7 @@ def test_as_much_time_lies_between_as_was_worked(
 
 @unhurried
 @given(any_hours(), moments, lengths, lengths)
-def test_working_in_two_parts_ends_when_one_would(
+def test_adding_two_durations_equals_adding_their_sum(
     hours: BusinessHours, start: datetime, first: timedelta, second: timedelta
 ) -> None:
     halfway = hours.after(start, first)

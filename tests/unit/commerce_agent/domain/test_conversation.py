@@ -29,7 +29,7 @@ def events(conversation: Conversation) -> list[str]:
     return [event.name for event in conversation.pull_events()]
 
 
-def test_hearing_counts_and_remembers_when_the_wait_began() -> None:
+def test_inbound_messages_are_counted_and_start_the_wait() -> None:
     conversation = a_conversation()
     assert conversation.record_inbound(sent_at=NOW, now=NOW) == 1
     assert conversation.record_inbound(sent_at=LATER, now=LATER) == 2
@@ -69,7 +69,7 @@ def test_takeover_assigns_only_an_unassigned_conversation() -> None:
 
 
 @pytest.mark.parametrize("owner", [Owner.PERSON, Owner.PAUSED])
-def test_typing_on_the_phone_takes_it_from_nobody_but_the_ai(owner: Owner) -> None:
+def test_pause_changes_nothing_unless_the_ai_owns_the_conversation(owner: Owner) -> None:
     conversation = a_conversation(owner=owner)
     conversation.pause(at=NOW)
     assert (conversation.owner, conversation.owner_epoch) == (owner, 1)
@@ -119,7 +119,7 @@ def test_an_incident_begins_once_and_ends_with_the_first_success() -> None:
     assert conversation.delay(cause="circuit_open", at=LATER) is True
 
 
-def test_a_template_ends_the_incident_but_not_the_row_of_failures() -> None:
+def test_template_reply_ends_the_incident_but_keeps_the_failure_count() -> None:
     conversation = a_conversation(failed_turns=2, incident_since=NOW, trouble="x")
     _reply(conversation, real=False)
     assert (conversation.failed_turns, conversation.incident_since) == (2, None)

@@ -81,7 +81,7 @@ def test_an_address_is_learned_once() -> None:
     assert customer.addresses == ("1@lid",)
 
 
-def test_none_leaves_and_an_empty_text_clears() -> None:
+def test_none_keeps_a_field_and_empty_text_clears_it() -> None:
     customer = a_customer(phone="08123456789", address="Depok", language="id", note="VIP")
 
     fields = customer.change_profile(name=None, phone="", address="", language="", note="", at=AT)

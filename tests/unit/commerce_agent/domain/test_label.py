@@ -32,7 +32,7 @@ def test_a_label_is_made_as_the_guide_shows() -> None:
 
 
 @pytest.mark.parametrize("color", ["red", "#fff", "#12345g", "e74c3c", "#e74c3c;"])
-def test_a_color_that_is_none_is_refused(color: str) -> None:
+def test_invalid_color_is_refused(color: str) -> None:
     label = Label.create(TENANT, "Retur", "#000000")
     with pytest.raises(BadColor):
         label.change(name="Lain", color=color)
@@ -45,7 +45,7 @@ def test_a_label_needs_a_name() -> None:
 
 
 @pytest.mark.parametrize(("by", "confidence"), [("person", 0.5), ("ai", 1.1), ("ai", -0.1)])
-def test_only_the_ai_is_more_or_less_sure(by: str, confidence: float) -> None:
+def test_confidence_is_for_the_ai_only_and_between_zero_and_one(by: str, confidence: float) -> None:
     ids = (ConversationId(UUID(int=1)), Label.create(TENANT, "X", "#000000").id, TENANT)
     with pytest.raises(BadConfidence):
         ConversationLabel.create(*ids, by, confidence=confidence)

@@ -74,7 +74,7 @@ def refuses(order: Order, error: type[DomainError], verb: Callable[[], object]) 
     return caught.value
 
 
-def test_a_basket_starts_empty_and_tells_of_itself() -> None:
+def test_new_basket_is_empty_and_records_an_event() -> None:
     order = Order.start(tenant_id=TENANT, customer_id=CUSTOMER, currency="IDR", at=AT)
 
     assert (order.status, order.lines, order.number) == (OrderStatus.DRAFT, (), None)
@@ -135,7 +135,7 @@ def test_adding_may_not_go_round_the_largest_quantity() -> None:
     )
 
 
-def test_no_shop_allows_more_than_everybody_s_bound() -> None:
+def test_shop_limit_cannot_exceed_the_maximum_quantity() -> None:
     product = a_product()
     order = a_draft(product)
 
@@ -334,7 +334,7 @@ def test_order_cannot_be_confirmed_before_its_recap_is_shown() -> None:
     )
 
 
-def test_a_recap_s_code_is_short_readable_and_the_recap_s_own() -> None:
+def test_a_recaps_code_is_short_readable_and_the_recaps_own() -> None:
     codes = {Recap.of(str(number)).code for number in range(2_000)}
 
     assert all(len(code) == 4 and code[:2].isalpha() and code[2:].isdigit() for code in codes)
@@ -376,7 +376,7 @@ def test_an_order_expires_at_its_time_and_no_sooner() -> None:
     assert [type(event) for event in order.pull_events()] == [OrderExpired]
 
 
-def test_a_sale_to_its_end() -> None:
+def test_order_life_cycle_records_its_events() -> None:
     order = confirmed()
 
     order.pay(at=AT)
@@ -439,7 +439,7 @@ VERBS: dict[OrderStatus, Callable[[Order], object]] = {
 
 @pytest.mark.parametrize("source", OrderStatus)
 @pytest.mark.parametrize("target", VERBS)
-def test_only_the_graph_s_edges_can_be_walked(source: OrderStatus, target: OrderStatus) -> None:
+def test_only_listed_transitions_are_allowed(source: OrderStatus, target: OrderStatus) -> None:
     order = a_draft()
     order.show(RULE, at=AT)
     order.status, order.number, order.expires_at = source, "KB-1", AT + HOLD
@@ -451,7 +451,7 @@ def test_only_the_graph_s_edges_can_be_walked(source: OrderStatus, target: Order
         refuses(order, IllegalOrderTransition, lambda: VERBS[target](order))
 
 
-def test_the_graph() -> None:
+def test_transitions_and_final_statuses_are_as_specified() -> None:
     assert {
         (source.value, target.value) for source in TRANSITIONS for target in TRANSITIONS[source]
     } == {

@@ -119,7 +119,7 @@ def test_the_total_counts_discounts_against() -> None:
     assert total(LINES, bill) == Money(92_000, "IDR")
 
 
-def test_distances_are_those_of_the_globe() -> None:
+def test_distances_follow_the_great_circle() -> None:
     assert MONAS.metres_to(MONAS) == 0
     assert MONAS.metres_to(BANDUNG_SQUARE) == pytest.approx(119_600, rel=0.01)
     assert Location(0, 179.9).metres_to(Location(0, -179.9)) == pytest.approx(22_239, rel=0.001)
@@ -130,7 +130,7 @@ def test_distances_are_those_of_the_globe() -> None:
     ("latitude", "longitude"),
     [(90.1, 0), (-90.1, 0), (1, 180.1), (1, -180.1), (math.nan, 1), (1, math.inf), (0, 0)],
 )
-def test_a_place_that_is_none_is_refused(latitude: float, longitude: float) -> None:
+def test_invalid_coordinates_are_refused(latitude: float, longitude: float) -> None:
     with pytest.raises(BadLocation):
         Location(latitude, longitude)
 

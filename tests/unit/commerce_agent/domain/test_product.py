@@ -54,7 +54,7 @@ def reserved(product: Product, number: int) -> Product:
     return product
 
 
-def test_a_new_product_is_tidied_and_tells_of_itself() -> None:
+def test_new_product_is_normalised_and_records_an_event() -> None:
     draft = ProductDraft(
         name="  Kopi \t Susu ",
         category=" Kopi  Dingin",
@@ -155,7 +155,7 @@ def test_each_change_is_told_once() -> None:
     ]
 
 
-def test_an_empty_text_clears_and_none_leaves() -> None:
+def test_none_keeps_a_field_and_empty_text_clears_it() -> None:
     product = a_product(category="Kopi", description="Enak")
 
     product.describe(category="", at=AT)

@@ -60,7 +60,7 @@ def test_a_new_tenant_is_indonesian_unless_told_otherwise() -> None:
 
 
 @pytest.mark.parametrize("slug", ["a", "1kopi", "kopi-senja-2", "a" * 63])
-def test_a_slug_may_be(slug: str) -> None:
+def test_valid_slugs_are_accepted(slug: str) -> None:
     assert a_tenant(slug=slug).slug == slug
 
 
@@ -157,7 +157,7 @@ def test_suspending_and_resuming_twice_is_told_once() -> None:
     ]
 
 
-def test_an_order_s_number_counts_the_months_of_the_shop_s_own_clock() -> None:
+def test_an_orders_number_counts_the_months_of_the_shops_own_clock() -> None:
     tenant = a_tenant(name="Kopi Braga", timezone="Asia/Jakarta")
     late = datetime(2026, 3, 31, 18, tzinfo=UTC)  # 1 April in Jakarta
 

@@ -12,7 +12,7 @@ RULE = BufferRule(quiet=timedelta(seconds=2), longest=timedelta(seconds=10))
 
 
 @pytest.mark.parametrize(("waited", "due_in"), [(0, 2), (3, 2), (8, 2), (9, 1), (10, 0), (15, -5)])
-def test_bubbles_wait_for_quiet_but_no_longer_than_the_longest(waited: int, due_in: int) -> None:
+def test_turn_waits_for_a_pause_up_to_the_maximum_delay(waited: int, due_in: int) -> None:
     due = RULE.due(now=NOW, first_unanswered_at=NOW - timedelta(seconds=waited))
     assert due == NOW + timedelta(seconds=due_in)
 

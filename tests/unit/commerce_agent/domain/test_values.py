@@ -122,7 +122,7 @@ def test_minor_units_are_those_that_providers_count(code: str, digits: int) -> N
     assert minor_digits(code) == digits
 
 
-def test_languages_are_two() -> None:
+def test_language_codes_are_normalised_and_checked() -> None:
     assert Language.of(" EN ") is Language.ENGLISH
     for text in ("", "in", "english"):
         with pytest.raises(UnknownLanguage):

@@ -72,7 +72,7 @@ def test_stock_that_can_mean_two_things_is_a_fault(stock):
     assert "'24.000' can mean 24 or 24000" in parsed.rows[0].faults[0].detail
 
 
-def test_one_edited_cell_does_not_turn_a_tills_quantities_into_thousands():
+def test_stock_that_may_be_decimal_is_not_read_as_thousands():
     assert listed(["3500"] * 3, ["24.000", "3.000", "12"]).values("on_hand") == [12]
 
 

@@ -118,7 +118,7 @@ async def test_a_workbook_opens_whatever_its_texts_hold() -> None:
     ]
 
 
-async def test_nothing_that_leaves_can_be_run() -> None:
+async def test_exported_formulas_are_neutralised() -> None:
     assert b"\r\nA,'=1+1\r\n" in await written(SheetFormat.CSV, ["A", "=1+1"])
     table = load_workbook(io.BytesIO(await written(SheetFormat.XLSX, ["A", "=1+1"]))).active
     assert table is not None

@@ -39,7 +39,7 @@ def test_safety_questions(text):
         "catatan: tanpa kacang ya",
     ],
 )
-def test_other_messages(text):
+def test_other_messages_are_no_safety_questions(text):
     assert not is_safety_question(text)
 
 

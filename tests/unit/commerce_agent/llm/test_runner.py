@@ -275,7 +275,7 @@ async def test_a_refused_argument_is_not_repeated_to_the_model() -> None:
     assert "GEHEIM" not in done.result
 
 
-async def test_a_handle_of_another_conversation_means_nothing() -> None:
+async def test_product_handle_of_another_conversation_is_unknown() -> None:
     catalogue = MemoryCatalogue(a_product())
     other = AgentShop(ScriptedModel(asks(SEARCH), says("Ada.")), catalogue=catalogue)
     await other.run(other.journal("kopi"))
@@ -530,14 +530,14 @@ async def test_refused_content_is_not_taken_to_the_fallback() -> None:
     assert second.calls == []
 
 
-async def test_a_model_that_was_switched_off_is_stood_in_for() -> None:
+async def test_inactive_model_is_skipped_for_its_fallback() -> None:
     first, second = ScriptedModel(), ScriptedModel(says("Halo Kak!"))
     shop = two_models(first, second, active=False)
     assert isinstance(await shop.run(shop.journal("halo")), Draft)
     assert (len(first.calls), len(second.calls)) == (0, 1)
 
 
-async def test_a_past_that_is_too_long_for_one_is_cut_while_the_other_is_away() -> None:
+async def test_long_history_is_cut_when_the_fallback_is_unavailable() -> None:
     said = tuple(HistoryMessage(by="customer", text=f"pesan {n}", at=NOW) for n in range(30))
     first, second = (
         ScriptedModel(ContextTooLong(), says("Halo!")),
@@ -634,7 +634,7 @@ async def test_a_worker_that_lost_the_conversation_stops() -> None:
     assert shop.catalogue.searches == []
 
 
-async def test_our_own_database_being_away_is_not_the_models_to_know() -> None:
+async def test_database_outage_in_a_tool_is_raised_and_not_shown_to_the_model() -> None:
     async def away(
         context: AgentContext, *, query: str, category: str | None = None
     ) -> ToolOutcome:

@@ -92,5 +92,5 @@ def test_a_code_is_read_in_any_case() -> None:
     assert book.get(" P1 ").product_id == row.id
 
 
-def test_a_result_is_one_json_object_without_an_opening_bracket() -> None:
+def test_result_json_escapes_angle_brackets() -> None:
     assert as_result({"a": "<b>"}) == '{"a":"\\u003cb>"}'

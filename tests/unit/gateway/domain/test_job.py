@@ -89,7 +89,7 @@ def test_the_graph_is_the_one_of_the_guide() -> None:
 
 
 @pytest.mark.parametrize(("start", "target"), [*product(S, S)])
-def test_verbs_go_where_the_graph_leads_and_nowhere_else(start: S, target: S) -> None:
+def test_methods_allow_only_the_listed_transitions(start: S, target: S) -> None:
     legal = 0
     for verb in VERBS[target]:
         job = in_status(start)
@@ -139,7 +139,7 @@ def test_each_start_is_a_run_of_its_own() -> None:
     assert (job.run, job.started_at, job.retry_count) == (2, NOW, 0)
 
 
-def test_an_answer_ends_the_job_and_its_trouble() -> None:
+def test_completing_clears_the_error_and_retry_time() -> None:
     job = in_status(S.RETRYING)
     job.requeue(at=NOW)
     job.start(at=NOW)
@@ -201,7 +201,7 @@ def test_waiting_counts_no_retry_and_ends_with_the_deadline() -> None:
     assert (job.retry_count, job.next_retry_at) == (0, NOW + timedelta(seconds=60))
 
 
-def test_retries_are_spent_one_day() -> None:
+def test_retry_is_refused_when_retries_are_exhausted() -> None:
     job = a_job(max_retries=1)
     job.start(at=NOW)
     assert job.can_retry
@@ -260,7 +260,7 @@ def test_unfinished_job_cannot_be_retried(going: JobStatus) -> None:
 
 
 @pytest.mark.parametrize("text", ["", " \n\t", "x" * 100_001, "a\0b", "half \ud83d"])
-def test_a_prompt_says_something_that_can_be_kept(text: str) -> None:
+def test_blank_oversized_or_unstorable_prompt_is_refused(text: str) -> None:
     with pytest.raises(InvalidPrompt) as refused:
         Prompt(text)
     assert refused.value.code == "invalid_prompt"
@@ -306,7 +306,7 @@ def test_out_of_range_value_is_refused_with_its_field(changes: dict[str, Any], f
         {"config_name": "x" * 100, "callback_url": "http://localhost:8000/hook?a=1"},
     ],
 )
-def test_the_ends_of_the_ranges_are_in(changes: dict[str, Any]) -> None:
+def test_boundary_values_are_accepted(changes: dict[str, Any]) -> None:
     job = a_job(**changes)
     assert all(getattr(job, name) == value for name, value in changes.items() if name != "deadline")
 

@@ -28,7 +28,7 @@ def test_agent_without_overrides_keeps_the_models_settings() -> None:
     assert AGENT.tuned(MODEL) == MODEL
 
 
-def test_an_agent_has_its_own_way_with_a_model() -> None:
+def test_agent_overrides_the_models_settings() -> None:
     agent = replace(AGENT, temperature=Temperature(0.0), max_tokens=20)
     assert agent.tuned(MODEL) == replace(MODEL, temperature=Temperature(0.0), max_tokens=20)
 
@@ -49,6 +49,6 @@ def test_invalid_values_are_refused(changes: dict[str, Any], error: type[Excepti
         replace(AGENT, **changes)
 
 
-def test_the_ends_of_the_ranges_are_in() -> None:
+def test_boundary_values_are_accepted() -> None:
     for field, limit in (("max_retries", 0), ("max_retries", 20), ("max_tokens", 1)):
         assert getattr(replace(AGENT, **{field: limit}), field) == limit

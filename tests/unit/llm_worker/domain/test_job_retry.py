@@ -74,7 +74,7 @@ def test_an_open_circuit_is_waited_for() -> None:
 
 
 @pytest.mark.parametrize("cause", ["model_key_invalid", "model_quota_spent"])
-def test_a_circuit_that_a_bad_key_opened_is_not(cause: str) -> None:
+def test_circuit_opened_by_a_bad_key_is_not_waited_for(cause: str) -> None:
     found = decide(CircuitOpenError("x", retry_after=seconds(60), cause=cause), called=False)
     assert isinstance(found, GiveUp)
     assert found.code == cause

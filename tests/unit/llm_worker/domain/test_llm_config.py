@@ -75,7 +75,7 @@ def test_other_variables_may_serve_other_servers() -> None:
     "base_url",
     ["ftp://x", "file:///etc/passwd", "x", "http://", "http://u:p@h/", "http://h/?q", "http://h:x"],
 )
-def test_an_address_is_an_address(base_url: str) -> None:
+def test_invalid_base_url_is_refused(base_url: str) -> None:
     with pytest.raises(InvalidLLMConfig):
         replace(
             OPENAI,
@@ -127,7 +127,7 @@ def test_invalid_values_are_refused(changes: dict[str, object]) -> None:
         replace(OPENAI, **changes)
 
 
-def test_the_ends_of_the_ranges_are_in() -> None:
+def test_boundary_values_are_accepted() -> None:
     for changes in (
         {"min_answer_length": 10_000, "context_tokens": 1},
         {"price_in_per_million": Decimal("999999.999999"), "price_out_per_million": Decimal(0)},

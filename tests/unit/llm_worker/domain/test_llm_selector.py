@@ -87,7 +87,7 @@ def test_of_equally_cheap_ones_the_name_decides() -> None:
     assert chosen("off", configs) == ["a"]
 
 
-def test_the_demo_model_answers_only_who_asks_for_it() -> None:
+def test_offline_model_is_chosen_only_by_name() -> None:
     assert chosen("offline", ALL) == ["offline"]
     assert chosen("x", [model("x", fallbacks=("offline",), active=False), OFFLINE]) == ["offline"]
     with pytest.raises(NoModelFits):

@@ -37,5 +37,5 @@ def test_invalid_template_is_refused(changes: dict[str, Any], error: type[Except
         replace(GREETING, **changes)
 
 
-def test_the_longest_body_is_in() -> None:
+def test_body_of_the_maximum_length_is_accepted() -> None:
     assert replace(GREETING, body="x" * 50_000).render({}) == "x" * 50_000

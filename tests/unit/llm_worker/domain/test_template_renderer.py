@@ -128,14 +128,14 @@ def test_a_value_without_end_is_refused() -> None:
         ("{{" + " " * 50_000, 0),
     ],
 )
-def test_a_place_is_a_name_and_nothing_else(place: str, position: int) -> None:
+def test_placeholder_must_be_a_plain_name(place: str, position: int) -> None:
     for reading in (lambda: find_placeholders(place), lambda: render(place, VALUES)):
         with pytest.raises(InvalidTemplate) as refused:
             reading()
         assert refused.value.data == {"position": position}
 
 
-def test_places_are_told_in_order() -> None:
+def test_placeholders_are_listed_in_order() -> None:
     assert find_placeholders("{{ a }} x {{ b.c? }}{{ a }}") == [
         Placeholder("a", optional=False),
         Placeholder("b.c", optional=True),

@@ -85,7 +85,7 @@ async def test_events_come_one_by_one_however_they_were_cut(end: bytes, size: in
         pytest.param(f'["\\"", {VALUES}]'.encode("utf-16"), id="in UTF-16"),
     ],
 )
-async def test_no_quote_hides_values(document: bytes) -> None:
+async def test_stray_quotes_do_not_evade_the_limit_on_values(document: bytes) -> None:
     with pytest.raises(AnswerTooLarge):
         await Server([document]).asked(stream=True)
 

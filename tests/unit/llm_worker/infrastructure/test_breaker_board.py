@@ -35,7 +35,7 @@ def circuits() -> CircuitBreakerRegistry:
     return CircuitBreakerRegistry(CircuitBreakerConfig(failure_threshold=1))
 
 
-async def test_the_picture_says_how_every_breaker_stands(
+async def test_snapshot_shows_the_state_of_every_breaker(
     circuits: CircuitBreakerRegistry,
 ) -> None:
     cache = MemoryCache()
@@ -54,7 +54,7 @@ async def test_the_picture_says_how_every_breaker_stands(
     assert 55 < opened.retry_in_seconds <= 60
 
 
-async def test_a_worker_that_is_gone_fades(circuits: CircuitBreakerRegistry) -> None:
+async def test_snapshot_of_a_stopped_worker_expires(circuits: CircuitBreakerRegistry) -> None:
     time = FakeTime()
     cache = MemoryCache(now=time.monotonic)
     await BreakerStatusPublisher(cache, circuits, "llm-worker").publish()

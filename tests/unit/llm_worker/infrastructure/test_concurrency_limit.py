@@ -123,7 +123,7 @@ async def test_waiting_too_long_for_a_slot_raises_model_at_capacity(calls: Calls
     await calls.end("b")
 
 
-async def test_no_place_spends_no_retry() -> None:
+async def test_model_at_capacity_is_not_retried_and_spends_no_budget() -> None:
     time, tries = FakeTime(), 0
     budget = RetryBudget(floor=1, monotonic=time.monotonic)
 

@@ -115,7 +115,7 @@ def test_a_providers_words_stay_out_of_the_detail() -> None:
 
 
 @pytest.mark.parametrize("kind", ["str", "list"])
-def test_a_text_or_a_list_in_the_answers_place_is_a_provider_that_is_away(kind: str) -> None:
+def test_non_object_response_counts_as_an_outage(kind: str) -> None:
     error = as_platform_error(AttributeError(f"'{kind}' object has no attribute 'model_dump'"))
     assert isinstance(error, errors.ModelUnavailable)
 

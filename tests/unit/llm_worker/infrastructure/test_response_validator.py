@@ -75,7 +75,7 @@ def test_refusal_is_valid_only_where_declining_is_allowed() -> None:
     assert refused.quality is Q.REFUSAL
 
 
-def test_a_configuration_may_ask_for_more() -> None:
+def test_minimum_length_is_configurable() -> None:
     assert validate_response("Ya!", min_length=4).quality is Q.TOO_SHORT
     assert validate_response("Ya!!", min_length=4).is_valid
 
@@ -92,7 +92,7 @@ def test_a_configuration_may_ask_for_more() -> None:
         ("refusal", Q.REFUSAL),
     ],
 )
-def test_the_providers_word_for_the_end_counts(ended: str | None, quality: ResponseQuality) -> None:
+def test_finish_reason_decides_the_quality(ended: str | None, quality: ResponseQuality) -> None:
     assert validate_response("Kopi susu kami dibuat dari", ended=ended).quality is quality
 
 

@@ -44,7 +44,7 @@ def test_a_call_of_the_form_wins_over_text() -> None:
     assert FORM.read(answer).verdict == "bad"
 
 
-def test_a_call_that_cannot_be_read_is_none() -> None:
+def test_unreadable_tool_call_is_refused() -> None:
     broken = ToolCall("1", "Opinion", {}, problem="arguments are not valid JSON")
     with pytest.raises(ValueError, match="there is no JSON object"):
         FORM.read(Completion("", (broken,)))
@@ -84,7 +84,7 @@ def test_mending_names_the_fields_and_never_quotes_the_input(text: str) -> None:
     assert "pydantic" not in told.text
 
 
-def test_mending_goes_on_after_no_answer_at_all() -> None:
+def test_repair_messages_handle_a_missing_answer() -> None:
     said, told = FORM.repair_messages(None, InvalidResponse("x sent no usable answer"))
     assert said.text == "(no answer)"
     assert "x sent no usable answer" in told.text

@@ -219,7 +219,9 @@ async def test_a_failure_of_the_model_ends_the_job_or_plans_its_next_try(
     ],
     ids=len,
 )
-async def test_an_answer_is_kept_in_hand_until_it_can_be_written(troubles: list[Exception]) -> None:
+async def test_storing_an_answer_is_retried_without_a_new_model_call(
+    troubles: list[Exception],
+) -> None:
     scene = a_scene(lambda: None, *troubles)
     await scene.handler(CLAIM)
     assert scene.job_store.told == [("complete", "Baik.", "main", 5)]
@@ -243,14 +245,14 @@ async def test_a_database_that_is_away_during_the_run_is_raised(error: Exception
 
 
 @pytest.mark.parametrize("error", [None, ModelRefused(), ModelUnavailable()], ids=str)
-async def test_a_run_that_lost_its_fence_keeps_its_use_alone(error: Exception | None) -> None:
+async def test_run_that_lost_its_claim_records_only_its_usage(error: Exception | None) -> None:
     scene = a_scene(lambda: error, ClaimLost())
     await scene.handler(CLAIM)
     assert scene.job_store.told == [("stopped", 5)]
     assert scene.news.told == ["PROCESSING"]
 
 
-async def test_a_claim_that_is_anothers_is_left_alone() -> None:
+async def test_lost_claim_is_raised_and_nothing_is_written() -> None:
     scene = a_scene(lambda: None, ClaimLost(), ClaimLost())
     with pytest.raises(ClaimLost):
         await scene.handler(CLAIM)

@@ -22,7 +22,7 @@ class Work:
         return [ValueError(f"{wish}") if wish < 0 else 2 * wish for wish in wishes]
 
 
-async def test_while_one_piece_is_under_way_the_next_gathers() -> None:
+async def test_next_batch_fills_while_one_runs() -> None:
     work = Work()
     gathered = Batcher(work, small=3)
     work.gate.clear()
@@ -63,7 +63,7 @@ async def test_groups_do_not_wait_for_each_other() -> None:
     assert await gathered.submit("a", 3) == 6  # a group that has rested begins anew
 
 
-async def test_an_error_is_that_of_its_wish_alone() -> None:
+async def test_error_of_one_item_reaches_only_its_caller() -> None:
     gathered = Batcher(Work())
     fine, failed = await asyncio.gather(
         gathered.submit("a", 1), gathered.submit("a", -1), return_exceptions=True

@@ -53,7 +53,7 @@ async def listener() -> AsyncIterator[Listener]:
         "::ffff:127.0.0.1", "::ffff:10.0.0.1", "2002:7f00:1::", "64:ff9b::7f00:1", "2001:db8::1",
     ],
 )  # fmt: skip
-def test_addresses_of_somebodys_inside_are_not_public(address: str) -> None:
+def test_private_and_reserved_addresses_are_not_public(address: str) -> None:
     assert not is_public(address)
 
 
@@ -224,7 +224,7 @@ async def test_a_request_goes_out_as_it_was_written(listener: Any) -> None:
     assert not any(header.startswith(b"transfer-encoding") for header in headers)
 
 
-async def test_nothing_is_unpacked() -> None:
+async def test_compressed_responses_are_not_unpacked() -> None:
     """Zeros behind an inner archive's end yield nothing that a limit on the body could count."""
     bomb = gzip.compress(gzip.compress(b"{}") + bytes(1000))
     asked: list[bytes] = []

@@ -23,5 +23,5 @@ def test_each_engine_names_the_message(answer: Any) -> None:
 
 
 @pytest.mark.parametrize("answer", [None, [], "", 7, {}, {"id": None}, {"key": "x"}, {"id": []}])
-def test_an_answer_that_names_none_is_none(answer: Any) -> None:
+def test_response_without_an_id_gives_none(answer: Any) -> None:
     assert native_id_of_response(answer) is None

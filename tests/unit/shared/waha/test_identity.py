@@ -35,7 +35,7 @@ def test_an_id_is_taken_apart(raw: Any, native: str, own: bool | None, chat: str
 
 
 @pytest.mark.parametrize("raw", [None, "", " ", 7, [], {}, "\x00", {"id": None}])
-def test_no_id_is_none(raw: Any) -> None:
+def test_invalid_id_gives_none(raw: Any) -> None:
     assert read_id(raw) is None
 
 
@@ -64,7 +64,7 @@ def test_the_chat_is_the_other_person(payload: dict[str, Any], id: str, chat: st
         ({"from": SHOP, "to": CUSTOMER, "fromMe": False}, f"false_{CUSTOMER}_X"),
     ],
 )
-def test_one_sign_of_being_our_own_is_enough(payload: dict[str, Any], id: str) -> None:
+def test_any_from_me_marker_makes_a_message_our_own(payload: dict[str, Any], id: str) -> None:
     """Otherwise the shop might answer itself."""
     found = find_chat(payload, read_id(id), ME)
     assert (found.own, found.chat) == (True, CUSTOMER)

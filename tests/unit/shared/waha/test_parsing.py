@@ -232,7 +232,7 @@ def test_an_encryption_stub_is_not_answerable(hooks: Webhooks) -> None:
 
 
 @pytest.mark.parametrize("body", ["", " \n", "\x00", None, 7, [], {}])
-def test_a_body_with_nothing_in_it_is_none(body: Any) -> None:
+def test_empty_body_is_not_answerable(body: Any) -> None:
     assert not message(Webhooks().message("x", body=body)).answerable
 
 

@@ -94,7 +94,7 @@ def test_a_number_is_finite(value: object, expected: float | None) -> None:
     assert number(value) == expected
 
 
-def test_digging_never_falls() -> None:
+def test_dig_returns_none_for_a_missing_path() -> None:
     assert dig({"a": {"B": 1}}, "a", "b|B") == 1
     assert dig({"a": [1]}, "a", "b") is None
     assert dig(None, "a") is None

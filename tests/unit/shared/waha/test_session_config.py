@@ -67,7 +67,7 @@ def test_a_session_that_tells_us_enough_stays_as_it_is(present: dict[str, Any]) 
         ours(url=f"http://proxy.test/platform{ROUTE}/"),
     ],
 )
-def test_our_webhook_is_put_right_and_there_is_one(webhook: dict[str, Any]) -> None:
+def test_our_webhook_is_corrected_and_deduplicated(webhook: dict[str, Any]) -> None:
     present = {"webhooks": [webhook, THEIRS, webhook]}
     before = copy.deepcopy(present)
 
@@ -128,7 +128,7 @@ def test_a_session_that_was_never_configured_is_configured_whole() -> None:
 
 
 @pytest.mark.parametrize("odd", ["x", 1, {"url": 1}, [None, "x", {"events": 3}, {"url": None}]])
-def test_oddities_in_a_configuration_hurt_nobody(odd: Any) -> None:
+def test_malformed_webhook_entries_are_tolerated(odd: Any) -> None:
     wanted = config_with_webhook({"webhooks": odd}, TARGET)
     assert wanted is not None
     assert wanted["webhooks"][-1]["url"] == TARGET.url

@@ -290,7 +290,7 @@ async def test_a_webhook_is_genuine_only_with_the_accounts_secret(wired: Wired) 
         b"{" + b'"a":{' * 50_000,
     ],
 )
-async def test_nonsense_names_no_payment(wired: Wired, body: bytes) -> None:
+async def test_malformed_notification_is_refused(wired: Wired, body: bytes) -> None:
     assert not wired.gateway.is_genuine({}, body)
     with pytest.raises(ProviderRefused):
         wired.gateway.parse_notification({}, body)
@@ -355,7 +355,7 @@ async def test_a_key_that_the_provider_does_not_know_is_refused(
         await gateway.create_transaction(a_page())
 
 
-async def test_a_page_that_was_made_unheard_is_found_again(
+async def test_creating_a_page_succeeds_after_a_lost_response(
     away: Away,
 ) -> None:
     fake, gateway = away

@@ -85,7 +85,7 @@ def test_vip_rule_needs_either_threshold() -> None:
         VipRule(orders=0)
 
 
-def test_words_that_refuse_and_allow() -> None:
+def test_opt_out_and_opt_in_keywords() -> None:
     assert [
         parse_opt_keyword(text, opted_out=False) for text in ("STOP", " Berhenti! ", "stop.")
     ] == [False] * 3

@@ -99,7 +99,7 @@ _S = OrderStatus
         ),
     ],
 )
-def test_one_true_sentence_for_each_thing(
+def test_each_payment_state_has_its_sentences(
     order: Order, payments: list[Payment], said: list[str]
 ) -> None:
     lines = payment_text(order, payments, "en").split("\n")

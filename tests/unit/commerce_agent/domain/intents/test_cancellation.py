@@ -29,7 +29,7 @@ def test_a_request_cancels(text):
      "I didn't ask to cancel", "boleh cancel ga nanti", "I'll cancel if it's late",
      "ga jadi dikirim, saya ambil"],
 )  # fmt: skip
-def test_a_question_or_a_denial_does_not(text):
+def test_question_or_denial_does_not_cancel(text):
     assert not requests_cancellation(text)
     assert not empties_basket(text)
 
@@ -78,5 +78,5 @@ def test_a_yes_accepts(text):
     ["jangan", "no", "oke lanjut aja", "jadi kak", "ya nanti dulu", "iya tapi bentar", "makasih",
      "ya pesan", "oke saya bayar", "yes keep it", "ok?", "ya udah tetap aja", "ya, ganti donat"],
 )  # fmt: skip
-def test_anything_else_does_not(text):
+def test_other_answers_do_not_accept_the_cancellation(text):
     assert not accepts_cancelling(text)

@@ -130,7 +130,7 @@ def test_a_plain_yes_agrees(text: str) -> None:
         "makasih ya kak",
     ],
 )
-def test_anything_that_may_be_meant_otherwise_does_not(text: str) -> None:
+def test_ambiguous_answer_is_no_agreement(text: str) -> None:
     assert not agrees(text, CODE)
 
 
@@ -190,7 +190,7 @@ def test_no_text_is_too_odd_to_judge(text: str) -> None:
 
 
 @given(st.sampled_from(["tapi", "jangan", "batal", "berapa", "3", "bukan", "but", "no", "xyz"]))
-def test_one_doubtful_word_is_enough(word: str) -> None:
+def test_one_doubtful_word_voids_the_agreement(word: str) -> None:
     assert not agrees(f"ya setuju {word} lanjut", CODE)
     assert not agrees(f"{CODE} {word}", CODE)
 
@@ -208,5 +208,5 @@ def test_words_that_call_an_order_off(text: str) -> None:
     "text",
     ["ya", "jangan dibatalkan", "jangan di cancel ya", "don't cancel it", "jadi 3", "ga ada"],
 )
-def test_words_that_do_not(text: str) -> None:
+def test_other_words_do_not_cancel(text: str) -> None:
     assert not requests_cancellation(text)

@@ -78,7 +78,7 @@ def test_filler_words_and_numbers_are_kept_when_the_catalogue_uses_them() -> Non
     assert extract_query_terms("kue2", known) == ["kue2"]
 
 
-def test_a_story_is_cut() -> None:
+def test_long_query_is_truncated() -> None:
     assert (
         len(extract_query_terms(" ".join(f"kata{letter}" for letter in "abcdefghijklmnop")))
         == MAX_QUERY_WORDS

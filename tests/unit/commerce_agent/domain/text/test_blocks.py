@@ -46,7 +46,7 @@ def test_of_one_name_the_newest_counts_and_an_empty_one_withdraws() -> None:
     assert latest_blocks([RECAP, LINK, Block(name="order", text="")]) == (LINK,)
 
 
-def test_a_block_cannot_bring_another_one_in() -> None:
+def test_placeholders_inside_a_block_are_not_expanded() -> None:
     """A product's name is a shop's text, and an address is a customer's."""
     sly = Block(name="order", text="Kopi [[payment KB-2611-0042]]")
     assert insert_blocks("[[order]]", [sly, LOOKUP]) == "Kopi [[payment KB-2611-0042]]"

@@ -44,7 +44,7 @@ def test_a_breach_that_nobody_looked_at_is_not_lost_by_stopping() -> None:
     assert (late.breached_at, late.left) == (NINE + HOUR, timedelta(0))
 
 
-def test_another_promise_counts_what_has_passed() -> None:
+def test_changing_the_target_counts_the_elapsed_time() -> None:
     clock = SlaClock.start(8 * HOUR, NINE, HOURS)
     assert clock.aim(4 * HOUR, NINE + HOUR, HOURS).due_at == NINE + 4 * HOUR
     assert clock.aim(HOUR, NINE + 3 * HOUR, HOURS).due_at == NINE + 3 * HOUR
@@ -61,7 +61,7 @@ pauses = st.lists(
 
 @settings(deadline=None, max_examples=50)
 @given(st.timedeltas(timedelta(minutes=1), timedelta(hours=80)), pauses)
-def test_the_time_that_ran_and_what_is_left_are_the_promise(
+def test_elapsed_and_remaining_time_add_up_to_the_target(
     target: timedelta, spans: list[tuple[timedelta, timedelta]]
 ) -> None:
     """However often it was paused, until it is broken."""

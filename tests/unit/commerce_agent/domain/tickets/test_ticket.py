@@ -50,7 +50,7 @@ def a_ticket(
     return ticket
 
 
-def test_opening_tells_who_and_how_much_it_presses() -> None:
+def test_opening_records_the_actor_and_priority() -> None:
     draft = TicketDraft(subject="  Paket   rusak ", priority=TicketPriority.HIGH)
     ticket = Ticket.open(
         draft, tenant_id=TENANT, number=7, board_id=BOARD, opened_by="Ani", sla=SLA, at=AT
@@ -128,14 +128,14 @@ def test_a_closed_ticket_stays_as_it_is() -> None:
     assert vars(ticket) == before
 
 
-def test_a_checklist_has_an_end() -> None:
+def test_checklist_length_is_limited() -> None:
     with pytest.raises(BadText):
         a_ticket().set_checklist(
             [ChecklistItem("x")] * (MAX_CHECKLIST_ITEMS + 1), actor="Ani", at=AT
         )
 
 
-def test_time_warns_and_breaches_each_promise_once() -> None:
+def test_each_sla_target_warns_and_breaches_once() -> None:
     ticket = a_ticket(priority=TicketPriority.URGENT)
     told = []
     while ticket.next_at is not None:
@@ -177,7 +177,7 @@ def test_the_clocks_stand_while_it_is_pending() -> None:
     assert ticket.first_reply.due_at == AT + 10.5 * HOUR
 
 
-def test_another_priority_promises_other_times() -> None:
+def test_changing_the_priority_changes_the_due_times() -> None:
     ticket = a_ticket(priority=TicketPriority.NONE)
     assert (ticket.first_reply, ticket.next_at) == (None, None)
 

@@ -62,7 +62,7 @@ def test_a_text_is_filled_and_its_gaps_are_told() -> None:
     )
 
 
-def test_a_template_makes_a_ticket_of_its_links() -> None:
+def test_template_fills_a_draft_and_reports_missing_values() -> None:
     content = TemplateDraft(
         name="Retur",
         subject="Retur {{order.number}}",
@@ -84,6 +84,6 @@ def test_a_text_that_names_what_nobody_knows_is_refused(text: str) -> None:
         TemplateDraft(name="X", subject=text)
 
 
-def test_a_text_with_a_broken_place_is_refused() -> None:
+def test_invalid_placeholder_is_refused() -> None:
     with pytest.raises(Invalid):
         TemplateDraft(name="X", subject="{{ 1 + 1 }}")
