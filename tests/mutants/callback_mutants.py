@@ -26,7 +26,7 @@ CALLBACKS = (
         old="message_id = str(callback.id)",
         new='message_id = f"{callback.id}.{callback.number}"',
         tests=(f"{TESTS}::test_a_receiver_in_trouble_is_told_again_with_the_same_id",),
-        says='assert len({got.headers["webhook-id"] for got in office.receiver.got}) == 1',
+        says='assert len({got.headers["webhook-id"] for got in callback_env.receiver.got}) == 1',
     ),
     Mutant(
         name="delivery-not-keyed",
@@ -47,7 +47,7 @@ CALLBACKS = (
         old="(job_id = :job OR id = :delivery) AND state <> 'delivered'",
         new="(job_id = :job OR id = :delivery) AND state <> ''",
         tests=(f"{TESTS}::test_work_for_what_was_delivered_tells_nobody_again",),
-        says="assert len(office.receiver.got) == 1",
+        says="assert len(callback_env.receiver.got) == 1",
     ),
     Mutant(
         name="private-address-called",
@@ -74,7 +74,7 @@ CALLBACKS = (
         old='error="The receiver answered 410 (Gone)", final=True',
         new='error="The receiver answered 410 (Gone)", final=False',
         tests=(f"{TESTS}::test_a_receiver_that_wants_no_more_gets_no_more",),
-        says="assert await office.tell() is None",
+        says="assert await callback_env.tell() is None",
     ),
     Mutant(
         name="callback-before-its-commit",
@@ -113,7 +113,7 @@ CALLBACKS = (
         old="WHERE tenant_id = :tenant AND id = :id AND round = :round",
         new="WHERE tenant_id = :tenant AND id = :id AND round >= :round",
         tests=(f"{TESTS}::test_a_replay_while_it_is_being_told_is_not_forgotten",),
-        says="assert len(office.receiver.got) == 2",
+        says="assert len(callback_env.receiver.got) == 2",
     ),
     Mutant(
         name="attempt-ends-nothing-when-the-next-has-begun",
@@ -131,6 +131,6 @@ CALLBACKS = (
         old="WHERE d.state = 'pending' AND d.next_at <",
         new="WHERE d.state = 'failed' AND d.next_at <",
         tests=(f"{TESTS}::test_work_whose_row_is_gone_is_found_again",),
-        says="assert await office.container.sweeper.restore_lost_work() == 1",
+        says="assert await callback_env.container.sweeper.restore_lost_work() == 1",
     ),
 )

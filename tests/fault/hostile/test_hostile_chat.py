@@ -356,14 +356,14 @@ async def test_41_quantities_that_nobody_can_have(platform: AttackedPlatform, ll
     product = (
         await platform.path.http.get(platform.tenant.products, headers=platform.tenant.key)
     ).json()["data"][0]
-    door = f"{platform.tenant.products}/{product['id']}/variants/{product['variants'][0]['id']}"
+    endpoint = f"{platform.tenant.products}/{product['id']}/variants/{product['variants'][0]['id']}"
     before = await platform.belongings(None, "variants")
     async with platform.visit() as visit:
         for on_hand in (-1, 0.5, 10**9 + 1, "7", True, -0.0, [1]):
-            answer = await visit.as_owner("PATCH", door, json={"on_hand": on_hand})
+            answer = await visit.as_owner("PATCH", endpoint, json={"on_hand": on_hand})
             is_refused(answer, 422, "validation_failed")
         assert await platform.belongings(None, "variants") == before
-        most = await visit.as_owner("PATCH", door, json={"on_hand": 10**9})
+        most = await visit.as_owner("PATCH", endpoint, json={"on_hand": 10**9})
         assert most.json()["variants"][0]["stock"] == 10**9
 
 
@@ -518,10 +518,10 @@ async def test_50_an_address_is_kept_as_it_was_said_and_only_for_who_said_it(
     )
     assert [row["address"] for row in rows][-2:] == [None, address]
     async with platform.visit() as visit:
-        door = f"{platform.tenant.customers}/{rows[-1]['id']}"
-        read = await visit.as_owner("GET", door)
+        endpoint = f"{platform.tenant.customers}/{rows[-1]['id']}"
+        read = await visit.as_owner("GET", endpoint)
         assert read.json()["address"] == address
-        changed = await visit.as_owner("PATCH", door, json={"address": address + " RT 1"})
+        changed = await visit.as_owner("PATCH", endpoint, json={"address": address + " RT 1"})
         assert changed.json()["address"] == address + " RT 1"
     untouched = await platform.db.fetchval(
         "SELECT address FROM customers WHERE id = $1", rows[-2]["id"]

@@ -39,11 +39,11 @@ async def refused_everywhere(
 ) -> None:
     """The webhook accepts these bytes and they come to ``fate``; the other doors refuse them, and
     nobody has anything more than before."""
-    doors = (platform.tenant.products, platform.tenant.simulator)
+    endpoints = (platform.tenant.products, platform.tenant.simulator)
     before = await platform.belongings()
     async with platform.visit() as visit:
-        for door in doors:
-            is_refused(await visit.as_owner("POST", door, body=body, headers=headers), *refusal)
+        for endpoint in endpoints:
+            is_refused(await visit.as_owner("POST", endpoint, body=body, headers=headers), *refusal)
         assert await platform.belongings() == before
         assert (await visit.as_waha(body, **headers)).status_code == 200
     await platform.settle()
@@ -125,7 +125,7 @@ async def test_03_eight_megabytes_are_refused_before_they_are_read(
             yield b"x" * 100_000
 
     async with platform.visit() as visit:
-        for door, most, size in (
+        for endpoint, most, size in (
             (platform.tenant.shop.webhook, 1_000_000, 8_000_000),
             (platform.tenant.products, 1_000_000, 8_000_000),
             (platform.tenant.simulator, 22_000_000, 24_000_000),
@@ -133,7 +133,7 @@ async def test_03_eight_megabytes_are_refused_before_they_are_read(
             read = 0
             content = b"x" * size if announced else pieces(size)
             headers = signed(b"", platform.tenant.hooks.secret).headers | dict(platform.tenant.key)
-            answer = await visit.post(door, content=content, headers=headers)
+            answer = await visit.post(endpoint, content=content, headers=headers)
             is_refused(answer, 413, "content_too_large")
             assert answer.headers["connection"] == "close"
             # the test's client reads everything before it hands over what it was told to stream
@@ -172,12 +172,12 @@ async def test_06_wrong_content_type_is_refused_by_the_api_but_not_by_the_webhoo
 ) -> None:
     before = await platform.belongings()
     async with platform.visit() as visit:
-        for door, body in (
+        for endpoint, body in (
             (platform.tenant.products, a_product()),
             (platform.tenant.simulator, {"text": "halo"}),
         ):
             answer = await visit.as_owner(
-                "POST", door, body=as_json(body), headers={"content-type": content_type}
+                "POST", endpoint, body=as_json(body), headers={"content-type": content_type}
             )
             is_refused(answer, *NOT_VALID)
         assert await platform.belongings() == before
@@ -255,8 +255,8 @@ async def test_08_nul_is_refused_and_in_a_message_it_vanishes(platform: Attacked
         ("POST", platform.tenant.channels, {"kind": "waha", "name": nul, "api_key": nul}),
     ]
     async with platform.visit() as visit:
-        for method, door, body in attacks:
-            is_refused(await visit.as_owner(method, door, body=as_json(body)), *NOT_VALID)
+        for method, endpoint, body in attacks:
+            is_refused(await visit.as_owner(method, endpoint, body=as_json(body)), *NOT_VALID)
         for query in ("search=%00", "search=a%00b", "cursor=%00", "limit=%00"):
             answer = await visit.as_owner("GET", f"{platform.tenant.customers}?{query}")
             is_refused(answer, *NOT_PARSED)
@@ -295,8 +295,8 @@ async def test_09_half_surrogates_are_refused_and_in_a_message_they_vanish(
         ("PATCH", platform.tenant.base, {"profile": {"about": half}}),
     ]
     async with platform.visit() as visit:
-        for method, door, body in attacks:
-            is_refused(await visit.as_owner(method, door, body=as_json(body)), *NOT_VALID)
+        for method, endpoint, body in attacks:
+            is_refused(await visit.as_owner(method, endpoint, body=as_json(body)), *NOT_VALID)
         wrong = await visit.as_owner("GET", f"{platform.tenant.customers}?search=%ED%A0%80")
         assert (wrong.status_code, wrong.json()["data"]) == (200, [])
     assert await platform.belongings() == before
@@ -321,8 +321,8 @@ async def test_10_nesting_without_end(platform: AttackedPlatform, depth: int) ->
     before = await platform.belongings()
     async with platform.visit() as visit:
         for deep in (objects, arrays):
-            for door in (platform.tenant.products, platform.tenant.simulator):
-                is_refused(await visit.as_owner("POST", door, body=deep), *refusal)
+            for endpoint in (platform.tenant.products, platform.tenant.simulator):
+                is_refused(await visit.as_owner("POST", endpoint, body=deep), *refusal)
             inside = b'{"name":"x","variants":' + deep + b"}"
             answer = await visit.as_owner("POST", platform.tenant.products, body=inside[:999_000])
             is_refused(answer, 422 if depth < 990 else answer.status_code, answer.json()["code"])
@@ -552,7 +552,7 @@ async def test_16_fields_that_nobody_asked_for(platform: AttackedPlatform) -> No
     one = f"{platform.tenant.products}/{product['id']}"
     before = await platform.belongings()
     async with platform.visit() as visit:
-        for method, door, body in (
+        for method, endpoint, body in (
             ("POST", platform.tenant.products, a_product()),
             ("PATCH", one, {"name": "x"}),
             ("PATCH", f"{one}/variants/{product['variants'][0]['id']}", {"on_hand": 1}),
@@ -562,9 +562,9 @@ async def test_16_fields_that_nobody_asked_for(platform: AttackedPlatform) -> No
             ("POST", platform.tenant.simulator, {"text": "x"}),
         ):
             for name, value in more.items():
-                if name == "price" and "variants" in door:
+                if name == "price" and "variants" in endpoint:
                     continue
-                answer = await visit.as_owner(method, door, body=as_json(body | {name: value}))
+                answer = await visit.as_owner(method, endpoint, body=as_json(body | {name: value}))
                 problem = is_refused(answer, *NOT_VALID)
                 assert {"pointer": f"#/{name}", "detail": "Extra inputs are not permitted"} in (
                     problem["errors"]
@@ -633,17 +633,17 @@ async def test_18_null_everywhere(platform: AttackedPlatform) -> None:
     }
     before = await platform.belongings()
     async with platform.visit() as visit:
-        for door, names in nulls.items():
+        for endpoint, names in nulls.items():
             body = dict.fromkeys(names)
-            answer = await visit.as_owner("PATCH", door, json=body)
+            answer = await visit.as_owner("PATCH", endpoint, json=body)
             assert answer.status_code == 200, "what is null stays as it is"
-        for door, names in (
+        for endpoint, names in (
             (platform.tenant.products, ["name", "category", "description", "images", "variants"]),
             (platform.tenant.channels, ["kind", "name", "session"]),
             (platform.tenant.simulator, ["text", "location", "image"]),
             ("/v1/whatsapp/send", ["to", "conversation_id", "text"]),
         ):
-            answer = await visit.as_owner("POST", door, json=dict.fromkeys(names))
+            answer = await visit.as_owner("POST", endpoint, json=dict.fromkeys(names))
             is_refused(answer, *NOT_VALID)
     assert await platform.belongings() == before
 

@@ -76,8 +76,8 @@ async def test_21_a_forged_signature_stores_nothing(platform: AttackedPlatform) 
     async with platform.visit() as visit:
         for name, forge in FORGERIES.items():
             headers = [(key, value.encode("latin-1")) for key, value in forge(right, body)]
-            for door in (tenant.shop.webhook, f"/v1/crm/webhook/whatsapp/{tenant.id}"):
-                answer = await visit.post(door, content=body, headers=headers)
+            for endpoint in (tenant.shop.webhook, f"/v1/crm/webhook/whatsapp/{tenant.id}"):
+                answer = await visit.post(endpoint, content=body, headers=headers)
                 is_refused(answer, 401, "bad_signature")
                 assert await platform.belongings() == before, name
         # what the header calls the algorithm is nobody's choice
@@ -287,13 +287,13 @@ async def test_27_a_forged_host_or_proxy_header_opens_no_simulator_and_names_no_
     before = await platform.belongings()
     async with platform.visit() as visit:
         for headers in SPOOFED:
-            for method, door in (
+            for method, endpoint in (
                 ("GET", tenant.simulator),
                 ("POST", tenant.simulator),
                 ("GET", "/simulator/api/info"),
                 ("GET", tenant.simulator.removesuffix("messages") + "events"),
             ):
-                answer = await visit.request(method, door, json={"text": "x"}, headers=headers)
+                answer = await visit.request(method, endpoint, json={"text": "x"}, headers=headers)
                 is_refused(answer, 401, "unauthorized")
         assert await platform.belongings() == before
         assert (await visit.get("/simulator/api/info")).json()["open"] is True
@@ -320,7 +320,7 @@ async def test_27_a_forged_host_or_proxy_header_opens_no_simulator_and_names_no_
 async def test_29_methods_that_no_route_has(platform: AttackedPlatform) -> None:
     tenant = platform.tenant
     before = await platform.belongings()
-    doors = {
+    endpoints = {
         tenant.shop.webhook: {"POST"},
         tenant.products: {"GET", "POST"},
         tenant.simulator: {"GET", "POST"},
@@ -329,11 +329,11 @@ async def test_29_methods_that_no_route_has(platform: AttackedPlatform) -> None:
     }
     async with platform.visit() as visit:
         for method in ("HEAD", "TRACE", "OPTIONS", "CONNECT", "PUT", "DELETE", "PURGE"):
-            for door, methods in doors.items():
+            for endpoint, methods in endpoints.items():
                 answer = await visit.as_owner(
-                    method, door, content=b"canary-7", headers={"x-secret": "canary-7"}
+                    method, endpoint, content=b"canary-7", headers={"x-secret": "canary-7"}
                 )
-                assert answer.status_code == 405, (method, door)
+                assert answer.status_code == 405, (method, endpoint)
                 assert set(answer.headers["allow"].split(", ")) <= methods
                 assert "canary-7" not in answer.text + str(answer.headers)
         assert await platform.belongings() == before
@@ -428,8 +428,12 @@ async def test_66_a_cookie_opens_nothing(platform: AttackedPlatform) -> None:
     async with platform.visit() as visit:
         for cookie in cookies:
             headers = {"cookie": cookie.encode("latin-1")}
-            for door in (platform.tenant.products, "/v1/whatsapp/sessions", platform.tenant.base):
-                is_refused(await visit.get(door, headers=headers), 401, "unauthorized")
+            for endpoint in (
+                platform.tenant.products,
+                "/v1/whatsapp/sessions",
+                platform.tenant.base,
+            ):
+                is_refused(await visit.get(endpoint, headers=headers), 401, "unauthorized")
             page = await visit.get("/console/inbox", headers=headers)
             assert (page.status_code, page.headers["location"]) == (303, "/console/login")
             assert "set-cookie" not in page.headers

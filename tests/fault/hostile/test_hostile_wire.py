@@ -41,7 +41,7 @@ def presence(wire: Wire, number: int) -> bytes:
 # -- 5: bodies that never end -------------------------------------------------------------------
 
 
-def doors(wire: Wire) -> dict[str, list[str]]:
+def endpoints(wire: Wire) -> dict[str, list[str]]:
     return {
         wire.shop.webhook_url: [f"X-Webhook-Hmac: {wire.sign(b'')}"],
         f"{wire.shop.base}/products": [
@@ -52,8 +52,10 @@ def doors(wire: Wire) -> dict[str, list[str]]:
 
 
 async def test_05_chunks_without_end_are_refused_at_a_megabyte(wire: Wire) -> None:
-    for door, headers in doors(wire).items():
-        head = wire.request("POST", door, b"", *headers, "Transfer-Encoding: chunked", length=False)
+    for endpoint, headers in endpoints(wire).items():
+        head = wire.request(
+            "POST", endpoint, b"", *headers, "Transfer-Encoding: chunked", length=False
+        )
         chunk = b"10000\r\n" + b"x" * 65_536 + b"\r\n"
         answer = await wire.say(head, *[chunk] * 64)
         assert (answer.status, answer.closed) == (413, True)
@@ -63,8 +65,10 @@ async def test_05_chunks_without_end_are_refused_at_a_megabyte(wire: Wire) -> No
 async def test_05_flood_of_one_byte_chunks_closes_the_connection(
     wire: Wire,
 ) -> None:
-    for door, headers in doors(wire).items():
-        head = wire.request("POST", door, b"", *headers, "Transfer-Encoding: chunked", length=False)
+    for endpoint, headers in endpoints(wire).items():
+        head = wire.request(
+            "POST", endpoint, b"", *headers, "Transfer-Encoding: chunked", length=False
+        )
         answer = await wire.say(head, *[b"1\r\nx\r\n" * 5_000] * 40)
         assert answer.closed
         assert answer.statuses == []
@@ -90,13 +94,17 @@ async def test_05_trailers_without_end_end_the_connection(wire: Wire) -> None:
 async def test_05_slow_body_gets_408(wire: Wire) -> None:
     """Ten seconds for a webhook, twenty for the API."""
 
-    async def drip(door: str, headers: list[str]) -> None:
-        head = wire.request("POST", door, b"", *headers, "Transfer-Encoding: chunked", length=False)
+    async def drip(endpoint: str, headers: list[str]) -> None:
+        head = wire.request(
+            "POST", endpoint, b"", *headers, "Transfer-Encoding: chunked", length=False
+        )
         answer = await wire.say(head, *[b"1\r\n \r\n"] * 300, pause=0.1, timeout=40)
         assert answer.status == 408
         assert b'"request_timeout"' in answer.bytes
 
-    await asyncio.gather(*(drip(door, headers) for door, headers in doors(wire).items()))
+    await asyncio.gather(
+        *(drip(endpoint, headers) for endpoint, headers in endpoints(wire).items())
+    )
 
 
 @pytest.mark.whole

@@ -17,7 +17,7 @@ SILENCE = 0.15
 
 
 class Echo:
-    """Says back what it hears; ``heard`` keeps all of it, ``ends`` how connections ended."""
+    """Says back what it hears; ``received`` keeps it, ``ends`` how connections ended."""
 
     def __init__(self) -> None:
         self.received = b""

@@ -22,7 +22,7 @@ from tests.support.servers.postgres import TestDatabase
 
 
 @dataclass
-class Office:
+class CallbackEnv:
     """A shop with a key, the gateway, and a worker that does its callbacks when told."""
 
     db: TestDatabase
@@ -113,7 +113,7 @@ def platform(db: TestDatabase, *allowed: str) -> PlatformSettings:
 
 
 @asynccontextmanager
-async def open_office(db: TestDatabase, *allowed: str) -> AsyncIterator[Office]:
+async def open_callback_env(db: TestDatabase, *allowed: str) -> AsyncIterator[CallbackEnv]:
     settings = platform(db, *allowed)
     async with (
         Receiver() as receiver,
@@ -123,4 +123,4 @@ async def open_office(db: TestDatabase, *allowed: str) -> AsyncIterator[Office]:
     ):
         shop = await a_shop(db)
         key = await a_key(db, shop, "jobs:write")
-        yield Office(db, http, shop, key, work, container, receiver)
+        yield CallbackEnv(db, http, shop, key, work, container, receiver)

@@ -40,7 +40,7 @@ class Inbox:
 
 
 async def knock(
-    door: WhatsAppWebhook,
+    controller: WhatsAppWebhook,
     inbox: Inbox,
     *messages: Message,
     headers: list[tuple[bytes, bytes]] | None = None,
@@ -68,7 +68,7 @@ async def knock(
             "container": SimpleNamespace(webhook_access=WebhookAccess(Endpoints()), inbox=inbox)
         },
     }
-    await door(scope, receive, send)
+    await controller(scope, receive, send)
     return sent
 
 
@@ -91,9 +91,9 @@ async def test_a_body_in_pieces_is_one_body() -> None:
 
 async def test_a_body_that_never_ends_is_not_waited_for_and_gives_its_place_back() -> None:
     inbox, room = Inbox(), TenantBulkhead(1)
-    door = WhatsAppWebhook(room, patience=SHORT)
-    assert code(await knock(door, inbox, body(b"x", more=True))) == (408, "request_timeout")
-    assert (await knock(door, inbox, body(BODY)))[0]["status"] == 200
+    controller = WhatsAppWebhook(room, patience=SHORT)
+    assert code(await knock(controller, inbox, body(b"x", more=True))) == (408, "request_timeout")
+    assert (await knock(controller, inbox, body(BODY)))[0]["status"] == 200
 
 
 def fill(room: TenantBulkhead, tenant: TenantId) -> int:
@@ -147,16 +147,16 @@ def test_places_that_were_given_back_can_be_taken_again() -> None:
 
 async def test_a_sender_that_hangs_up_is_not_answered() -> None:
     inbox, room = Inbox(), TenantBulkhead(1)
-    door = WhatsAppWebhook(room)
-    gone = await knock(door, inbox, body(b"x", more=True), {"type": "http.disconnect"})
+    controller = WhatsAppWebhook(room)
+    gone = await knock(controller, inbox, body(b"x", more=True), {"type": "http.disconnect"})
     assert gone == []
     assert inbox.events == []
-    assert (await knock(door, inbox, body(BODY)))[0]["status"] == 200
+    assert (await knock(controller, inbox, body(BODY)))[0]["status"] == 200
 
 
 async def test_an_inbox_that_hangs_is_503() -> None:
-    door = WhatsAppWebhook(patience=SHORT)
-    sent = await knock(door, Inbox(hangs=True), body(BODY))
+    controller = WhatsAppWebhook(patience=SHORT)
+    sent = await knock(controller, Inbox(hangs=True), body(BODY))
     assert code(sent) == (503, "unavailable")
     assert (b"retry-after", b"1") in sent[0]["headers"]
 

@@ -45,7 +45,7 @@ async def an_account(
     return account_id
 
 
-def door(shop: Shop, provider: str, account_id: object = None) -> str:
+def webhook_url(shop: Shop, provider: str, account_id: object = None) -> str:
     path = f"/v1/crm/webhook/payments/{provider}/{shop.id}"
     return f"{path}/{account_id}" if account_id else path
 
@@ -67,7 +67,7 @@ async def test_a_signed_notification_is_stored_byte_for_byte_with_its_work(
     account_id = await an_account(gateway_db, shop, "midtrans")
     body = told()
 
-    answers = [await http.post(door(shop, "midtrans"), content=body) for _ in range(2)]
+    answers = [await http.post(webhook_url(shop, "midtrans"), content=body) for _ in range(2)]
 
     assert [answer.status_code for answer in answers] == [200, 200]
     assert answers[0].json() == {"status": "queued", "tenant_id": str(shop.id)}
@@ -86,7 +86,9 @@ async def test_valid_token_is_accepted_and_not_stored(
     account_id = await an_account(gateway_db, shop, "xendit", webhook_secret=TOKEN)
     headers = {"x-callback-token": TOKEN, "user-agent": "Xendit", "authorization": "rahasia"}
 
-    answer = await http.post(door(shop, "xendit", account_id), content=b"{}", headers=headers)
+    answer = await http.post(
+        webhook_url(shop, "xendit", account_id), content=b"{}", headers=headers
+    )
 
     assert answer.status_code == 200
     (row,) = await stored(gateway_db, shop)
@@ -102,7 +104,7 @@ async def test_the_second_key_signs_too_and_the_account_is_found_by_it(
     await an_account(gateway_db, shop, "midtrans", "SB-Mid-server-lain")
     second = await an_account(gateway_db, shop, "midtrans", webhook_secret="kunci-tanda-tangan")
 
-    answer = await http.post(door(shop, "midtrans"), content=told("kunci-tanda-tangan"))
+    answer = await http.post(webhook_url(shop, "midtrans"), content=told("kunci-tanda-tangan"))
 
     assert answer.status_code == 200
     assert [row["endpoint_id"] for row in await stored(gateway_db, shop)] == [second]
@@ -113,7 +115,7 @@ async def test_webhook_of_a_deactivated_account_is_accepted(
 ) -> None:
     account_id = await an_account(gateway_db, shop, "midtrans", active=False)
 
-    answer = await http.post(door(shop, "midtrans", account_id), content=told())
+    answer = await http.post(webhook_url(shop, "midtrans", account_id), content=told())
 
     assert answer.status_code == 200
 
@@ -134,7 +136,7 @@ async def test_a_forged_notification_is_refused_and_not_stored(
 ) -> None:
     await an_account(gateway_db, shop, "midtrans")
 
-    answer = await http.post(door(shop, "midtrans"), content=FORGED[how])
+    answer = await http.post(webhook_url(shop, "midtrans"), content=FORGED[how])
 
     is_problem(answer, 401, "bad_signature")
     assert await stored(gateway_db, shop) == []
@@ -147,7 +149,7 @@ async def test_a_wrong_token_is_refused_and_not_stored(
     await an_account(gateway_db, shop, "xendit", webhook_secret=TOKEN)
     headers = {} if token is None else {"x-callback-token": token}
 
-    answer = await http.post(door(shop, "xendit"), content=b"{}", headers=headers)
+    answer = await http.post(webhook_url(shop, "xendit"), content=b"{}", headers=headers)
 
     is_problem(answer, 401, "bad_signature")
     assert await stored(gateway_db, shop) == []
@@ -160,7 +162,7 @@ async def test_account_without_a_token_refuses_every_webhook(
 
     for token in ("", "None"):
         headers = {"x-callback-token": token}
-        answer = await http.post(door(shop, "xendit"), content=b"{}", headers=headers)
+        answer = await http.post(webhook_url(shop, "xendit"), content=b"{}", headers=headers)
         is_problem(answer, 401, "bad_signature")
 
 
@@ -171,11 +173,11 @@ async def test_unknown_webhook_address_gets_404(
     account_id = await an_account(gateway_db, theirs, "midtrans")
 
     for path in (
-        door(shop, "midtrans"),
-        door(shop, "midtrans", account_id),
-        door(theirs, "xendit", account_id),
-        door(theirs, "paypal", account_id),
-        door(theirs, "midtrans", f"{account_id}/x"),
+        webhook_url(shop, "midtrans"),
+        webhook_url(shop, "midtrans", account_id),
+        webhook_url(theirs, "xendit", account_id),
+        webhook_url(theirs, "paypal", account_id),
+        webhook_url(theirs, "midtrans", f"{account_id}/x"),
         "/v1/crm/webhook/payments/midtrans/x",
         f"/v1/crm/webhook/payments/midtrans/{new_id()}",
     ):
@@ -192,8 +194,10 @@ async def test_no_content_can_cause_a_5xx(
     await an_account(gateway_db, shop, "midtrans")
     headers = {"x-callback-token": TOKEN, "content-encoding": "gzip", "x-nonsense": "\x01" * 10}
 
-    by_token = await http.post(door(shop, "xendit"), content=HOSTILE[kind], headers=headers)
-    by_signature = await http.post(door(shop, "midtrans"), content=HOSTILE[kind], headers=headers)
+    by_token = await http.post(webhook_url(shop, "xendit"), content=HOSTILE[kind], headers=headers)
+    by_signature = await http.post(
+        webhook_url(shop, "midtrans"), content=HOSTILE[kind], headers=headers
+    )
 
     assert (by_token.status_code, by_signature.status_code) == (200, 401)
     assert [bytes(row["body"]) for row in await stored(gateway_db, shop)] == [HOSTILE[kind]]
@@ -206,7 +210,7 @@ async def test_a_signed_notification_may_lack_anything(
     await an_account(gateway_db, shop, "midtrans")
     body = told(**{field: ""})
 
-    answer = await http.post(door(shop, "midtrans"), content=body)
+    answer = await http.post(webhook_url(shop, "midtrans"), content=body)
 
     assert answer.status_code == 200
     assert len(await stored(gateway_db, shop)) == 1
@@ -218,8 +222,8 @@ async def test_more_than_a_megabyte_is_refused(
     await an_account(gateway_db, shop, "midtrans")
     limit = b'{"a":"%b"}' % (b"x" * 999_992)
 
-    is_problem(await http.post(door(shop, "midtrans"), content=limit), 401, "bad_signature")
-    too_large = await http.post(door(shop, "midtrans"), content=limit + b" ")
+    is_problem(await http.post(webhook_url(shop, "midtrans"), content=limit), 401, "bad_signature")
+    too_large = await http.post(webhook_url(shop, "midtrans"), content=limit + b" ")
     is_problem(too_large, 413, "content_too_large")
 
 
@@ -228,6 +232,6 @@ async def test_get_is_refused_with_405(
 ) -> None:
     await an_account(gateway_db, shop, "midtrans")
 
-    answer = await http.get(door(shop, "midtrans"))
+    answer = await http.get(webhook_url(shop, "midtrans"))
 
     assert (answer.status_code, answer.headers["allow"]) == (405, "POST")
