@@ -92,7 +92,7 @@ async def test_that_provider_answers_jobs(
     assert (ended.trouble, ended.failures, ended.passed) == (None, (), 2)
 
 
-async def test_a_feature_is_added_through_every_layer(tree: Path) -> None:
+async def test_a_feature_is_added_from_the_table_to_the_translated_page(tree: Path) -> None:
     last = max((tree / "shared/persistence/migrations/versions").glob("[0-9]*.py")).name[:4]
 
     def numbered(text: str) -> str:
@@ -102,8 +102,9 @@ async def test_a_feature_is_added_through_every_layer(tree: Path) -> None:
         replace(step, text=numbered(step.text), file=step.file and numbered(step.file))
         for step in recipe("add-a-feature")
     ]
-    [proved] = await follow(steps, tree)
-    assert "1 passed" in proved
+    untranslated, proved = await follow(steps, tree)
+    assert untranslated == ""
+    assert "2 passed" in proved
     await _is_in_our_style(steps, tree)
 
 
@@ -142,7 +143,8 @@ async def test_an_endpoint_is_added_as_documented_and_answers(tree: Path) -> Non
 
 async def _is_in_our_style(steps: list[Step], tree: Path) -> None:
     """A recipe is read as an example."""
-    files = sorted({step.file for step in steps if step.file and step.kind in ("python", "diff")})
+    changed = {step.file for step in steps if step.kind in ("python", "diff")}
+    files = sorted(file for file in changed if file and file.endswith(".py"))
     for command in (["check"], ["format", "--check"]):
         ran = await asyncio.to_thread(
             subprocess.run,
