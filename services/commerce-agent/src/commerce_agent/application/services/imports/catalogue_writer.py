@@ -64,7 +64,7 @@ class CatalogueWriter:
     currency: str
     at: datetime
     warnings: Warnings = field(default_factory=Warnings, kw_only=True)
-    _first_row_by_sku: dict[str, int] = field(default_factory=dict)
+    _seen: dict[str, int] = field(default_factory=dict)
     """The number of the first row that had each SKU."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
     """The number of the row that sets each product's own fields."""
@@ -116,7 +116,7 @@ class CatalogueWriter:
             raise MissingCell("every row needs a SKU", field="sku")
         if values[GENERATED_SKU]:
             values = {**values, "sku": index.resolve_generated_sku(values)}
-        first = self._first_row_by_sku.setdefault(values["sku"], number)
+        first = self._seen.setdefault(values["sku"], number)
         if first != number:
             column = "name" if values[GENERATED_SKU] else "SKU"
             raise RepeatedRow(

@@ -36,7 +36,7 @@ class CustomerWriter:
 
     tenant_id: TenantId
     at: datetime
-    _first_row_by_phone: dict[Phone, int] = field(default_factory=dict)
+    _seen: dict[Phone, int] = field(default_factory=dict)
 
     async def take(self, uow: UnitOfWork, rows: Sequence[SheetRow], *, lock: bool) -> RowOutcomes:
         """Apply a batch; see `RowWriter.take`.
@@ -61,7 +61,7 @@ class CustomerWriter:
         if "phone" not in values:
             raise MissingCell("every row needs a telephone number", field="phone")
         phone: Phone = values["phone"]
-        first = self._first_row_by_phone.setdefault(phone, number)
+        first = self._seen.setdefault(phone, number)
         if first != number:
             raise RepeatedRow(
                 Detail("this number already appears in row %(row)s", row=first), field="phone"
