@@ -144,7 +144,7 @@ def lost_bubble(hit: Hit | None, listed: Sequence[Boundary]) -> tuple[int, Lost]
     if hit is None or not _during_a_send(hit):
         return 0, Lost.NO
     stage = [b for b in listed if (b.service, b.stage) == ("messenger", hit.boundary.stage)]
-    asked = next(b.ordinal for b in stage if "claim_send" in b.what)
+    asked = next(b.ordinal for b in stage if b.what.startswith("SELECT outcome, claim"))
     claim = next(b.ordinal for b in stage if b.ordinal > asked and b.operation == Operation.COMMIT)
     call = next(b.ordinal for b in stage if b.what == "POST /api/sendText")
     at = hit.boundary.ordinal
