@@ -12,7 +12,16 @@ COLUMNS = {
     "state_as_of": "timestamptz",
     "messaging_limit": "integer",
 }
-AUDIT_REVISION = "0071"
+AUDIT_CHANNEL = """
+    CREATE OR REPLACE TRIGGER audit_channel
+    AFTER INSERT OR DELETE OR UPDATE OF name, kind, session, base_url, phone, active, is_test,
+        business_account_id, api_key_ciphertext, webhook_secret_ciphertext, verify_token_ciphertext
+    ON channels FOR EACH ROW EXECUTE FUNCTION audit_row(
+        'channel', 'name',
+        'name kind session base_url phone active is_test business_account_id',
+        'tenant_id id version created_at state next_send_at history_watermark gap_repair'
+        ' restored_at webhook_verified_at problem previous_webhook_secret_ciphertext{ignored}')
+"""
 
 
 def upgrade() -> None:
@@ -23,26 +32,13 @@ def upgrade() -> None:
         "CREATE INDEX ix_sends_templates ON sends (tenant_id, created_at)"
         " WHERE media ->> 'type' = 'template'"
     )
-    _audit_channels(ignoring=" ".join(COLUMNS))
+    # The audit log records what people change, and not what Meta reports.
+    op.execute(AUDIT_CHANNEL.format(ignored=" " + " ".join(COLUMNS)))
 
 
 def downgrade() -> None:
-    _audit_channels(ignoring="")
+    op.execute(AUDIT_CHANNEL.format(ignored=""))
     op.execute("DELETE FROM queue_messages WHERE kind = 'channel.check'")
     op.execute("DROP INDEX ix_sends_templates")
     for column in COLUMNS:
         op.execute(f"ALTER TABLE channels DROP COLUMN {column}")
-
-
-def _audit_channels(*, ignoring: str) -> None:
-    """Keep what Meta reports out of the audit log, which records what people change."""
-    scripts = op.get_context().script
-    assert scripts is not None
-    audit = scripts.get_revision(AUDIT_REVISION).module
-    row = next(each for each in audit.ROWS if each.table == "channels")
-    ignored = f"{audit.ALWAYS_IGNORED} {row.ignored} {ignoring}".strip()
-    op.execute("DROP TRIGGER audit_channel ON channels")
-    op.execute(
-        f"CREATE TRIGGER audit_channel AFTER {row.events} ON channels FOR EACH ROW EXECUTE FUNCTION"
-        f" audit_row('channel', 'name', '{row.shown}', '{ignored}')"
-    )

@@ -61,17 +61,21 @@ END_UNSAFE_LINKS = """
       AND m.tenant_id = l.tenant_id AND m.id = l.member_id
       AND NOT (m.role = 'agent' AND k.scopes @> '{customers:write,orders:write,conversations:write}')
 """
-# trigger, a column in one of its lists, and the new column that joins that list
-AUDIT_LISTS = (
-    ("audit_api_key", "last_used_at", "created_by"),
-    ("audit_shop", "agent_rights", "two_factor_required"),
-)
-EDIT_TRIGGER = """
-    DO $$ BEGIN
-        EXECUTE replace(replace(
-            (SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgname = '{}'), '{}', '{}'),
-            'CREATE TRIGGER', 'CREATE OR REPLACE TRIGGER');
-    END $$
+AUDIT_API_KEY = """
+    CREATE OR REPLACE TRIGGER audit_api_key
+    AFTER INSERT OR DELETE OR UPDATE OF name, prefix, scopes, expires_at ON api_keys
+    FOR EACH ROW EXECUTE FUNCTION audit_row(
+        'api_key', 'name', 'name prefix scopes expires_at',
+        'tenant_id id version created_at digest last_used_at{ignored} revoked_at')
+"""
+AUDIT_SHOP = """
+    CREATE OR REPLACE TRIGGER audit_shop AFTER UPDATE ON tenants
+    FOR EACH ROW EXECUTE FUNCTION audit_row(
+        'shop', 'name',
+        'name slug status currency timezone language profile llm_config_name checking_model'
+        ' selling service agent_rights{shown} follow_up_rules ai_paused_at',
+        'tenant_id id version created_at wrapped_key ai_paused_by deleting_since'
+        ' tax delivery payment_settings')
 """
 
 
@@ -92,14 +96,14 @@ def upgrade() -> None:
             f"CREATE TRIGGER {name} AFTER UPDATE OF {columns} ON {table} FOR EACH ROW"
             f" WHEN ({condition}) EXECUTE FUNCTION {name}()"
         )
-    for trigger, listed, column in AUDIT_LISTS:
-        op.execute(EDIT_TRIGGER.format(trigger, listed, f"{listed} {column}"))
+    op.execute(AUDIT_API_KEY.format(ignored=" created_by"))
+    op.execute(AUDIT_SHOP.format(shown=" two_factor_required"))
     op.execute(END_UNSAFE_LINKS)
 
 
 def downgrade() -> None:
-    for trigger, listed, column in AUDIT_LISTS:
-        op.execute(EDIT_TRIGGER.format(trigger, f"{listed} {column}", listed))
+    op.execute(AUDIT_API_KEY.format(ignored=""))
+    op.execute(AUDIT_SHOP.format(shown=""))
     for name in FUNCTIONS:
         op.execute(f"DROP FUNCTION {name} CASCADE")
     for table in OPERATOR_TABLES:

@@ -76,14 +76,15 @@ TRIGGERS = (
     ("audit_consent", "UPDATE OF marketing_consent_at, opted_out ON customers", "current_setting('app.actor', true) <> ''"),
     ("audit_alert_phone", "INSERT OR UPDATE OF phone ON alert_preferences", "true"),
 )  # fmt: skip
-REPLACE_IN_SHOP_TRIGGER = """
-    DO $$ BEGIN
-        EXECUTE (SELECT replace(replace(pg_get_triggerdef(oid), '{old}', '{new}'),
-                                'CREATE TRIGGER', 'CREATE OR REPLACE TRIGGER')
-                 FROM pg_trigger WHERE tgname = 'audit_shop');
-    END $$
+AUDIT_SHOP = """
+    CREATE OR REPLACE TRIGGER audit_shop AFTER UPDATE ON tenants
+    FOR EACH ROW EXECUTE FUNCTION audit_row(
+        'shop', 'name',
+        'name slug status currency timezone language profile llm_config_name checking_model'
+        ' selling service agent_rights two_factor_required follow_up_rules ai_paused_at',
+        'tenant_id id version created_at wrapped_key{ignored} ai_paused_by deleting_since'
+        ' tax delivery payment_settings')
 """
-IGNORED_BEFORE, IGNORED_NOW = "wrapped_key", "wrapped_key custom_tools"
 
 
 def upgrade() -> None:
@@ -94,10 +95,10 @@ def upgrade() -> None:
             f"CREATE TRIGGER {name} AFTER {events} FOR EACH ROW"
             f" WHEN ({condition}) EXECUTE FUNCTION {name}()"
         )
-    op.execute(REPLACE_IN_SHOP_TRIGGER.format(old=IGNORED_BEFORE, new=IGNORED_NOW))
+    op.execute(AUDIT_SHOP.format(ignored=" custom_tools"))
 
 
 def downgrade() -> None:
-    op.execute(REPLACE_IN_SHOP_TRIGGER.format(old=IGNORED_NOW, new=IGNORED_BEFORE))
+    op.execute(AUDIT_SHOP.format(ignored=""))
     for name in FUNCTIONS:
         op.execute(f"DROP FUNCTION {name} CASCADE")

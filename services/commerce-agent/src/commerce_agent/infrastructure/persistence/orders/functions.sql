@@ -1,0 +1,88 @@
+-- Enforce the transitions of `OrderStatus`, with two exceptions. Paying a cash or COD order moves
+-- its status to its fulfilment status. Reversing a recorded payment makes its order unpaid again.
+CREATE FUNCTION orders_follow_the_graph() RETURNS trigger
+LANGUAGE plpgsql AS $$
+DECLARE
+    refused text;
+BEGIN
+    IF TG_OP = 'INSERT' THEN
+        IF NEW.status = 'draft' THEN
+            RETURN NEW;
+        END IF;
+        refused := 'an order begins as a draft, not ' || NEW.status;
+    ELSIF NEW.status = OLD.status OR (OLD.status, NEW.status) IN (
+        ('draft', 'confirmed'), ('draft', 'cancelled'),
+        ('confirmed', 'paid'), ('confirmed', 'cancelled'), ('confirmed', 'expired'),
+        ('expired', 'paid'),
+        ('paid', 'processing'), ('paid', 'shipped'), ('paid', 'refunded'),
+        ('processing', 'shipped'), ('processing', 'refunded'),
+        ('shipped', 'delivered'), ('shipped', 'refunded'), ('delivered', 'refunded')
+    ) OR (OLD.status = 'confirmed' AND NEW.status = OLD.fulfilment_status) THEN
+        RETURN NEW;
+    ELSIF (OLD.status IN ('paid', 'processing')
+           OR OLD.status IN ('shipped', 'delivered') AND OLD.payment_method IN ('cash', 'cod')
+    ) AND NEW.status = 'confirmed' AND (
+        SELECT bool_or(p.account_id IS NULL AND p.status = 'reversed') AND sum(p.allocated) = 0
+        FROM payments p WHERE p.tenant_id = NEW.tenant_id AND p.order_id = NEW.id
+    ) THEN
+        RETURN NEW;
+    ELSE
+        refused := 'an order cannot go from ' || OLD.status || ' to ' || NEW.status;
+    END IF;
+    RAISE EXCEPTION USING ERRCODE = '23514', MESSAGE = refused, TABLE = 'orders',
+        CONSTRAINT = 'orders_follow_the_graph', DETAIL = 'order ' || NEW.id;
+END
+$$;
+
+CREATE TRIGGER orders_follow_the_graph BEFORE INSERT OR UPDATE OF status ON orders
+FOR EACH ROW EXECUTE FUNCTION orders_follow_the_graph();
+
+-- Keep the fulfilment status in step for release 0.1.0, which may run during an upgrade and sets
+-- only the status.
+CREATE FUNCTION orders_follow_status() RETURNS trigger
+LANGUAGE plpgsql AS $$
+BEGIN
+    IF NEW.status IN ('processing', 'shipped', 'delivered') THEN
+        NEW.fulfilment_status := NEW.status;
+    ELSIF NEW.status = 'confirmed' AND NEW.payment_method IS NULL THEN
+        NEW.fulfilment_status := 'unfulfilled';
+    END IF;
+    RETURN NEW;
+END
+$$;
+
+CREATE TRIGGER orders_follow_status BEFORE UPDATE OF status ON orders
+FOR EACH ROW EXECUTE FUNCTION orders_follow_status();
+
+-- Check at commit that an order's subtotal is the sum of its lines, which separate statements
+-- write.
+CREATE FUNCTION orders_add_up() RETURNS trigger
+LANGUAGE plpgsql AS $$
+DECLARE
+    changed record := CASE WHEN TG_OP = 'DELETE' THEN OLD ELSE NEW END;
+    wanted uuid;
+    said bigint;
+    sum_of_lines bigint;
+BEGIN
+    IF TG_TABLE_NAME = 'orders' THEN
+        wanted := changed.id;
+    ELSE
+        wanted := changed.order_id;
+    END IF;
+    SELECT subtotal INTO said FROM orders WHERE tenant_id = changed.tenant_id AND id = wanted;
+    SELECT coalesce(sum(unit_price * quantity), 0) INTO sum_of_lines
+        FROM order_lines WHERE tenant_id = changed.tenant_id AND order_id = wanted;
+    IF said <> sum_of_lines THEN
+        RAISE EXCEPTION USING ERRCODE = '23514', TABLE = 'orders',
+            CONSTRAINT = 'orders_add_up', DETAIL = 'order ' || wanted,
+            MESSAGE = 'the lines come to ' || sum_of_lines || ', not ' || said;
+    END IF;
+    RETURN NULL;
+END
+$$;
+
+CREATE CONSTRAINT TRIGGER orders_add_up AFTER INSERT OR UPDATE OF subtotal ON orders
+DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION orders_add_up();
+
+CREATE CONSTRAINT TRIGGER order_lines_add_up AFTER INSERT OR DELETE OR UPDATE ON order_lines
+DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION orders_add_up();
