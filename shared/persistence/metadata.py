@@ -1,5 +1,7 @@
 """The SQLAlchemy MetaData of all tables, and builders for common columns and indexes."""
 
+from collections.abc import Iterable
+from enum import StrEnum
 from typing import Any
 
 from sqlalchemy import Column, DateTime, Index, MetaData, text
@@ -17,6 +19,11 @@ metadata = MetaData(
 
 NOW = text("platform_now()")
 """The database clock, used for all due times, leases and expiries."""
+
+
+def sql_list(members: Iterable[StrEnum]) -> str:
+    """Write enum members as SQL literals. Unlike parameters, they can match a partial index."""
+    return ", ".join(f"'{member}'" for member in members)
 
 
 def tenant_id(**options: Any) -> Column[Any]:

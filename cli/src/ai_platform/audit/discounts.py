@@ -1,19 +1,21 @@
 """Audit rules for vouchers, discounts and the shares of refunds."""
 
 from ai_platform.audit.rules import Rule
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
+from shared.persistence.metadata import sql_list
 
 RULES = (
     Rule(
         name="voucher-overused",
         promise="A voucher is used no more often than its limit allows.",
-        query="""
+        query=f"""
             SELECT v.tenant_id, ARRAY['voucher:' || v.id] AS ids,
                    'has ' || count(*) || ' uses of ' || v.max_uses AS detail
             FROM vouchers v JOIN orders o ON o.tenant_id = v.tenant_id AND o.voucher_id = v.id
             WHERE v.tenant_id = ANY(:tenants) AND NOT o.is_test
-              AND o.status NOT IN ('expired', 'cancelled')
+              AND o.status NOT IN ({sql_list(ENDED_UNPAID_STATUSES)})
             GROUP BY v.tenant_id, v.id HAVING count(*) > v.max_uses
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="discount-ungranted",

@@ -1,16 +1,18 @@
 """Audit rules for transfers, static QRIS, cash and COD."""
 
 from ai_platform.audit.rules import Rule
+from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES, OrderStatus
+from shared.persistence.metadata import sql_list
 
 RULES = (
     Rule(
         name="cash-stock-wrong",
         promise="A cash or COD order's units are deducted once, from dispatch or payment until a"
         " return.",
-        query="""
+        query=f"""
             WITH counted AS (
                 SELECT o.tenant_id, o.id, l.variant_id,
-                       CASE WHEN o.status = 'paid' OR o.status = 'processing'
+                       CASE WHEN o.status IN ({sql_list(TO_FULFIL_STATUSES)})
                                  OR o.fulfilment_status IN ('shipped', 'delivered')
                             THEN sum(l.quantity) ELSE 0 END AS wanted,
                        (SELECT -coalesce(sum(m.on_hand), 0) FROM stock_movements m
@@ -24,20 +26,20 @@ RULES = (
             SELECT tenant_id, ARRAY['order:' || id, 'variant:' || variant_id] AS ids,
                    deducted || ' deducted instead of ' || wanted AS detail
             FROM counted WHERE deducted <> wanted
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="fulfilled-unpaid",
         promise="Only a cash or COD order is prepared unpaid, and then it does not expire.",
-        query="""
+        query=f"""
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    'is ' || status || ' and ' || fulfilment_status || ', paid by '
                    || coalesce(payment_method, 'link') AS detail
             FROM orders
             WHERE tenant_id = ANY(:tenants) AND fulfilment_status <> 'unfulfilled'
-              AND (status IN ('draft', 'expired')
+              AND (status IN ({sql_list([OrderStatus.DRAFT, OrderStatus.EXPIRED])})
                    OR status = 'confirmed' AND coalesce(payment_method, '') NOT IN ('cash', 'cod'))
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="proof-unqueued",

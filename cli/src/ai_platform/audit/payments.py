@@ -1,6 +1,8 @@
 """Audit rules for payments: a balanced ledger, provider evidence and no double counting."""
 
 from ai_platform.audit.rules import Rule
+from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
+from shared.persistence.metadata import sql_list
 
 RULES = (
     Rule(
@@ -78,7 +80,7 @@ RULES = (
     Rule(
         name="order-paid-wrong",
         promise="An order is paid exactly when one payment covers it and is not fully refunded.",
-        query="""
+        query=f"""
             WITH applied AS (
                 SELECT p.tenant_id, p.order_id, -sum(e.amount) AS kept,
                        -coalesce(sum(e.amount) FILTER (WHERE e.amount < 0), 0) AS paid,
@@ -95,11 +97,11 @@ RULES = (
                    || ' kept' AS detail
             FROM orders o LEFT JOIN applied a ON a.tenant_id = o.tenant_id AND a.order_id = o.id
             WHERE o.tenant_id = ANY(:tenants)
-              AND CASE WHEN o.status IN ('paid', 'processing', 'shipped', 'delivered')
+              AND CASE WHEN o.status IN ({sql_list(PAID_STATUSES)})
                             AND o.total > 0
                        THEN a.payments IS DISTINCT FROM 1 OR a.paid <> o.total OR a.kept <= 0
                        ELSE coalesce(a.kept, 0) <> 0 END
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="payment-open-twice",

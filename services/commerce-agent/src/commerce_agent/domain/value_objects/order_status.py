@@ -37,10 +37,17 @@ class OrderStatus(StrEnum):
     @property
     def is_paid(self) -> bool:
         """True if the order is paid and not fully refunded."""
-        return self in (_S.PAID, _S.PROCESSING, _S.SHIPPED, _S.DELIVERED)
+        return self in PAID_STATUSES
 
 
 _S = OrderStatus
+
+PAID_STATUSES = (_S.PAID, _S.PROCESSING, _S.SHIPPED, _S.DELIVERED)
+EVER_PAID_STATUSES = (*PAID_STATUSES, _S.REFUNDED)
+TO_FULFIL_STATUSES = (_S.PAID, _S.PROCESSING)
+"""Paid, and still in the shop."""
+IN_PROGRESS_STATUSES = (_S.CONFIRMED, *TO_FULFIL_STATUSES, _S.SHIPPED)
+ENDED_UNPAID_STATUSES = (_S.CANCELLED, _S.EXPIRED)
 
 TRANSITIONS: Mapping[OrderStatus, frozenset[OrderStatus]] = {
     _S.DRAFT: frozenset({_S.CONFIRMED, _S.CANCELLED}),

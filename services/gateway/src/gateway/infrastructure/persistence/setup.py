@@ -7,11 +7,13 @@ from sqlalchemy import text
 from commerce_agent.domain.entities.channel import PLAYGROUND_SESSION, Channel
 from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.ports.setup import SetupProgress, StandIns
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.metadata import sql_list
 from shared.persistence.unit_of_work import Transaction
 
 _REPLACE = text(
@@ -57,7 +59,7 @@ _PROGRESS = text(
                    JOIN conversations c ON c.tenant_id = n.tenant_id AND c.channel_id = n.id
                    JOIN orders o ON o.tenant_id = c.tenant_id AND o.customer_id = c.customer_id
                    WHERE n.tenant_id = t.id AND n.kind = 'simulator' AND o.status IN
-                         ('paid', 'processing', 'shipped', 'delivered', 'refunded')) AS test_order,
+                         ({sql_list(EVER_PAID_STATUSES)})) AS test_order,
            EXISTS (SELECT FROM channels n WHERE n.tenant_id = t.id AND n.kind <> 'simulator'
                    AND n.active AND n.state = 'working') AS whatsapp
     FROM tenants t WHERE t.id = :tenant

@@ -5,12 +5,14 @@ from typing import Any, Final
 
 from commerce_agent.domain.services.broadcasts.limits import Reach
 from commerce_agent.domain.value_objects.audience import Audience
+from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from shared.channels.capabilities import kinds_with
 from shared.kernel.ids import ChannelId
 from shared.persistence.current_number import FROM_CURRENT_NUMBER
+from shared.persistence.metadata import sql_list
 
 HAS_CONSENT: Final = "(k.marketing_consent_at IS NOT NULL AND NOT k.opted_out AND NOT k.blocked)"
-IS_PAID: Final = "o.status IN ('paid', 'processing', 'shipped', 'delivered') AND NOT o.is_test"
+IS_PAID: Final = f"o.status IN ({sql_list(PAID_STATUSES)}) AND NOT o.is_test"
 
 _CHATS: Final = "conversations c WHERE c.tenant_id = :tenant AND c.customer_id = k.id"
 

@@ -13,7 +13,9 @@ from typing import Any, Final
 from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.services.search.synonyms import Phrase
 from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
+from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.metadata import sql_list
 
 FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
     SELECT FROM variants v WHERE v.tenant_id = :tenant AND v.product_id = p.id AND v.active)"""
@@ -46,9 +48,9 @@ _PREFERRED: Final = {
         p.description ~* 'paling lak|paling laris|terlaris|best.?sell' DESC,""",
 }
 BEST_SELLERS: Final = Prepared(
-    """
+    f"""
     SELECT l.product_id
-    FROM unnest(ARRAY['paid', 'processing', 'shipped', 'delivered']) AS s(status),
+    FROM unnest(ARRAY[{sql_list(PAID_STATUSES)}]) AS s(status),
          LATERAL (SELECT id, is_test FROM orders WHERE tenant_id = :tenant AND status = s.status
                   AND created_at > platform_now() - interval '90 days'
                   ORDER BY created_at DESC LIMIT 1000) AS o,

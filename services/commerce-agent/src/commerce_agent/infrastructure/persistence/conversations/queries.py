@@ -42,6 +42,7 @@ from commerce_agent.domain.value_objects.ids import (
     TurnId,
     UserId,
 )
+from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_sql
@@ -53,6 +54,7 @@ from shared.channels.attention import Attention
 from shared.channels.errors import SendHeld
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.metadata import sql_list
 from shared.persistence.tables import ACTIVITY
 from shared.persistence.unit_of_work import Transaction
 
@@ -108,7 +110,7 @@ _CONVERSATIONS = f"""
            c.team, c.snoozed_until, c.ai_returns_at, k.blocked AS customer_blocked,
            ({NEEDS_PERSON_SQL}) AS needs_person,
            (SELECT count(*) FROM orders o WHERE o.tenant_id = c.tenant_id
-            AND o.customer_id = c.customer_id AND o.status IN ('paid', 'processing'))
+            AND o.customer_id = c.customer_id AND o.status IN ({sql_list(TO_FULFIL_STATUSES)}))
                AS orders_to_fulfil,
            (SELECT jsonb_agg(jsonb_build_array(l.id, l.name, l.color) ORDER BY l.name)
             FROM conversation_labels s

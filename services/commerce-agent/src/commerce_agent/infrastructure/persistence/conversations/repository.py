@@ -38,6 +38,7 @@ from commerce_agent.domain.value_objects.conversation_state import (
     Owner,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
@@ -48,6 +49,7 @@ from shared.channels.capabilities import kinds_with
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.metadata import sql_list
 from shared.persistence.tables import channels
 
 _NOW = func.platform_now()
@@ -124,14 +126,14 @@ _BEGIN_COMMIT = Prepared(
     )
 )
 _FOLLOW_ORDERS = text(
-    """
+    f"""
     WITH theirs AS MATERIALIZED (
         SELECT status, confirmed_at FROM orders
         WHERE tenant_id = :tenant AND customer_id = :customer
     ), stale AS MATERIALIZED (
         SELECT c.id, latest.state FROM conversations c, (
             SELECT CASE WHEN status = 'confirmed' THEN 'payment'
-                        WHEN status IN ('cancelled', 'expired') THEN 'browsing'
+                        WHEN status IN ({sql_list(ENDED_UNPAID_STATUSES)}) THEN 'browsing'
                         ELSE 'completed' END AS state
             FROM theirs WHERE status <> 'draft'
             ORDER BY status = 'confirmed' DESC, confirmed_at DESC NULLS LAST LIMIT 1) AS latest
@@ -147,7 +149,7 @@ _FOLLOW_ORDERS = text(
         WHERE c.tenant_id = :tenant AND c.id = free.id
     )
     SELECT id, state, id IN (SELECT id FROM free) AS is_moved FROM stale
-    """
+    """  # noqa: S608 - constants
 )
 """An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""
 _AI_AT_WORK = text(

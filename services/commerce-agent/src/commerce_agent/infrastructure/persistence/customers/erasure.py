@@ -7,21 +7,23 @@ from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
 from commerce_agent.infrastructure.persistence.reports.totals import remove_facts
 from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.jobs import ERASED_TEXT, STAFF_ASSISTANT_TEMPLATE
 from shared.kernel.ids import ConversationId, TenantId
 from shared.media.kinds import is_private
+from shared.persistence.metadata import sql_list
 
 _BUSY: Final = text(
-    """
+    f"""
     SELECT EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
-                   AND (status IN ('confirmed', 'paid', 'processing', 'shipped')
+                   AND (status IN ({sql_list(IN_PROGRESS_STATUSES)})
                         OR proof_at IS NOT NULL))
         OR EXISTS (SELECT FROM sends WHERE tenant_id = :tenant
                    AND conversation_id = ANY(:conversations)
                    AND state IN ('pending', 'sending', 'unknown'))
-    """
+    """  # noqa: S608 - constants
 )
 _FILES: Final = text(
     """

@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.customer import AddressTaken, Customer, Cust
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.marketing_consent import ConsentSource, MarketingConsent
+from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from commerce_agent.domain.value_objects.phone import Phone
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -23,6 +24,7 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.locks import lock_names
+from shared.persistence.metadata import sql_list
 
 _ADDRESSES = (
     select(
@@ -80,16 +82,16 @@ _LOCK_CUSTOMER = text(
     "SELECT FROM customers WHERE tenant_id = :tenant AND id = :customer FOR NO KEY UPDATE"
 )
 _COUNT_ORDERS = text(
-    """
+    f"""
     UPDATE customers SET (total_orders, total_spent) = (
         SELECT count(*), coalesce(sum(coalesce((
             SELECT sum(allocated) FROM payments
             WHERE tenant_id = :tenant AND order_id = o.id AND allocated > 0), total)), 0)
         FROM orders o
         WHERE tenant_id = :tenant AND customer_id = :customer AND NOT is_test
-          AND status IN ('paid', 'processing', 'shipped', 'delivered'))
+          AND status IN ({sql_list(PAID_STATUSES)}))
     WHERE tenant_id = :tenant AND id = :customer
-    """
+    """  # noqa: S608 - constants
 )
 
 

@@ -17,7 +17,7 @@ from commerce_agent.domain.entities.voucher import (
     VoucherTerms,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VoucherId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -28,7 +28,7 @@ from commerce_agent.infrastructure.persistence.orders.pricing_rows import discou
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
 
-HOLDS_USE = orders.c.status.not_in([OrderStatus.EXPIRED, OrderStatus.CANCELLED]) & ~orders.c.is_test
+HOLDS_USE = orders.c.status.not_in(ENDED_UNPAID_STATUSES) & ~orders.c.is_test
 """Which of the orders with a ``voucher_id`` count. A draft never has one."""
 
 

@@ -16,7 +16,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
-from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from shared.persistence.metadata import metadata, sql_list, tenant_id, timestamp_column
 
 orders = Table(
     "orders",
@@ -60,15 +61,12 @@ orders = Table(
         ["tenant_id", "voucher_id"], ["vouchers.tenant_id", "vouchers.id"], name="fk_orders_voucher"
     ),
     UniqueConstraint("tenant_id", "number"),
-    CheckConstraint(
-        "status in ('draft', 'confirmed', 'paid', 'processing', 'shipped', 'delivered',"
-        " 'cancelled', 'expired', 'refunded')",
-        name="status",
-    ),
+    CheckConstraint(f"status in ({sql_list(OrderStatus)})", name="status"),
     CheckConstraint("total = subtotal + charged and subtotal >= 0 and total >= 0", name="total"),
     CheckConstraint("(shown_digest is null) = (shown_at is null)", name="shown"),
     CheckConstraint(
-        "status in ('draft', 'cancelled') or number is not null", name="confirmed_has_number"
+        f"status in ({sql_list([OrderStatus.DRAFT, OrderStatus.CANCELLED])}) or number is not null",
+        name="confirmed_has_number",
     ),
     CheckConstraint(
         "status <> 'confirmed' or expires_at is not null or proof_at is not null"

@@ -7,7 +7,9 @@ all of a shop's rows, however wrong its statistics are.
 from typing import Final
 
 from commerce_agent.application.ports.report_totals import RESPONSE_LIMITS_SECONDS
+from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.facts import FOLLOW_UP_FIGURES
+from shared.persistence.metadata import sql_list
 from shared.persistence.tables import ACTIVITY
 
 CHANGED: Final = """
@@ -18,7 +20,7 @@ CHANGED: Final = """
 """
 """The batch. A reply changes the facts of the day it answers, up to a week earlier."""
 
-_IS_PAID = "o.status IN ('paid', 'processing', 'shipped', 'delivered', 'refunded')"
+_IS_PAID = f"o.status IN ({sql_list(EVER_PAID_STATUSES)})"
 _BILLS = """
     SELECT o.id, o.paid_at, f.* FROM sold o, LATERAL (
         SELECT 'charges', 'subtotal', o.subtotal
