@@ -19,7 +19,7 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.queries import (
     FIRST_PAGE,
-    page_statement,
+    list_statement,
 )
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, open_database
@@ -131,7 +131,7 @@ async def _measure(database: Database, shop: _Shop, options: Options) -> list[Ro
     for number in range(1 + options.rounds):  # the first warms caches and plans, for nothing
         for sees, viewer in viewers.items():
             for name, (which, position) in filters.items():
-                statement, wanted = page_statement(which, VisibilityFilter.by(viewer))
+                statement, wanted = list_statement(which, VisibilityFilter.by(viewer))
                 values = {"tenant": shop.tenant, "limit": PAGE, **wanted, **position}
                 taken = []
                 for _ in range(options.count(TIMES) if number else 2):

@@ -921,6 +921,9 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "commerce_agent.infrastructure.persistence.base.visibility": {
         "Seen": "VisibilityFilter",
+        "VisibilityFilter.beside": "shared.compat.released.visibility:beside",
+        "VisibilityFilter.condition": "shared.compat.released.visibility:condition",
+        "VisibilityFilter.text": "shared.compat.released.visibility:bound_text",
     },
     "commerce_agent.infrastructure.persistence.catalogue.repository": {
         "SHOWN": "PRODUCT_COLUMNS",
@@ -936,11 +939,17 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.infrastructure.persistence.catalogue.stock": {
         "note_counts": "record_stock_adjustments",
     },
+    "commerce_agent.infrastructure.persistence.conversations.filters": {
+        "filter_sql": "shared.compat.released.visibility:filter_sql",
+    },
     "commerce_agent.infrastructure.persistence.conversations.locations": {
         "SqlPlaces": "SqlLocationFinder",
     },
     "commerce_agent.infrastructure.persistence.conversations.merge": {
         "fold": "merge_conversations",
+    },
+    "commerce_agent.infrastructure.persistence.conversations.queries": {
+        "page_statement": "shared.compat.released.visibility:page_statement",
     },
     "commerce_agent.infrastructure.persistence.customers.erasure": {
         "forget": "erase_customer_data",

@@ -13,10 +13,11 @@ from commerce_agent.domain.value_objects.role import Viewer, Visibility
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.queries import (
     FIRST_PAGE,
-    page_statement,
+    list_statement,
 )
 from shared.kernel.ids import new_id
 from shared.persistence.database import Database
+from shared.persistence.driver.prepared import Prepared
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
 from tests.support.servers.postgres import TestDatabase
@@ -65,13 +66,14 @@ async def test_a_page_is_read_from_the_index_in_its_order(
     await test_database.execute(_FILL, tenant, channel, CONVERSATIONS)
     await test_database.execute("ANALYZE")
     viewer = Viewer(tenant_id=tenant, id=UserId(new_id()), team="toko", sees=sees)
-    seen = VisibilityFilter.by(viewer)
-    statement, wanted = page_statement(which, seen)
+    statement, wanted = list_statement(which, VisibilityFilter.by(viewer))
+    prepared = Prepared(statement)
     values = {"tenant": tenant, "limit": 51, **wanted, **FIRST_PAGE}
 
     async with Transaction(database, tenant) as tx:
-        explain = seen.text(f"EXPLAIN (ANALYZE, FORMAT JSON) {statement.text}")
-        (found,) = (await tx.connection.execute(explain, values)).one()
+        explain = f"EXPLAIN (ANALYZE, FORMAT JSON) {prepared.sql}"
+        arguments = tuple(prepared.arguments(values))
+        (found,) = (await tx.connection.exec_driver_sql(explain, arguments)).one()
     plan = (found if isinstance(found, list) else orjson.loads(found))[0]["Plan"]
 
     (read,) = [node for node in nodes(plan) if node.get("Relation Name") == "conversations"]

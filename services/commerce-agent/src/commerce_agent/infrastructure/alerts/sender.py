@@ -41,10 +41,9 @@ from shared.security.crypto import KeyRing
 _GONE: Final = (404, 410)
 _TOKEN_REJECTED: Final = (401, 403)
 _CUSTOMER: Final = """
-    SELECT coalesce(nullif(customers.name, ''), customers.phone, '') FROM conversations
-    JOIN customers ON customers.tenant_id = conversations.tenant_id
-                  AND customers.id = conversations.customer_id
-    WHERE conversations.tenant_id = :tenant AND conversations.id = :id AND {visible}
+    SELECT coalesce(nullif(customers.name, ''), customers.phone, '') FROM visible_conversations c
+    JOIN customers ON customers.tenant_id = c.tenant_id AND customers.id = c.customer_id
+    WHERE c.tenant_id = :tenant AND c.id = :id
 """
 _ORDER: Final = text(
     "SELECT number, total, currency, is_test FROM orders WHERE tenant_id = :tenant AND id = :id"
@@ -192,8 +191,7 @@ async def _write(
             name = await tx.connection.scalar(_PAUSED_BROADCAST, subject)
             url = f"/console/broadcasts/{alert.subject_id}"
         case _:
-            visibility = VisibilityFilter.by(member.viewer)
-            query = visibility.text(_CUSTOMER.format(visible=visibility.condition))
+            query = VisibilityFilter.by(member.viewer).query(_CUSTOMER)
             name = await tx.connection.scalar(query, subject)
             url = f"/console/inbox/{alert.subject_id}"
     if name is None:

@@ -8,32 +8,40 @@ rows can appear.
 from collections.abc import Sequence
 from uuid import UUID
 
-from sqlalchemy import text
+from sqlalchemy import Uuid, literal_column, select, text
 
 from commerce_agent.domain.value_objects.role import Viewer
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from gateway.application.ports.event_stream import StreamCursor, StreamEvent
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.tables import domain_events
 from shared.persistence.unit_of_work import Transaction
 
 _END = text("SELECT CAST(CAST(pg_snapshot_xmin(pg_current_snapshot()) AS text) AS bigint)")
-_AFTER = """
-    SELECT CAST(CAST(tx AS text) AS bigint) AS tx, id, name, body, occurred_at,
-           NOT ({conversation} AND {ticket}) AS hidden
-    FROM domain_events
-    WHERE tenant_id = :tenant AND (tx, id) > (CAST(CAST(:tx AS text) AS xid8), :id)
-      AND tx < pg_snapshot_xmin(pg_current_snapshot())
-    ORDER BY domain_events.tx, id LIMIT 200
-"""
-_VISIBLE = (
-    "SELECT id FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
+_AFTER = (
+    select(
+        literal_column("CAST(CAST(tx AS text) AS bigint)").label("tx"),
+        *domain_events.c["id", "name", "body", "occurred_at"],
+    )
+    .where(
+        text("tenant_id = :tenant AND (tx, id) > (CAST(CAST(:tx AS text) AS xid8), :id)"),
+        text("tx < pg_snapshot_xmin(pg_current_snapshot())"),
+    )
+    .order_by(domain_events.c.tx, domain_events.c.id)
+    .limit(literal_column("200"))
 )
-_CONVERSATION = "CAST(domain_events.body->>'conversation_id' AS uuid)"
-_TICKET = """
-    (SELECT t.conversation_id FROM tickets t WHERE t.tenant_id = domain_events.tenant_id
-     AND t.id = CAST(domain_events.body->>'ticket_id' AS uuid))
-"""
+_VISIBLE = "SELECT id FROM visible_conversations WHERE tenant_id = :tenant AND id = :conversation"
+_CONVERSATION = domain_events.c.body["conversation_id"].astext.cast(Uuid)
+_TICKET_CONVERSATION = (
+    select(tickets.c.conversation_id)
+    .filter_by(
+        tenant_id=domain_events.c.tenant_id, id=domain_events.c.body["ticket_id"].astext.cast(Uuid)
+    )
+    .correlate(domain_events)
+    .scalar_subquery()
+)
 
 
 class SqlEventStream:
@@ -50,9 +58,9 @@ class SqlEventStream:
         self, tenant_id: TenantId, place: StreamCursor, viewer: Viewer | None = None
     ) -> Sequence[StreamEvent]:
         visibility = VisibilityFilter.by(viewer)
-        conversation = visibility.beside("domain_events", _CONVERSATION)
-        ticket = visibility.beside("domain_events", _TICKET)
-        statement = visibility.text(_AFTER.format(conversation=conversation, ticket=ticket))
+        conversation = visibility.allows(domain_events, _CONVERSATION)
+        ticket = visibility.allows(domain_events, _TICKET_CONVERSATION)
+        statement = _AFTER.add_columns((~(conversation & ticket)).label("hidden"))
         parameters = {"tenant": tenant_id, "tx": str(place.tx), "id": place.id}
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(statement, parameters)).all()
@@ -75,7 +83,5 @@ class SqlEventStream:
             return True
         parameters = {"tenant": tenant_id, "conversation": conversation_id}
         async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(
-                visibility.text(_VISIBLE.format(seen=visibility.condition)), parameters
-            )
+            found = await tx.connection.execute(visibility.query(_VISIBLE), parameters)
         return found.one_or_none() is not None

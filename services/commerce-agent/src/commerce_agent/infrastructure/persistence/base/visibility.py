@@ -1,45 +1,49 @@
-"""The SQL condition that limits which conversations a staff member can see.
+"""The SQL expression that limits which conversations a staff member can see.
 
-Repositories and queries add it to their statements, so hidden conversations are not found.
+A SQLAlchemy statement adds `VisibilityFilter.allows` to its conditions. SQL text reads from
+``visible_<table>``, which exists only in a statement that `VisibilityFilter.query` built.
 """
 
+import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
 from typing import Any, Final
+from uuid import UUID
 
-from sqlalchemy import TextClause, bindparam, text
-from sqlalchemy.dialects.postgresql import UUID as PG_UUID
-from sqlalchemy.types import Text
+from sqlalchemy import (
+    ColumnElement,
+    Table,
+    Text,
+    TextualSelect,
+    Uuid,
+    and_,
+    bindparam,
+    exists,
+    literal_column,
+    or_,
+    select,
+    text,
+    true,
+)
 
 from commerce_agent.domain.value_objects.role import Viewer, Visibility
+from commerce_agent.infrastructure.persistence.helpdesk.tables import participants
+from commerce_agent.infrastructure.persistence.tables import conversations
+from commerce_agent.infrastructure.persistence.tenants.tables import memberships
+from shared.persistence.metadata import metadata
 
-# The subqueries are uncorrelated, so each runs once per statement.
-_OWN: Final = """
-    conversations.assignee = :viewer
-    OR conversations.id IN (SELECT p.conversation_id FROM participants p
-                            WHERE p.tenant_id = :viewer_tenant AND p.member_id = :viewer)
-"""
-_TEAM: Final = f"""
-    {_OWN}
-    OR conversations.assignee IS NULL AND conversations.team = ''
-    OR :viewer_team <> '' AND (
-        conversations.team = :viewer_team
-        OR conversations.assignee IN (SELECT m.id FROM memberships m
-                                      WHERE m.tenant_id = :viewer_tenant AND m.team = :viewer_team))
-"""  # noqa: S608 - only our own condition is put in
-_TYPES: Final[Mapping[str, Any]] = {
-    "viewer": PG_UUID,
-    "viewer_tenant": PG_UUID,
-    "viewer_team": Text,
-}
+_NO_TEAM: Final[ColumnElement[str]] = literal_column("''")
 
 
-@dataclass(frozen=True, slots=True)
 class VisibilityFilter:
-    """A SQL condition on the ``conversations`` table, with its parameter values."""
+    """A condition on the ``conversations`` table, with the values that are bound in it."""
 
-    condition: str = "true"
-    values: Mapping[str, Any] = field(default_factory=dict)
+    def __init__(
+        self, condition: ColumnElement[bool] | str = "true", values: Mapping[str, Any] | None = None
+    ) -> None:
+        self.values = values or {}
+        if isinstance(condition, str):
+            condition = and_(text(f"({condition})").bindparams(**self.values))
+        self._condition = condition
 
     @classmethod
     def by(cls, viewer: Viewer | None) -> "VisibilityFilter":
@@ -47,28 +51,54 @@ class VisibilityFilter:
         if viewer is None or viewer.sees is Visibility.ALL:
             return EVERYTHING
         values = {"viewer": viewer.id, "viewer_tenant": viewer.tenant_id}
-        if viewer.sees is Visibility.OWN:
-            return cls(f"({_OWN})", values)
-        return cls(f"({_TEAM})", values | {"viewer_team": viewer.team})
-
-    def beside(self, table: str, conversation: str | None = None) -> str:
-        """Return the condition for a table whose rows may belong to a conversation.
-
-        Rows without a conversation are visible. ``conversation`` is the SQL expression for a row's
-        conversation id, ``conversation_id`` by default.
-        """
-        if not self.values:
-            return "true"
-        named = conversation or f"{table}.conversation_id"
-        return f"""({named} IS NULL OR EXISTS (
-            SELECT FROM conversations WHERE conversations.tenant_id = {table}.tenant_id
-            AND conversations.id = {named} AND {self.condition}))"""
-
-    def text(self, statement: str) -> TextClause:
-        """Bind this filter's values to SQL that contains its condition."""
-        return text(statement).bindparams(
-            *(bindparam(name, value, type_=_TYPES[name]) for name, value in self.values.items())
+        member = bindparam("viewer", viewer.id, Uuid())
+        tenant = bindparam("viewer_tenant", viewer.tenant_id, Uuid())
+        # The subqueries are uncorrelated, so each runs once per statement.
+        joined = select(participants.c.conversation_id).filter_by(
+            tenant_id=tenant, member_id=member
         )
+        own = or_(conversations.c.assignee == member, conversations.c.id.in_(joined))
+        if viewer.sees is Visibility.OWN:
+            return cls(own, values)
+        team = bindparam("viewer_team", viewer.team, Text())
+        teammates = select(memberships.c.id).filter_by(tenant_id=tenant, team=team)
+        unassigned = and_(conversations.c.assignee.is_(None), conversations.c.team == _NO_TEAM)
+        of_team = or_(conversations.c.team == team, conversations.c.assignee.in_(teammates))
+        condition = or_(own, unassigned, and_(team != _NO_TEAM, of_team))
+        return cls(condition, values | {"viewer_team": viewer.team})
+
+    def allows(
+        self, table: Table, conversation_id: ColumnElement[UUID] | None = None
+    ) -> ColumnElement[bool]:
+        """Return the condition that a row is a visible conversation, belongs to one, or to none.
+
+        ``conversation_id`` is for a table that has no column of that name.
+        """
+        if table is conversations:
+            return self._condition
+        if not self.values:
+            return true()
+        parent = table.c.conversation_id if conversation_id is None else conversation_id
+        is_visible = exists().where(
+            conversations.c.tenant_id == table.c.tenant_id,
+            conversations.c.id == parent,
+            self._condition,
+        )
+        return or_(parent.is_(None), is_visible.correlate(table))
+
+    def query(self, sql: str) -> TextualSelect:
+        """Build a statement from SQL text, and define each ``visible_<table>`` that it reads.
+
+        The definitions are CTEs that PostgreSQL inlines. Add any others with ``add_cte``.
+        """
+        statement = text(sql).columns()
+        for name in sorted(set(re.findall(r"\bvisible_(\w+)", sql))):
+            table = metadata.tables[name]
+            rows = select(text("*")).select_from(table).where(self.allows(table))
+            statement = statement.add_cte(
+                rows.cte(f"visible_{name}").prefix_with("NOT MATERIALIZED")
+            )
+        return statement
 
 
 EVERYTHING: Final = VisibilityFilter()

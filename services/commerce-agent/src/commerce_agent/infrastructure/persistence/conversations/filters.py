@@ -6,7 +6,6 @@ from typing import Any
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.phone import phone_search_digits
-from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.filters import ORDER_NUMBER, ORDER_NUMBER_PART
 from commerce_agent.infrastructure.persistence.tables import NEEDS_PERSON_SQL
 
@@ -38,9 +37,7 @@ _BY_ORDER_PREFIX = """
 """
 
 
-def filter_sql(
-    which: ConversationFilter, visibility: VisibilityFilter
-) -> tuple[str, dict[str, Any]]:
+def filter_condition(which: ConversationFilter) -> tuple[str, dict[str, Any]]:
     """Build a condition on ``conversations`` and its parameters, with only the parts needed."""
     includes_mentions = which.involving is not None and which.status is ConversationStatus.OPEN
     same = {
@@ -52,8 +49,6 @@ def filter_sql(
     }
     values: dict[str, Any] = {name: value for name, value in same.items() if value is not None}
     conditions = [f"{name} = :{name}" for name in values]
-    if visibility.values:
-        conditions.append(visibility.condition)
     if which.needs_person:
         conditions.append(NEEDS_PERSON_SQL)
     if which.unassigned:

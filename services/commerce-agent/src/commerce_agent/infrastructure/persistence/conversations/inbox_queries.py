@@ -4,14 +4,14 @@ from collections.abc import Mapping, Set
 from dataclasses import replace
 from typing import Any
 
-from sqlalchemy import select
+from sqlalchemy import select, text
 
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.application.queries.inbox_queries import MAX_COUNT, InboxView
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import (
-    filter_sql,
+    filter_condition,
     search_sql,
 )
 from commerce_agent.infrastructure.persistence.helpdesk.tables import participants
@@ -20,7 +20,8 @@ from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 _COUNT = """(SELECT count(*) FROM (
-    SELECT FROM conversations WHERE tenant_id = :tenant AND {which} LIMIT {most}) AS capped)"""
+    SELECT FROM visible_conversations conversations
+    WHERE tenant_id = :tenant AND {which} LIMIT {most}) AS capped)"""
 
 
 class SqlInboxQueries:
@@ -37,9 +38,9 @@ class SqlInboxQueries:
 
     async def model_failures(self, tenant_id: TenantId) -> int:
         """Count those of them that wait because no model answered."""
-        waiting, values = filter_sql(ConversationFilter(needs_person=True), self._visibility)
+        waiting, values = filter_condition(ConversationFilter(needs_person=True))
         count = _COUNT.format(which=f"{waiting} AND trouble IS NOT NULL", most=MAX_COUNT)
-        statement = self._visibility.text(f"SELECT {count}")
+        statement = self._visibility.query(f"SELECT {count}")
         async with Transaction(self._database, tenant_id) as tx:
             return int(await tx.connection.scalar(statement, {"tenant": tenant_id, **values}))
 
@@ -64,16 +65,16 @@ class SqlInboxQueries:
     ) -> list[int]:
         """Count several filters in one statement, which runs a text search only once."""
         values: dict[str, Any] = {"tenant": tenant_id}
-        prefix, found, counts = "", "", []
+        ctes, found, counts = [], "", []
         if search:
             ids, search_values = search_sql(search)
             values |= search_values
-            prefix = f"WITH found (ids) AS MATERIALIZED ({ids}) "
+            ctes.append(text(ids).columns().cte("found").prefix_with("MATERIALIZED"))
             found = " AND id = ANY (CAST((TABLE found) AS uuid[]))"
         for each in filters:
-            condition, filter_values = filter_sql(each, self._visibility)
+            condition, filter_values = filter_condition(each)
             values |= filter_values
             counts.append(_COUNT.format(which=condition + found, most=MAX_COUNT))
-        statement = self._visibility.text(f"{prefix}SELECT {', '.join(counts)}")
+        statement = self._visibility.query(f"SELECT {', '.join(counts)}").add_cte(*ctes)
         async with Transaction(self._database, tenant_id) as tx:
             return list((await tx.connection.execute(statement, values)).one())

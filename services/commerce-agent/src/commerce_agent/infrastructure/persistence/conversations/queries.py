@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import TextClause, select, text
+from sqlalchemy import TextualSelect, select, text
 
 from commerce_agent.application.queries.conversation_queries import (
     NO_FILTER,
@@ -45,7 +45,7 @@ from commerce_agent.domain.value_objects.ids import (
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
-from commerce_agent.infrastructure.persistence.conversations.filters import filter_sql
+from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
 from commerce_agent.infrastructure.persistence.conversations.note_repository import to_note
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, NEEDS_PERSON_SQL
@@ -139,10 +139,12 @@ _CONVERSATIONS = f"""
         ORDER BY place DESC LIMIT 1
     ) AS last ON true
 """  # noqa: S608 - only our own column names are put in
-_ONE = "SELECT * FROM conversations WHERE tenant_id = :tenant AND id = :conversation AND {seen}"
+_ONE = _CONVERSATIONS.format(
+    page="SELECT * FROM visible_conversations WHERE tenant_id = :tenant AND id = :conversation"
+)
 _LATEST_FIRST = f"""
-    SELECT * FROM conversations WHERE tenant_id = :tenant AND ({LAST_ACTIVITY_SQL}, id) < (:at, :id)
-      AND {{which}}
+    SELECT * FROM visible_conversations conversations
+    WHERE tenant_id = :tenant AND ({LAST_ACTIVITY_SQL}, id) < (:at, :id) AND {{which}}
     ORDER BY {LAST_ACTIVITY_SQL} DESC, id DESC LIMIT :limit
 """  # noqa: S608 - only our own conditions are put in
 _PARTICIPANTS = text(
@@ -161,11 +163,10 @@ _ACTIVITY = text(
     """  # noqa: S608 - only our own condition is put in
 )
 _TURN = """
-    SELECT * FROM turns WHERE tenant_id = :tenant AND id = coalesce(
+    SELECT * FROM visible_turns WHERE tenant_id = :tenant AND id = coalesce(
         (SELECT id FROM turns WHERE tenant_id = :tenant AND reply_id = :reply LIMIT 1),
         (SELECT turn_id FROM sends WHERE tenant_id = :tenant AND reply_id = :reply
          AND turn_id IS NOT NULL LIMIT 1))
-    AND {beside}
 """
 _STEPS = text(
     "SELECT * FROM turn_steps WHERE tenant_id = :tenant AND turn_id = :turn ORDER BY step, call"
@@ -179,8 +180,7 @@ class SqlConversationQueries:
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
         self._visibility = seen
-        self._one = seen.text(_CONVERSATIONS.format(page=_ONE.format(seen=seen.condition)))
-        self._turn = seen.text(_TURN.format(beside=seen.beside("turns")))
+        self._one = seen.query(_ONE)
 
     async def get(self, tenant_id: TenantId, conversation_id: ConversationId) -> ConversationRow:
         async with Transaction(self._database, tenant_id) as tx:
@@ -206,7 +206,7 @@ class SqlConversationQueries:
         cursor: str | None = None,
     ) -> Page[ConversationRow]:
         limit = validate_limit(limit)
-        statement, wanted = page_statement(which, self._visibility)
+        statement, wanted = list_statement(which, self._visibility)
         values = {"tenant": tenant_id, "limit": limit + 1, **wanted, **_position(cursor)}
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(statement, values)).mappings().all()
@@ -296,11 +296,9 @@ class SqlConversationQueries:
 
     async def why(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
         async with Transaction(self._database, tenant_id) as tx:
-            turn = (
-                (await tx.connection.execute(self._turn, {"tenant": tenant_id, "reply": reply_id}))
-                .mappings()
-                .one_or_none()
-            )
+            values = {"tenant": tenant_id, "reply": reply_id}
+            found = await tx.connection.execute(self._visibility.query(_TURN), values)
+            turn = found.mappings().one_or_none()
             if turn is None:
                 raise ReplyNotFound
             steps = (
@@ -311,14 +309,14 @@ class SqlConversationQueries:
         return _turn(turn, tuple(_step(step) for step in steps))
 
 
-def page_statement(
-    which: ConversationFilter, seen: VisibilityFilter = EVERYTHING
-) -> tuple[TextClause, dict[str, Any]]:
+def list_statement(
+    which: ConversationFilter, visibility: VisibilityFilter
+) -> tuple[TextualSelect, dict[str, Any]]:
     """Build the list query and its parameters, with only the conditions that the filter needs."""
-    condition, values = filter_sql(which, seen)
+    condition, values = filter_condition(which)
     page = _LATEST_FIRST.format(which=condition)
     shown = _CONVERSATIONS.format(page=page)
-    return seen.text(f"{shown} ORDER BY {LAST_ACTIVITY_SQL} DESC, c.id DESC"), values
+    return visibility.query(f"{shown} ORDER BY {LAST_ACTIVITY_SQL} DESC, c.id DESC"), values
 
 
 def _position(cursor: str | None) -> dict[str, Any]:

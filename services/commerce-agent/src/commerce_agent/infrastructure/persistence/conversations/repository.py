@@ -361,9 +361,9 @@ class SqlConversationRepository:
         return conversation.pull_events()
 
     def _visible(self, statement: Select[Any]) -> Select[Any]:
-        if not self._visibility.values:
+        if self._visibility is EVERYTHING:  # a worker's statement keeps its cache key
             return statement
-        return statement.where(self._visibility.text(self._visibility.condition))
+        return statement.where(self._visibility.allows(conversations))
 
     async def _first(self, statement: Any, values: dict[str, Any]) -> Conversation | None:
         row = (await self._connection.execute(statement, values)).mappings().one_or_none()

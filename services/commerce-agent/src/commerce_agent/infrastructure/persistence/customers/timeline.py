@@ -4,7 +4,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row
+from sqlalchemy import Row, text
 
 from commerce_agent.application.queries.customer_timeline import TimelineEntry, TimelineKind
 from commerce_agent.application.queries.page import (
@@ -22,20 +22,20 @@ from shared.kernel.money import Money
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
+_ORDERS = text("SELECT * FROM orders WHERE tenant_id = :tenant AND customer_id = :customer")
+_THEIRS = _ORDERS.columns().cte("theirs").prefix_with("MATERIALIZED")
 _TIMELINE = """
-    WITH theirs AS MATERIALIZED (
-        SELECT * FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
-    ), entries (id, kind, at, subject_id, number, status, text, amount, currency, messages) AS (
+    SELECT * FROM (
         SELECT m.id, 'chat', m.sent_at, conversations.id, NULL, NULL, left(m.body, 200),
                NULL::bigint, NULL, m.messages
-        FROM conversations, LATERAL (
+        FROM visible_conversations conversations, LATERAL (
             SELECT DISTINCT ON (day) id, sent_at, body, count(*) OVER (PARTITION BY day) AS messages
             FROM (SELECT id, sent_at, body, CAST(sent_at AT TIME ZONE
                              (SELECT timezone FROM tenants WHERE id = :tenant) AS date) AS day
                   FROM messages WHERE tenant_id = :tenant AND conversation_id = conversations.id
                     AND direction = 'in' AND kind = 'message' AND revoked_at IS NULL) written
             ORDER BY day, sent_at, id) m
-        WHERE conversations.tenant_id = :tenant AND customer_id = :customer AND {chat_is_visible}
+        WHERE conversations.tenant_id = :tenant AND customer_id = :customer
         UNION ALL
         SELECT id, 'order', coalesce(confirmed_at, created_at), id, number, status,
                (SELECT string_agg(quantity || ' × ' || name, ', ' ORDER BY position)
@@ -53,9 +53,8 @@ _TIMELINE = """
                        AND (account = 'refunded' OR account = 'captured' AND amount > 0) OFFSET 0) e
         UNION ALL
         SELECT id, 'ticket', created_at, id, number::text, status, subject, NULL, NULL, NULL
-        FROM tickets WHERE tenant_id = :tenant AND customer_id = :customer AND {ticket_is_visible}
-    )
-    SELECT * FROM entries
+        FROM visible_tickets WHERE tenant_id = :tenant AND customer_id = :customer
+    ) AS entries (id, kind, at, subject_id, number, status, text, amount, currency, messages)
     WHERE kind = ANY(:kinds)
       AND (CAST(:at AS timestamptz) IS NULL OR (at, id) < (:at, CAST(:id AS uuid)))
     ORDER BY at DESC, id DESC LIMIT :limit
@@ -83,12 +82,7 @@ class SqlCustomerTimeline:
         position = {"at": None, "id": None}
         if cursor is not None:
             position = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
-        visible = VisibilityFilter.by(viewer)
-        query = visible.text(
-            _TIMELINE.format(
-                chat_is_visible=visible.condition, ticket_is_visible=visible.beside("tickets")
-            )
-        )
+        query = VisibilityFilter.by(viewer).query(_TIMELINE).add_cte(_THEIRS)
         values = {"tenant": tenant_id, "customer": customer_id, "kinds": sorted(kinds)}
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(query, {**values, **position, "limit": limit + 1})

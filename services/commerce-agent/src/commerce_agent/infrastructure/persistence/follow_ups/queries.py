@@ -35,7 +35,7 @@ _SELECT: Final = """
            CASE WHEN f.state = 'scheduled' THEN follow_up_obstacle(f.tenant_id, f.id)
                 WHEN s.state IN ('failed', 'cancelled') THEN s.error_code
                 ELSE f.reason END AS reason
-    FROM (SELECT * FROM follow_ups WHERE tenant_id = :tenant AND {which}
+    FROM (SELECT * FROM visible_follow_ups WHERE tenant_id = :tenant AND {which}
           ORDER BY created_at DESC, id DESC LIMIT :limit) f
     JOIN conversations c ON c.tenant_id = f.tenant_id AND c.id = f.conversation_id
     JOIN customers u ON u.tenant_id = c.tenant_id AND u.id = c.customer_id
@@ -98,8 +98,7 @@ class SqlFollowUpQueries:
     async def _select(self, tenant_id: TenantId, **values: Any) -> tuple[FollowUpRow, ...]:
         given = {name: value for name, value in values.items() if value is not None}
         conditions = [_CONDITIONS[name] for name in given if name in _CONDITIONS]
-        which = " AND ".join([*conditions, self._visibility.beside("follow_ups")])
-        statement = self._visibility.text(_SELECT.format(which=which))
+        statement = self._visibility.query(_SELECT.format(which=" AND ".join(conditions) or "true"))
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(statement, given | {"tenant": tenant_id})
         return tuple(_to_row(dict(row)) for row in rows.mappings())

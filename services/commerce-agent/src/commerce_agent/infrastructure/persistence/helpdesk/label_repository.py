@@ -3,7 +3,7 @@
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
-from sqlalchemy import RowMapping, TextClause, bindparam
+from sqlalchemy import RowMapping, bindparam, update
 from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -21,8 +21,9 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
-from commerce_agent.infrastructure.persistence.helpdesk.tables import labels
+from commerce_agent.infrastructure.persistence.helpdesk.tables import conversation_labels, labels
 from shared.kernel.ids import ConversationId, TenantId, new_ids
+from shared.persistence.metadata import NOW
 
 # Rows are inserted in sorted order, so that concurrent batches do not deadlock.
 _APPLY = """
@@ -33,21 +34,9 @@ _APPLY = """
     FROM jsonb_to_recordset(:labels) AS l (
         id uuid, conversation_id uuid, label_id uuid, applied_by text, actor text, reason text,
         confidence double precision)
-    JOIN conversations
-        ON conversations.tenant_id = :tenant AND conversations.id = l.conversation_id AND {seen}
+    JOIN visible_conversations c ON c.tenant_id = :tenant AND c.id = l.conversation_id
     ORDER BY l.conversation_id, l.label_id
     ON CONFLICT (tenant_id, conversation_id, label_id) WHERE removed_at IS NULL DO NOTHING
-    RETURNING conversation_id, label_id
-"""
-_REMOVE = """
-    UPDATE conversation_labels SET removed_by = :actor, removed_at = platform_now()
-    WHERE tenant_id = :tenant AND conversation_id = :conversation AND label_id = :label
-      AND removed_at IS NULL AND {beside}
-"""
-_UNDO = """
-    UPDATE conversation_labels SET removed_by = :actor, removed_at = platform_now()
-    WHERE tenant_id = :tenant AND batch_id = :batch AND removed_at IS NULL
-      AND {beside}
     RETURNING conversation_id, label_id
 """
 
@@ -79,32 +68,26 @@ class SqlLabelRepository(OneRowRepository[Label]):
             for row_id, label in zip(new_ids(len(labels)), labels, strict=True)
         ]
         params = {"tenant": self._tenant_id, "batch": batch_id, "labels": rows}
-        statement = self._visibility.text(_APPLY.format(seen=self._visibility.condition))
-        put_on = statement.bindparams(bindparam("labels", type_=JSONB))
+        put_on = self._visibility.query(_APPLY).bindparams(bindparam("labels", type_=JSONB))
         return [LabelAssignment(*row) for row in await self._connection.execute(put_on, params)]
 
     async def take_off(
         self, conversation_id: ConversationId, label_id: LabelId, *, actor: str
     ) -> bool:
-        params = {
-            "tenant": self._tenant_id,
-            "conversation": conversation_id,
-            "label": label_id,
-            "actor": actor,
-        }
-        return (
-            await self._connection.execute(self._with_visibility(_REMOVE), params)
-        ).rowcount == 1
+        return bool(await self._take_off(actor, conversation_id=conversation_id, label_id=label_id))
 
     async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[LabelAssignment]:
-        params = {"tenant": self._tenant_id, "batch": batch_id, "actor": actor}
-        removed = await self._connection.execute(self._with_visibility(_UNDO), params)
-        return [LabelAssignment(*row) for row in removed]
+        return await self._take_off(actor, batch_id=batch_id)
 
-    def _with_visibility(self, statement: str) -> TextClause:
-        return self._visibility.text(
-            statement.format(beside=self._visibility.beside("conversation_labels"))
+    async def _take_off(self, actor: str, **which: UUID) -> Sequence[LabelAssignment]:
+        statement = (
+            update(conversation_labels)
+            .filter_by(tenant_id=self._tenant_id, removed_at=None, **which)
+            .where(self._visibility.allows(conversation_labels))
+            .values(removed_by=actor, removed_at=NOW)
+            .returning(conversation_labels.c.conversation_id, conversation_labels.c.label_id)
         )
+        return [LabelAssignment(*row) for row in await self._connection.execute(statement)]
 
 
 def _to_row(label: Label) -> Row:

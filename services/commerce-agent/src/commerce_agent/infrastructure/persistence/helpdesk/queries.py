@@ -31,11 +31,11 @@ from shared.persistence.unit_of_work import Transaction
 _APPLIED_LABELS = """
     SELECT s.label_id, l.name, l.color, s.applied_by, s.actor,
            s.reason, s.confidence, s.applied_at
-    FROM conversations
-    LEFT JOIN conversation_labels s ON s.tenant_id = conversations.tenant_id
-        AND s.conversation_id = conversations.id AND s.removed_at IS NULL
+    FROM visible_conversations c
+    LEFT JOIN conversation_labels s
+        ON s.tenant_id = c.tenant_id AND s.conversation_id = c.id AND s.removed_at IS NULL
     LEFT JOIN labels l ON l.tenant_id = s.tenant_id AND l.id = s.label_id
-    WHERE conversations.tenant_id = :tenant AND conversations.id = :conversation AND {seen}
+    WHERE c.tenant_id = :tenant AND c.id = :conversation
     ORDER BY l.name
 """
 
@@ -45,8 +45,7 @@ class SqlHelpdeskQueries:
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
-        self._applied_labels = seen.text(_APPLIED_LABELS.format(seen=seen.condition))
-        self._counted = seen.text(seen.beside("conversation_labels"))
+        self._visibility = seen
 
     async def label(self, tenant_id: TenantId, label_id: LabelId) -> Label:
         """Raises `LabelNotFound`."""
@@ -64,7 +63,7 @@ class SqlHelpdeskQueries:
             .where(
                 conversation_labels.c.tenant_id == tenant_id,
                 conversation_labels.c.removed_at.is_(None),
-                self._counted,
+                self._visibility.allows(conversation_labels),
             )
             .group_by(conversation_labels.c.label_id)
             .subquery()
@@ -85,7 +84,9 @@ class SqlHelpdeskQueries:
         """List a conversation's labels by name. Raises `ConversationNotFound`."""
         params = {"tenant": tenant_id, "conversation": conversation_id}
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(self._applied_labels, params)).all()
+            rows = (
+                await tx.connection.execute(self._visibility.query(_APPLIED_LABELS), params)
+            ).all()
         if not rows:
             raise ConversationNotFound
         return [

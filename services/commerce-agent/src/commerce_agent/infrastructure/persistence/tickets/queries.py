@@ -41,7 +41,7 @@ class SqlTicketQueries:
 
     def __init__(self, database: Database, seen: VisibilityFilter = EVERYTHING) -> None:
         self._database = database
-        self._visibility = seen.text(seen.beside("tickets"))
+        self._is_visible = seen.allows(tickets)
 
     async def get(self, tenant_id: TenantId, ticket_id: TicketId) -> Ticket:
         """Raises `TicketNotFound`."""
@@ -177,7 +177,7 @@ class SqlTicketQueries:
         return page_of(rows, limit, lambda row: encode_cursor(id=row["id"]))
 
     def _tickets(self, tenant_id: TenantId, *which: ColumnElement[bool]) -> Select[Any]:
-        return select(tickets).where(tickets.c.tenant_id == tenant_id, self._visibility, *which)
+        return select(tickets).where(tickets.c.tenant_id == tenant_id, self._is_visible, *which)
 
     async def _select(self, tenant_id: TenantId, query: Select[Any]) -> builtins.list[RowMapping]:
         async with Transaction(self._database, tenant_id) as tx:

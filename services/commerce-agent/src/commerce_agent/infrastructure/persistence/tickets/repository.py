@@ -3,7 +3,7 @@
 from dataclasses import asdict
 from typing import Any
 
-from sqlalchemy import RowMapping, TextClause, bindparam, func, insert, select, text, update
+from sqlalchemy import RowMapping, bindparam, func, insert, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.types import Text
 
@@ -80,7 +80,7 @@ class SqlTicketRepository:
         self._tx = tx
         self._connection = tx.connection
         self._tenant_id = tx.tenant_id
-        self._visibility = seen
+        self._is_visible = seen.allows(tickets)
         self._identity_map: IdentityMap[Ticket] = IdentityMap(_to_row)
 
     async def get(self, ticket_id: TicketId) -> Ticket:
@@ -94,7 +94,7 @@ class SqlTicketRepository:
 
     async def conversation_of(self, ticket_id: TicketId) -> ConversationId | None:
         query = select(tickets.c.conversation_id).where(
-            tickets.c.tenant_id == self._tenant_id, tickets.c.id == ticket_id, *self._visible()
+            tickets.c.tenant_id == self._tenant_id, tickets.c.id == ticket_id, self._is_visible
         )
         row = (await self._connection.execute(query)).one_or_none()
         if row is None:
@@ -241,13 +241,6 @@ class SqlTicketRepository:
             ]
             await self._connection.execute(insert(ticket_events), rows)
 
-    def _visible(self) -> list[TextClause]:
-        return (
-            [self._visibility.text(self._visibility.beside("tickets"))]
-            if self._visibility.values
-            else []
-        )
-
     async def _first(self, which: Any) -> Ticket | None:
         found = await self._all(which)
         return found[0] if found else None
@@ -255,7 +248,7 @@ class SqlTicketRepository:
     async def _all(self, *which: Any) -> list[Ticket]:
         query = (
             select(tickets)
-            .where(tickets.c.tenant_id == self._tenant_id, *self._visible(), *which)
+            .where(tickets.c.tenant_id == self._tenant_id, self._is_visible, *which)
             .order_by(tickets.c.id)
             .with_for_update(key_share=True)
         )
