@@ -2,8 +2,7 @@
 
 from typing import Any
 
-from sqlalchemy import ClauseElement, TextClause, text
-from sqlalchemy.dialects.postgresql.base import PGDialect
+from sqlalchemy import TextClause, text
 
 from commerce_agent.application.queries.conversation_queries import ConversationFilter
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
@@ -12,12 +11,8 @@ from commerce_agent.infrastructure.persistence.conversations.queries import list
 from commerce_agent.infrastructure.persistence.tables import conversations
 
 
-def _sql(clause: ClauseElement) -> str:
-    return str(clause.compile(dialect=PGDialect(paramstyle="named")))  # type: ignore[no-untyped-call]
-
-
 def _condition(self: VisibilityFilter) -> str:
-    return f"({_sql(self.allows(conversations))})"
+    return f"({self.allows(conversations)})"
 
 
 condition = property(_condition)
@@ -51,4 +46,4 @@ def page_statement(
 ) -> tuple[TextClause, dict[str, Any]]:
     """Build the list query and its parameters."""
     statement, values = list_statement(which, seen)
-    return bound_text(seen, _sql(statement)), values
+    return bound_text(seen, str(statement)), values

@@ -62,7 +62,7 @@ async def test_the_files_define_exactly_what_the_migrations_install(server):
 
 def test_a_new_migration_carries_its_own_text():
     borrows = re.compile(
-        r"get_revision|import_module|\.sql\b|^(from|import) (shared|\.)", re.MULTILINE
+        r"get_revision|import_module|read_text|open\(|^(from|import) (shared|\.)", re.MULTILINE
     )
 
     found = [

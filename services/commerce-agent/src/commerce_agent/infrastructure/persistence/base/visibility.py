@@ -37,6 +37,8 @@ _NO_TEAM: Final[ColumnElement[str]] = literal_column("''")
 class VisibilityFilter:
     """A condition on the ``conversations`` table, with the values that are bound in it."""
 
+    __slots__ = ("_condition", "values")
+
     def __init__(
         self, condition: ColumnElement[bool] | str = "true", values: Mapping[str, Any] | None = None
     ) -> None:

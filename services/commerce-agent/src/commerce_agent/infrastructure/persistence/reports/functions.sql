@@ -104,9 +104,9 @@ END
 $$;
 
 CREATE TRIGGER report_order AFTER UPDATE ON orders
-FOR EACH ROW
-WHEN (OLD.status IS DISTINCT FROM NEW.status OR OLD.customer_id IS DISTINCT FROM NEW.customer_id
-      OR OLD.confirmed_at IS DISTINCT FROM NEW.confirmed_at) EXECUTE FUNCTION report_order();
+FOR EACH ROW WHEN ((OLD.status, OLD.customer_id, OLD.confirmed_at)
+                   IS DISTINCT FROM (NEW.status, NEW.customer_id, NEW.confirmed_at))
+EXECUTE FUNCTION report_order();
 
 CREATE FUNCTION report_ledger() RETURNS trigger
 LANGUAGE plpgsql AS $$
