@@ -12,8 +12,8 @@ from gateway.interface.routes import api
 from shared.kernel.ids import new_id
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.metadata import metadata
-from tests.integration.gateway.console.conftest import console_member
-from tests.integration.gateway.everything import a_full_shop, body_for
+from tests.support.gateway.console import console_member
+from tests.support.gateway.full_shop import a_full_shop, body_for
 
 FILTER = "conversations.id IN (SELECT participants.conversation_id"
 UNFILTERED = (
