@@ -353,9 +353,9 @@ async def test_30_parameters_given_twice(platform: AttackedPlatform) -> None:
         for query, status in (("limit=1&limit=300", 422), ("limit=300&limit=1", 200)):
             answer = await visit.as_owner("GET", f"{tenant.products}?{query}")
             assert answer.status_code == status, "the last one counts"
-        answer = await visit.as_owner(
-            "GET", f"{tenant.products}?tenant_id={other.id}&tenant={other.slug}"
-        )
+        answer = await visit.as_owner("GET", f"{tenant.products}?tenant_id={other.id}")
+        is_refused(answer, 404, "tenant_not_found")
+        answer = await visit.as_owner("GET", f"{tenant.products}?tenant={other.slug}")
         is_refused(answer, 422, "validation_failed")
         twice = [
             ("authorization", tenant.key["authorization"]),
