@@ -7,9 +7,11 @@ import pickle
 import pytest
 from pydantic import TypeAdapter
 
+from ai_platform.catalog.display import report_as_json
 from commerce_agent.application.ports.imports.import_store import ImportFailure
 from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.report import RowError
+from commerce_agent.application.services.imports.runner import ImportReport
 from commerce_agent.domain.services.imports.cells import BadCell
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.text import BadText
@@ -78,6 +80,13 @@ def test_a_row_error_is_translated_after_the_parser_and_the_store(indonesian, tm
     codec = TypeAdapter(RowError)
     stored = codec.validate_json(codec.dump_json(row.faults[0]))
     assert error_text(stored) == "5% muncul dua kali."
+
+
+def test_the_command_prints_a_row_error_as_rest_does():
+    report = ImportReport(applied=False, faults=[RowError.of(2, BadCell(Detail(TWICE, name="5%")))])
+    assert report_as_json(report)["faults"] == [
+        {"row": 2, "column": "", "code": "bad_cell", "detail": "5% appears twice"}
+    ]
 
 
 def test_a_file_error_is_translated_after_the_parser_and_the_store(indonesian, tmp_path):
