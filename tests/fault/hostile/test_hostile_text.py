@@ -512,7 +512,7 @@ async def test_58_a_picture_is_kept_unopened_and_is_shown_as_nothing_else(
     assert (message["content_type"], message["body"]) == (shown_as, "<b>")
 
 
-async def test_58_what_is_no_picture_is_refused(platform: AttackedPlatform) -> None:
+async def test_58_non_image_upload_is_refused(platform: AttackedPlatform) -> None:
     before = await platform.belongings()
     async with platform.visit() as visit:
         for name, data in NO_PICTURES.items():
