@@ -13,7 +13,7 @@ SLOWEST = 20
 def main() -> None:
     folders, modules, tests = Counter[str](), Counter[str](), Counter[str]()
     for report in sys.argv[1:]:
-        for case in ElementTree.parse(report).iter("testcase"):  # noqa: S314 - pytest wrote it
+        for case in ElementTree.parse(report).iterfind(".//testcase[@name]"):  # noqa: S314 - pytest wrote it
             module = case.attrib["classname"].removeprefix("tests.")
             milliseconds = round(float(case.attrib["time"]) * 1000)
             folders[module.partition(".")[0]] += milliseconds
