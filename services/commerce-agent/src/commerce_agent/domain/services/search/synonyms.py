@@ -4,6 +4,7 @@ A tenant's own synonyms, from the ``search_synonyms`` table, are added to these.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
 from importlib import resources
 
 from commerce_agent.domain.services.search.query_terms import words_of
@@ -350,8 +351,8 @@ def parse_synonyms(entries: Iterable[tuple[str, Iterable[str]]]) -> Iterator[tup
                 yield phrase, means
 
 
-def with_tenant_words(entries: Iterable[tuple[str, Iterable[str]]]) -> Synonyms:
-    """Merge a tenant's synonyms with the built-in ones."""
+@cache
+def _built_in_pairs() -> tuple[tuple[Phrase, Phrase], ...]:
     known_words = (
         *((term, means.split(",")) for term, means in _BUILT_IN.items()),
         *_SYNONYM_GROUPS,
@@ -362,8 +363,13 @@ def with_tenant_words(entries: Iterable[tuple[str, Iterable[str]]]) -> Synonyms:
         for form in (term, f"{term}{'es' if term.endswith(_SIBILANT_ENDINGS) else 's'}")  # plural
         if form == term or form not in _BUILT_IN
     )
+    return tuple(parse_synonyms(built_in))
+
+
+def with_tenant_words(entries: Iterable[tuple[str, Iterable[str]]]) -> Synonyms:
+    """Merge a tenant's synonyms with the built-in ones."""
     merged: dict[Phrase, list[Phrase]] = {}
-    for phrase, means in (*parse_synonyms(entries), *parse_synonyms(built_in)):
+    for phrase, means in (*parse_synonyms(entries), *_built_in_pairs()):
         known = merged.setdefault(phrase, [])
         if means not in known:
             known.append(means)
