@@ -34,6 +34,10 @@ from tests.support.servers.postgres import PostgresForTests
 ANSWER = "Kopi dari biji yang pernah dimakan luwak."
 FIRST_AND_RETRIES = 4
 """Calls of one run: the first and LLM_MAX_RETRIES."""
+ONE_SHAPE = pytest.mark.parametrize(
+    ("shape", "jobs"), [("openai", False)], indirect=True, ids=["whole-openai"]
+)
+"""For logic above the adapters, whose responses another test covers in every shape."""
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -270,6 +274,7 @@ def _date() -> str:
     ("told", "least"),
     [("120", 120), ("date", 110), ("1000000000", 600), ("1e999", 600), ("0", 5), ("-5", 5)],
 )
+@ONE_SHAPE
 async def test_18_retry_after_is_kept_up_to_ten_minutes_and_no_retry_counts(
     jobs: JobPath, told: str, least: float
 ) -> None:
@@ -294,6 +299,7 @@ async def test_18_a_job_is_retrying_instead_of_sleeping_in_its_worker(jobs: JobP
     await _recovers(jobs, job_id)
 
 
+@ONE_SHAPE
 async def test_18_jobs_with_the_same_retry_after_are_spread_out(jobs: JobPath) -> None:
     jobs.worker = jobs.a_worker(llm_max_retries=0, circuit_breaker_failure_threshold=99)
     jobs.llm.rule = lambda request: Fault(429, {"retry-after": "60"})
@@ -366,6 +372,7 @@ async def test_20_invalid_answer_is_retried_once_and_then_fails_the_job(
 
 
 @pytest.mark.parametrize("kind", NOTHING)
+@ONE_SHAPE
 async def test_20_the_pipeline_answers_it_by_its_fallback(jobs: JobPath, kind: str) -> None:
     jobs.llm.script(NOTHING[kind], NOTHING[kind], "Coba tanyakan dengan cara lain, ya.")
     job_id = await jobs.submit(pipeline="multi")
@@ -463,6 +470,7 @@ async def test_21_result_is_cut_at_the_maximum_length(jobs: JobPath) -> None:
 # -- 44: one key is bad ----------------------------------------------------------------------------
 
 
+@ONE_SHAPE
 async def test_44_a_bad_key_fails_the_jobs_of_that_key_alone(jobs: JobPath) -> None:
     bad = await jobs.a_model()
     jobs.llm.rule = lambda request: Fault(401) if request.body["model"] == bad else Say(ANSWER)
@@ -491,6 +499,7 @@ async def test_answers_of_hostile_bytes_are_kept_as_they_can_be(jobs: JobPath) -
 @pytest.mark.parametrize(
     "payload", ['{"job_id": 7}', "{}", '{"job_id": {"a": [1]}}', '{"job_id": "nobody"}', "[]"]
 )
+@ONE_SHAPE
 async def test_work_that_names_no_job_is_a_dead_letter_and_its_job_fails(
     jobs: JobPath, payload: str
 ) -> None:
@@ -508,6 +517,7 @@ async def test_work_that_names_no_job_is_a_dead_letter_and_its_job_fails(
     await jobs.assert_clean()
 
 
+@ONE_SHAPE
 async def test_work_whose_key_is_no_jobs_is_a_dead_letter(jobs: JobPath) -> None:
     await jobs.db.execute(
         "SELECT enqueue_task($1, $2, 'ai_tasks', 'job.run', 'nobody', '{}',"
@@ -520,6 +530,7 @@ async def test_work_whose_key_is_no_jobs_is_a_dead_letter(jobs: JobPath) -> None
     assert await jobs.count("queue_messages") == 0
 
 
+@ONE_SHAPE
 async def test_work_of_a_job_that_is_gone_ends(jobs: JobPath) -> None:
     await jobs.submit()
     await jobs.db.execute("DELETE FROM jobs")

@@ -53,6 +53,8 @@ QUESTION = [HumanMessage("Ada kopi?")]
 TURN = timedelta(seconds=90)
 AT_ONCE = 250
 """Calls; more than the connections that one HTTP client otherwise has."""
+ONE_SHAPE = pytest.mark.parametrize("shape", ["openai"])
+"""For retry, breaker and fallback logic. test_providers.py has each adapter's errors."""
 
 
 @pytest.fixture
@@ -166,6 +168,7 @@ async def test_a_passing_fault_is_tried_again(
     assert len(time.slept) == 1
 
 
+@ONE_SHAPE
 async def test_retries_end(caller: ModelCaller, provider: Provider) -> None:
     provider.llm.rule = lambda _: Fault(500)
     with pytest.raises(ModelUnavailable):
@@ -202,6 +205,7 @@ async def test_retry_after_is_waited_for(
     assert time.slept == [20.0]
 
 
+@ONE_SHAPE
 async def test_nothing_is_waited_for_beyond_the_deadline(
     caller: ModelCaller, provider: Provider, time: FakeTime
 ) -> None:
@@ -212,6 +216,7 @@ async def test_nothing_is_waited_for_beyond_the_deadline(
     assert (len(provider.llm.requests), time.slept) == (1, [])
 
 
+@ONE_SHAPE
 async def test_no_time_left_means_no_call(caller: ModelCaller, provider: Provider) -> None:
     with pytest.raises(DeadlineExceeded):
         await caller.call([provider.config()], QUESTION, deadline=timedelta(0))
@@ -229,6 +234,7 @@ async def test_a_slow_model_is_timed_out_as_a_whole(
     assert len(provider.llm.requests) == 4
 
 
+@ONE_SHAPE
 async def test_a_chat_waits_less_than_a_job(make_caller: MakeCaller, provider: Provider) -> None:
     caller = make_caller(llm_chat_timeout_seconds=timedelta(seconds=0.1), llm_max_retries=0)
     provider.llm.rule = lambda _: Say("Ada!", delay=0.4)
@@ -238,6 +244,7 @@ async def test_a_chat_waits_less_than_a_job(make_caller: MakeCaller, provider: P
     assert answer.text == "Ada!"
 
 
+@ONE_SHAPE
 async def test_a_short_deadline_does_not_blame_the_model(
     caller: ModelCaller, provider: Provider, circuits: CircuitBreakerRegistry
 ) -> None:
@@ -251,6 +258,7 @@ async def test_a_short_deadline_does_not_blame_the_model(
 # --- circuits ---
 
 
+@ONE_SHAPE
 async def test_an_outage_opens_the_circuit_and_spares_the_provider(
     caller: ModelCaller, provider: Provider, time: FakeTime
 ) -> None:
@@ -268,6 +276,7 @@ async def test_an_outage_opens_the_circuit_and_spares_the_provider(
     assert (await caller.call([config], QUESTION, deadline=TURN)).text == "Ada!"
 
 
+@ONE_SHAPE
 async def test_ten_minutes_of_outage_cost_a_fifth_more_calls_at_most(
     caller: ModelCaller, provider: Provider, time: FakeTime
 ) -> None:
@@ -352,6 +361,7 @@ async def test_a_cancelled_call_is_no_failure(
 # --- the chain ---
 
 
+@ONE_SHAPE
 async def test_the_next_model_answers_when_the_first_cannot(
     caller: ModelCaller, provider: Provider
 ) -> None:
@@ -383,6 +393,7 @@ def _two_models(provider: Provider, first: Any, second: Any) -> list[LLMConfig]:
         Fault(429, message="Rate limit reached. Please try again in 4.77s. See /settings/billing"),
     ],
 )
+@ONE_SHAPE
 async def test_a_refusal_or_a_delay_goes_to_the_fallback_at_once(
     caller: ModelCaller, provider: Provider, time: FakeTime, fault: Fault, chat: bool
 ) -> None:
@@ -395,6 +406,7 @@ async def test_a_refusal_or_a_delay_goes_to_the_fallback_at_once(
     ("chat", "seconds", "slept"),
     [(True, 35, []), (True, 15, [15]), (False, 5, []), (False, 2, [2])],
 )
+@ONE_SHAPE
 async def test_a_long_delay_is_left_to_the_queue(
     caller: ModelCaller, provider: Provider, time: FakeTime, chat: bool, seconds: int, slept: Any
 ) -> None:
@@ -411,6 +423,7 @@ async def test_a_long_delay_is_left_to_the_queue(
         (Fault(429, {"retry-after": "600"}), Fault(500), 30),
     ],
 )
+@ONE_SHAPE
 async def test_no_model_is_left_idle_for_the_delay_of_another(
     caller: ModelCaller, provider: Provider, time: FakeTime, first: Any, second: Any, seconds: int
 ) -> None:
@@ -420,6 +433,7 @@ async def test_no_model_is_left_idle_for_the_delay_of_another(
     assert sum(time.slept) < 15
 
 
+@ONE_SHAPE
 async def test_a_dead_key_of_one_model_does_not_hide_that_the_other_may_recover(
     caller: ModelCaller, provider: Provider
 ) -> None:
@@ -444,6 +458,7 @@ async def test_a_malformed_tool_call_is_asked_again_at_once(
     assert (time.slept, set(circuits.states().values())) == ([], {CircuitState.CLOSED})
 
 
+@ONE_SHAPE
 async def test_record_describes_the_model_that_answered(
     caller: ModelCaller, provider: Provider
 ) -> None:
@@ -467,6 +482,7 @@ async def test_record_describes_the_model_that_answered(
     assert record.cost_nanos == attempts[-1].cost_nanos == 3_000 * attempts[-1].tokens_in > 0
 
 
+@ONE_SHAPE
 async def test_retries_of_a_slow_model_leave_the_next_one_its_time(
     make_caller: MakeCaller, provider: Provider, time: FakeTime
 ) -> None:
@@ -496,6 +512,7 @@ async def test_retries_of_a_slow_model_leave_the_next_one_its_time(
     assert sum(time.slept) < 30
 
 
+@ONE_SHAPE
 async def test_chain_is_unavailable_if_any_of_its_models_may_recover(
     caller: ModelCaller, provider: Provider
 ) -> None:
@@ -533,6 +550,7 @@ async def test_an_empty_chain_is_no_model(caller: ModelCaller) -> None:
 # --- how many at once ---
 
 
+@ONE_SHAPE
 async def test_calls_in_flight_to_one_model_are_bounded_and_the_rest_follow(
     make_caller: MakeCaller, provider: Provider, circuits: CircuitBreakerRegistry
 ) -> None:
@@ -555,6 +573,7 @@ async def test_calls_in_flight_to_one_model_are_bounded_and_the_rest_follow(
     assert set(circuits.states().values()) == {CircuitState.CLOSED}
 
 
+@ONE_SHAPE
 async def test_a_call_without_a_place_goes_to_the_next_model_and_is_no_retry(
     make_caller: MakeCaller, provider: Provider, time: FakeTime
 ) -> None:
