@@ -35,7 +35,7 @@ run: $(RUN_ENVIRONMENT) ## Start the platform here; ARGS="--port 8123 --data-dir
 test: $(ENVIRONMENT) ## Run the tests marked quick: unit, integration, ten end-to-end; ARGS goes to pytest
 	$(PYTEST) -m "quick and not whole" $(ARGS)
 
-test-all: $(ENVIRONMENT) ## Run those and the other end-to-end, fault and upgrade tests
+test-all: $(ENVIRONMENT) ## Run those and the RabbitMQ, end-to-end, fault and upgrade tests
 	$(PYTEST) $(ARGS)
 
 screenshots: $(ENVIRONMENT) ## Render every console page for desktop and phone into build/screenshots

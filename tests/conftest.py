@@ -18,7 +18,7 @@ from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
 from tests.support.servers.redis import RedisForTests
 
 _QUICK_FOLDERS = ("tests/compat/", "tests/integration/", "tests/unit/")
-"""Every test in these is marked `quick`. A test elsewhere is marked by hand."""
+"""Their tests are marked `quick`, unless they need RabbitMQ. A test elsewhere is marked by hand."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -72,7 +72,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     The other folders already run from long modules to short ones, so the workers end together.
     """
     for item in items:
-        if item.nodeid.startswith(_QUICK_FOLDERS):
+        if item.nodeid.startswith(_QUICK_FOLDERS) and not item.get_closest_marker("rabbitmq"):
             item.add_marker(pytest.mark.quick)
     items.sort(key=lambda item: not item.nodeid.startswith("tests/upgrade/"))
 

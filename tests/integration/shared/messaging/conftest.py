@@ -57,13 +57,14 @@ async def broker_first_bench(
         yield opened
 
 
-BROKERS = [
+RABBITMQ, RELIEF, BROKER_FIRST = (
     pytest.param(name, marks=pytest.mark.rabbitmq)
     for name in ("rabbitmq", "relief", "broker_first")
-]
+)
+"""Relief claims rows as broker-first does and differs in its wake-ups, so `bench` omits it."""
 
 
-@pytest.fixture(params=["memory", "postgres", *BROKERS])
+@pytest.fixture(params=["memory", "postgres", RABBITMQ, BROKER_FIRST])
 def bench(request: pytest.FixtureRequest) -> Bench:
     """Every keeper of the port's promises."""
     opened: Bench = request.getfixturevalue(f"{request.param}_bench")
@@ -78,7 +79,7 @@ def steady_bench(request: pytest.FixtureRequest) -> Bench:
     return opened
 
 
-@pytest.fixture(params=["postgres", *BROKERS])
+@pytest.fixture(params=["postgres", RABBITMQ, RELIEF, BROKER_FIRST])
 def sql_bench(request: pytest.FixtureRequest) -> SqlBench:
     """Those that keep their rows in PostgreSQL."""
     opened: SqlBench = request.getfixturevalue(f"{request.param}_bench")

@@ -14,6 +14,19 @@ from tests.support.queue_bench import LEASE, Bench, Buried, Seen, SqlBench
 
 AGES_AGO = datetime(2026, 1, 1, tzinfo=UTC)
 LEASE_SECONDS = LEASE.total_seconds()
+EVERY_MODE = pytest.mark.parametrize(
+    "bench",
+    [
+        "memory",
+        "postgres",
+        *(
+            pytest.param(name, marks=pytest.mark.rabbitmq)
+            for name in ("rabbitmq", "relief", "broker_first")
+        ),
+    ],
+    indirect=True,
+)
+"""For tests that depend on how a worker is woken."""
 
 
 def a_task(key: str = "k", **changes: Any) -> Task:
@@ -24,6 +37,7 @@ def keys(claims: list[Claim]) -> list[str]:
     return [claim.key for claim in claims]
 
 
+@EVERY_MODE
 async def test_claim_returns_the_enqueued_task(bench: Bench) -> None:
     await bench.put(a_task("k1", payload={"cup": 3, "of": "kopi tubruk"}), tenant=1)
 
@@ -53,6 +67,7 @@ async def test_an_empty_queue_answers_empty_after_the_wait(bench: Bench) -> None
     assert await bench.queue.claim(Queue.CRM_TASKS, 5, wait=timedelta(0)) in ([], ())
 
 
+@EVERY_MODE
 async def test_a_waiting_claim_gets_the_work_that_comes(bench: Bench) -> None:
     waiting = asyncio.create_task(bench.claim_one())
     await asyncio.sleep(0)
@@ -69,6 +84,7 @@ async def test_another_queues_work_is_not_taken(bench: Bench) -> None:
     assert await bench.nothing_to_claim()
 
 
+@EVERY_MODE
 async def test_work_is_not_claimable_before_its_time(bench: Bench) -> None:
     await bench.put(a_task("later", delay=timedelta(seconds=60)))
     assert await bench.nothing_to_claim()
@@ -453,6 +469,7 @@ async def test_a_dead_letter_frees_what_stood_behind_it(bench: Bench) -> None:
     assert (await bench.claim_one()).key == "s2"
 
 
+@EVERY_MODE
 async def test_two_workers_never_share_a_claim(bench: Bench) -> None:
     for tenant in (0, 1):
         await bench.put(*(a_task(f"{n}") for n in range(100)), tenant=tenant)
