@@ -9,6 +9,7 @@ from pathlib import Path
 from time import time
 
 import httpx2
+import pytest
 
 from ai_platform.doctor.queues import check_queues
 from shared.config.settings import ObservabilitySettings, QueueSettings
@@ -77,6 +78,7 @@ async def test_a_stalled_queue_and_a_lost_broker_degrade_but_webhooks_go_on(gate
     assert "start or add messenger" in finding.told
 
 
+@pytest.mark.rabbitmq
 async def test_a_broker_that_answers_is_reported(gateway_db, rabbitmq_server):
     queue = QueueSettings(rabbitmq_url=rabbitmq_server.url)
     async with running(settings_for(gateway_db).model_copy(update={"queue": queue})) as http:
