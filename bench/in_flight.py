@@ -10,12 +10,10 @@ in-process model needs no HTTP client; over HTTP, each turn also holds a connect
 """
 
 import asyncio
-import gc
 import json
 import os
 import sys
-import tracemalloc
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping
+from collections.abc import AsyncIterator, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from functools import partial
@@ -27,12 +25,6 @@ from bench.machine import cpu_seconds
 from bench.report import Row, percentile, row
 from bench.runner import Options
 from bench.shop import Shop, a_shop, open_conversations
-from bench.turn import a_turn
-from commerce_agent.application.ports.turns.shop_agent import CustomerMessageStep
-from commerce_agent.domain.value_objects.ids import MessageId
-from commerce_agent.infrastructure.llm.conversation_messages import build_messages
-from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
-from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.redis import RedisForTests
@@ -80,7 +72,6 @@ class InFlight:
             for http in (False, True):
                 options.say(f"memory of {load.turns} waiting turns, {_client(http)}")
                 found += await _memory(server, redis, load, quick, http=http)
-            found += await _floors(load.turns)
             options.say(f"{load.turns} turns in flight for {load.delay:g} s")
             slow = await entered.enter_async_context(model_and_waha(load.delay))
             found += await _rate(server, redis, load, slow.model_url, postmaster)
@@ -88,9 +79,9 @@ class InFlight:
             f"{load.turns} turns in flight, the model takes {load.delay:g} s, "
             f"{load.per_second:.1f} turns/s arrive for {2 * load.delay:g} s; the second half is "
             "counted. What dominates: the CPU of a turn's statements here and in PostgreSQL; "
-            "leases are renewed together, every 10 s. A waiting turn's memory is its coroutines "
-            "and its prompt; all but 32 wait outside of the graph (traced_graph_alone). With HTTP, "
-            "the request's body, headers and connection come on top."
+            "leases are renewed together, every 10 s. A waiting turn's memory is mostly its "
+            "graph run, then its coroutines and its prompt. With HTTP, the request's body, headers "
+            "and connection come on top."
         )
         return found
 
@@ -159,40 +150,6 @@ async def _kib_per_turn(
         held = "traced_kib" if trace else "resident_kib"
     await stubs.go_on()
     return (during[held] - before[held]) / load.turns
-
-
-async def _floors(turns: int) -> list[Row]:
-    """The least that a turn holds inside the graph: no claim, lease, journal, tool or call."""
-
-    async def with_prompt(go_on: asyncio.Event) -> object:
-        turn = a_turn()
-        step = CustomerMessageStep(message_id=MessageId(new_id()), text=ASKED, at=turn.now)
-        messages = build_messages(turn, [step], "id", history=0)
-        await go_on.wait()
-        return messages
-
-    nodes = {"graph_alone": asyncio.Event.wait, "graph_and_prompt": with_prompt}
-    return [
-        row(f"in_flight.traced_{name}", [await _held(node, turns)], unit="KiB", better="lower")
-        for name, node in nodes.items()
-    ]
-
-
-async def _held(node: Callable[[asyncio.Event], Awaitable[object]], turns: int) -> float:
-    """KiB of each run of our graph while this node waits."""
-    go_on, graph = asyncio.Event(), OneStepGraph(node)
-    tracemalloc.start()
-    before, _ = tracemalloc.get_traced_memory()
-    async with asyncio.TaskGroup() as group:
-        for _ in range(turns):
-            group.create_task(graph.run(go_on))
-        for _ in range(20):  # rounds of the loop until all of them wait
-            await asyncio.sleep(0)
-        gc.collect()
-        during, _ = tracemalloc.get_traced_memory()
-        go_on.set()
-    tracemalloc.stop()
-    return (during - before) / turns / 1024
 
 
 # -- rate and delay --------------------------------------------------------------------------------

@@ -14,9 +14,11 @@ from contextlib import ExitStack
 from datetime import timedelta
 from statistics import median
 from typing import Any
+from unittest.mock import patch
 
 import structlog
 from langchain_core.messages import BaseMessage
+from langgraph.graph.state import CompiledStateGraph
 from pydantic import SecretStr
 
 from bench.audit import audited
@@ -122,8 +124,7 @@ class Turn:
             "Counted: from the claim of the conversation.turn row to the commit of the reply, "
             "turns one after the other; SET LOCAL (tenant, role) counts as a statement although it "
             "travels with BEGIN. What dominates: round trips to PostgreSQL with the pool's "
-            "bookkeeping, then LangGraph. Of the graph part, more than half is LangGraph's own run "
-            "of a graph, although it has one node and one step."
+            "bookkeeping, then LangGraph, which takes four steps: model, tools, model, reply."
         )
         return measured
 
@@ -153,12 +154,15 @@ class _Bench:
         sent = await self._counted()
         whole: list[float] = []
         database: list[float] = []
+        added: list[float] = []
         by_stage: dict[str, list[tuple[float, float]]] = {name: [] for name in ORDER}
         for number in range(options.rounds):
             options.say(f"turns, round {number + 1}: {turns}")
             plain = await self._round(turns)
             whole.append(plain[0])
             database.append(plain[1])
+            with patch.object(CompiledStateGraph, "ainvoke", plain_loop):
+                added.append(plain[0] - (await self._round(turns))[0])
             stages = Stages()
             with stages.watching(*STAGES):
                 await self._turns(turns, stages)
@@ -171,6 +175,7 @@ class _Bench:
             row("turn.round_trips", [sent.round_trips], better="lower"),
             row("turn.cpu", whole, unit="ms", goal=15, better="lower", note="the worker's"),
             row("turn.cpu_with_database", both, unit="ms", better="lower"),
+            row("turn.cpu_over_plain_loop", added, unit="ms", better="lower"),
             *(
                 row(
                     f"turn.{name}.cpu",
@@ -215,6 +220,15 @@ class _Bench:
         queue, container = self._worker.work.queue, self._worker.container
         [claim] = await queue.claim(Queue.CRM_TASKS, 1, wait=timedelta(seconds=5))
         await container.routes[claim.kind].handle(claim)
+
+
+async def plain_loop(graph: object, state: dict[str, Any]) -> dict[str, Any]:
+    """Run the agent's nodes without LangGraph, to measure what the graph costs."""
+    run = state["run"]
+    nodes = {"model": run.call_model, "tools": run.run_tools, "reply": run.reply}
+    while state["outcome"] is None:
+        state["outcome"] = await nodes[run.next_node()]()
+    return state
 
 
 def _median(values: Sequence[float]) -> float:

@@ -130,6 +130,7 @@ MOVED_MODULES: dict[str, str] = {
     "commerce_agent.domain.services.variables": "commerce_agent.domain.services.text.template_variables",
     "commerce_agent.domain.services.visible_text": "commerce_agent.domain.services.guardrails.visible_text",
     "commerce_agent.domain.services.whatsapp_text": "commerce_agent.domain.services.text.whatsapp_markup",
+    "commerce_agent.infrastructure.llm.one_step_graph": "shared.compat.released.one_step_graph",
     "commerce_agent.infrastructure.persistence.callbacks": "commerce_agent.infrastructure.persistence.webhooks.deliveries",
     "commerce_agent.infrastructure.persistence.catalogue_search": "commerce_agent.infrastructure.persistence.catalogue.search",
     "commerce_agent.infrastructure.persistence.channel_history": "commerce_agent.infrastructure.persistence.channels.history",
@@ -879,8 +880,9 @@ RENAMED: dict[str, dict[str, str]] = {
         "as_data": "wrap_customer_text",
     },
     "commerce_agent.infrastructure.llm.crm_langgraph_runner": {
-        "CROWD": "MAX_TURNS_IN_GRAPH",
+        "CROWD": "shared.compat.released.one_step_graph:MAX_TURNS_IN_GRAPH",
         "HISTORY": "MAX_FULL_HISTORY_MESSAGES",
+        "MAX_TURNS_IN_GRAPH": "shared.compat.released.one_step_graph:MAX_TURNS_IN_GRAPH",
     },
     "commerce_agent.infrastructure.llm.journal_view": {
         "MOST_IMAGES": "MAX_IMAGES",

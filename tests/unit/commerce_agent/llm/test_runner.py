@@ -8,9 +8,11 @@ from decimal import Decimal
 from typing import Any
 
 import pytest
+from langchain_core.callbacks import AsyncCallbackHandler
 from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 from langchain_core.messages.ai import UsageMetadata
-from langchain_core.outputs import ChatGeneration, ChatResult
+from langchain_core.runnables import RunnableLambda
+from langgraph.graph import START
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -34,9 +36,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import (
     MAX_MODEL_CALLS,
     MAX_TOOL_CALLS,
-    MAX_TURNS_IN_GRAPH,
 )
-from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from llm_worker.domain.value_objects.model_name import ModelName
 from llm_worker.infrastructure.llm.errors import (
@@ -682,39 +682,46 @@ async def test_turns_at_once_share_nothing() -> None:
     ]
 
 
-async def test_beyond_a_crowd_turns_wait_outside_the_graph_and_end_alike(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    turns, inside, go_on = MAX_TURNS_IN_GRAPH + 3, [], asyncio.Event()
-    all_ask, run = asyncio.Barrier(turns + 1), OneStepGraph.run
+async def test_the_graph_runs_the_model_the_tools_and_the_check_as_nodes() -> None:
+    shop = AgentShop(ScriptedModel(asks(SEARCH), says("Rp1.000"), says("Rp25.000")))
+    nodes = []
 
-    async def counted(graph: Any, given: object) -> Any:
-        inside.append(given)
-        try:
-            return await run(graph, given)
-        finally:
-            inside.remove(given)
+    class NodeRecorder(AsyncCallbackHandler):
+        async def on_chain_start(self, *_: Any, name: str, metadata: Any, **__: Any) -> None:
+            if name == metadata.get("langgraph_node") != START:
+                nodes.append(name)
 
-    async def slow(model: ScriptedModel, messages: list[BaseMessage], **_: Any) -> ChatResult:
-        has_looked = isinstance(messages[-1], ToolMessage)
-        if not has_looked:
-            await all_ask.wait()
-            await go_on.wait()
-        said = says("Kopi Susu Rp25.000") if has_looked else asks(SEARCH)
-        return ChatResult(generations=[ChatGeneration(message=said)])
+    outcome = await RunnableLambda(shop.run).ainvoke(
+        shop.journal("ada kopi?"), {"callbacks": [NodeRecorder()]}
+    )
 
-    monkeypatch.setattr(OneStepGraph, "run", counted)
-    monkeypatch.setattr(ScriptedModel, "_agenerate", slow)
-    shop = AgentShop(ScriptedModel())
-    journals = [shop.journal("ada kopi?") for _ in range(turns)]
+    assert outcome.text == "Rp25.000"
+    assert nodes == ["model", "tools", "model", "reply", "model", "reply"]
 
-    running = asyncio.gather(*map(shop.run, journals))
-    await all_ask.wait()
-    waited_inside = len(inside)
-    go_on.set()
 
-    assert [outcome.text for outcome in await running] == ["Kopi Susu Rp25.000"] * turns
-    assert waited_inside == MAX_TURNS_IN_GRAPH
-    assert {tuple(map(type, journal.steps[1:])) for journal in journals} == {
-        (ModelResponseStep, ToolResultStep, ModelResponseStep)
-    }
+async def test_cancelling_a_turn_cancels_its_tool_and_the_next_run_resumes_there() -> None:
+    started, cancelled = asyncio.Event(), asyncio.Event()
+
+    async def search(context: AgentContext, **more: str) -> ToolOutcome:
+        if not started.is_set():
+            started.set()
+            try:
+                await asyncio.Event().wait()
+            finally:
+                cancelled.set()
+        return ToolOutcome(result="{}")
+
+    model = ScriptedModel(asks(SEARCH), says("Halo!"))
+    shop = AgentShop(model, replaced={"search_products": search})
+    journal = shop.journal("ada kopi?")
+    running = asyncio.create_task(shop.run(journal))
+    await started.wait()
+
+    running.cancel()
+    with pytest.raises(asyncio.CancelledError):
+        await running
+
+    assert cancelled.is_set()
+    assert [type(step) for step in journal.steps[1:]] == [ModelResponseStep]
+    assert (await shop.run(journal)).text == "Halo!"
+    assert len(model.calls) == 2

@@ -1,11 +1,7 @@
-"""The shop agent's loop: call the model, run the tools it requests, validate its draft.
+"""The shop agent's LangGraph graph: call the model, run the tools it requests, check its draft.
 
-The graph is built once and has one node, with a plain Python loop inside. More nodes would cost
-several times the CPU and memory for no gain: the journal makes a turn resumable and counts its
-limits. For the same reason the graph has no state; the node takes a turn and returns its outcome.
-
-A graph run uses more memory than the rest of a turn. Above `MAX_TURNS_IN_GRAPH` the run therefore
-ends before the model call, the turn waits outside, and a new run resumes from the journal.
+The turn's journal takes the place of a checkpointer. Each node writes its work there, and the next
+node is chosen from it, so a resumed turn enters the graph where the last worker stopped.
 """
 
 import time
@@ -14,6 +10,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
+from typing import Literal, TypedDict, cast
+
+from langgraph.graph import START, StateGraph
+from langgraph.graph.state import CompiledStateGraph
 
 from commerce_agent.application.agent_tools.confirmation import unconfirming_tap
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
@@ -51,7 +51,6 @@ from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrl
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck, is_bare_refusal
 from commerce_agent.infrastructure.llm.model_errors import agent_error
 from commerce_agent.infrastructure.llm.model_usage import with_usage
-from commerce_agent.infrastructure.llm.one_step_graph import OneStepGraph
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.proof_steps import is_answered_by_block, proof_step
 from commerce_agent.infrastructure.llm.safety_steps import safety_step
@@ -83,9 +82,6 @@ MAX_FULL_HISTORY_MESSAGES = 12
 
 Older ones are summarised, because orders, prices and states come from tools.
 """
-
-MAX_TURNS_IN_GRAPH = 32
-"""Turns of one process that may wait for their model inside the graph."""
 
 _MAX_INPUT_IMAGES = 4
 _MAX_IMAGE_BYTES = 3_500_000
@@ -133,8 +129,7 @@ class CRMLangGraphRunner:
         self._media = media
         self._tools = ToolRegistry(executors)
         self._monotonic = monotonic
-        self._graph = OneStepGraph(self._agent)
-        self._turns_in_graph = 0
+        self._graph = _build_graph()
 
     async def run(self, turn: Turn, journal: Journal, setup: TenantLLMSettings) -> AgentOutcome:
         """Resume the turn from its journal and run until it has an outcome.
@@ -147,31 +142,43 @@ class CRMLangGraphRunner:
             AgentUnavailable: no model is available, or the tenant's model is misconfigured.
             Fenced: this worker has lost the conversation's lease.
         """
-        loop = _TurnLoop(
+        run = _AgentRun(
             turn, journal, setup, self._caller, self._tools, self._monotonic, self._media
         )
-        await loop.read_overview()
-        outcome: AgentOutcome | None = None
-        while outcome is None:
-            outcome = await self._graph.run(loop) or await loop.speak()
-        return outcome
-
-    async def _agent(self, loop: "_TurnLoop") -> AgentOutcome | None:
-        """Run the graph's node. Return ``None`` if a model call is due and the graph is full."""
-        while (
-            outcome := await loop.advance()
-        ) is None and self._turns_in_graph < MAX_TURNS_IN_GRAPH:
-            self._turns_in_graph += 1
-            try:
-                if (fallback := await loop.speak()) is not None:
-                    return fallback
-            finally:
-                self._turns_in_graph -= 1
-        return outcome
+        await run.read_overview()
+        state = await self._graph.ainvoke({"run": run, "outcome": None})
+        return cast(AgentOutcome, state["outcome"])
 
 
-class _TurnLoop:
-    """One run of one turn."""
+class _State(TypedDict):
+    run: "_AgentRun"
+    outcome: AgentOutcome | None
+    """Set by the node that ends the turn."""
+
+
+def _build_graph() -> CompiledStateGraph[_State]:
+    async def model(state: _State) -> dict[str, AgentOutcome | None]:
+        return {"outcome": await state["run"].call_model()}
+
+    async def tools(state: _State) -> None:
+        await state["run"].run_tools()
+
+    async def reply(state: _State) -> dict[str, AgentOutcome | None]:
+        return {"outcome": await state["run"].reply()}
+
+    # async, because LangGraph runs a plain function in a thread
+    async def route(state: _State) -> Literal["model", "tools", "reply", "__end__"]:
+        return state["run"].next_node() if state["outcome"] is None else "__end__"
+
+    graph = StateGraph(_State)
+    graph.add_node(model).add_node(tools).add_node(reply)
+    for source in (START, *graph.nodes):
+        graph.add_conditional_edges(source, route)
+    return graph.compile(checkpointer=False)
+
+
+class _AgentRun:
+    """One run of one turn: the work of the graph's nodes."""
 
     def __init__(
         self,
@@ -199,43 +206,16 @@ class _TurnLoop:
         """Read the basket and the earlier products, which the prompt shows and replies may cite."""
         self._overview = await self._calls.read_overview()
 
-    async def advance(self) -> AgentOutcome | None:
-        """Run all steps that need no model. Return ``None`` if a model call is next."""
-        while True:
-            exchanges = view.exchanges(self._journal.steps)
-            last = exchanges[-1] if exchanges else None
-            if last is not None and self._calls.ended_by(last):
-                return HandedOver()
-            if (request := self._staff_request()) is not None:
-                await self._journal.spoken(request)
-            elif last is not None and (pending := last.pending()):
-                await self._run_tool(*pending[0])
-            elif (step := self._step_by_code()) is not None:
-                await self._journal.spoken(step)
-            elif last is not None and last.is_waiting_draft:
-                if (draft := await self._validate_draft(last.spoken)) is not None:
-                    return draft
-            elif self._calls.agreed and not view.called_tool_since_last_message(
-                self._journal.steps, CONFIRM
-            ):
-                await self._journal.spoken(_CONFIRM_ORDER_STEP)
-            elif last is not None and view.has_placed(last):
-                await self._journal.spoken(_PAYMENT_LINK_STEP)
-            elif last is not None and (reply := view.prepared_reply(last)):
-                if (draft := await self._validate_draft(ModelResponseStep(text=reply))) is not None:
-                    return draft
-            elif last is None and self._has_only_unheard_messages():
-                return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
-            elif last is not None and is_answered_by_block(self._journal.steps):
-                return Draft(text="", blocks=self._blocks(), prompt_version=PROMPT_VERSION)
-            elif last is None and (line := self._reply_to_tap()):
-                return Draft(text=line, prompt_version=PROMPT_VERSION)
-            elif self._is_over_limit():
-                return self._fallback_draft(FallbackReason.CAPS)
-            else:
-                return None
+    def next_node(self) -> Literal["model", "tools", "reply"]:
+        """Choose the next node from the journal. The model comes last, if nothing else is due."""
+        last = self._last_exchange()
+        if last is not None and self._calls.ended_by(last):
+            return "reply"
+        if (last is not None and last.pending()) or self._step_by_code(last):
+            return "tools"
+        return "reply" if _unchecked_draft(last) or self._reply_by_code(last) else "model"
 
-    async def speak(self) -> Draft | None:
+    async def call_model(self) -> Draft | None:
         """Call the model and journal its completion. Return a fallback draft if there is none."""
         try:
             await self._journal.spoken(await self._complete())
@@ -243,10 +223,53 @@ class _TurnLoop:
             return self._fallback_draft(error.fault)
         return None
 
-    def _step_by_code(self) -> ModelResponseStep | None:
-        """Return the tool call that a safety question, a cart or a payment proof calls for."""
+    async def run_tools(self) -> None:
+        """Run the tool calls that the model or code requests, one at a time."""
+        while (last := self._last_exchange()) is None or not self._calls.ended_by(last):
+            if (step := self._step_by_code(last)) is not None:
+                await self._journal.spoken(step)
+            elif last is not None and (pending := last.pending()):
+                await self._run_tool(*pending[0])
+            else:
+                return
+
+    async def reply(self) -> AgentOutcome | None:
+        """Return the turn's outcome, or ``None`` if the check has rejected its draft."""
+        last = self._last_exchange()
+        if last is not None and self._calls.ended_by(last):
+            return HandedOver()
+        if (draft := _unchecked_draft(last)) is not None:
+            return await self._validate_draft(draft)
+        return self._reply_by_code(last)
+
+    def _last_exchange(self) -> view.Exchange | None:
+        exchanges = view.exchanges(self._journal.steps)
+        return exchanges[-1] if exchanges else None
+
+    def _step_by_code(self, last: view.Exchange | None) -> ModelResponseStep | None:
+        """Return the tool call that code makes next. Only a hand-over precedes pending calls."""
         steps = self._journal.steps
-        return safety_step(self._turn, steps) or cart_step(steps) or proof_step(steps)
+        if step := self._staff_request():
+            return step
+        if last is not None and last.pending():
+            return None
+        if step := safety_step(self._turn, steps) or cart_step(steps) or proof_step(steps):
+            return step
+        if last is not None and last.is_waiting_draft:
+            return None
+        if self._calls.agreed and not view.called_tool_since_last_message(steps, CONFIRM):
+            return _CONFIRM_ORDER_STEP
+        return _PAYMENT_LINK_STEP if last is not None and view.has_placed(last) else None
+
+    def _reply_by_code(self, last: view.Exchange | None) -> Draft | None:
+        """Return the reply of a turn that needs no model call, or may make no more."""
+        if last is None and self._has_only_unheard_messages():
+            return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
+        if last is not None and is_answered_by_block(self._journal.steps):
+            return Draft(text="", blocks=self._blocks(), prompt_version=PROMPT_VERSION)
+        if last is None and (line := self._reply_to_tap()):
+            return Draft(text=line, prompt_version=PROMPT_VERSION)
+        return self._fallback_draft(FallbackReason.CAPS) if self._is_over_limit() else None
 
     def _reply_to_tap(self) -> str | None:
         """Answer a tap on Change or on an outdated Confirm button, which needs no model."""
@@ -438,6 +461,15 @@ class _TurnLoop:
         return Draft(
             text=text, blocks=owed, images=qr_codes, fault=fault, prompt_version=PROMPT_VERSION
         )
+
+
+def _unchecked_draft(last: view.Exchange | None) -> ModelResponseStep | None:
+    """Return the model's latest draft, or the reply that came with its tool calls."""
+    if last is None:
+        return None
+    if last.is_waiting_draft:
+        return last.spoken
+    return ModelResponseStep(text=text) if (text := view.prepared_reply(last)) else None
 
 
 def _data_url(image: bytes) -> str | None:

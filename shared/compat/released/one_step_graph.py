@@ -15,6 +15,9 @@ from langgraph.pregel import NodeBuilder, Pregel
 In = TypeVar("In")
 Out = TypeVar("Out")
 
+MAX_TURNS_IN_GRAPH = 32
+"""Has no effect: every turn runs inside the agent's graph."""
+
 
 class OneStepGraph(Generic[In, Out]):
     """Runs a coroutine function as a graph. Built once and safe for concurrent runs."""
