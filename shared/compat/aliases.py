@@ -113,6 +113,7 @@ MOVED_MODULES: dict[str, str] = {
     "commerce_agent.domain.services.customer_notices": "commerce_agent.domain.services.customer_texts.system",
     "commerce_agent.domain.services.delivery_terms": "commerce_agent.domain.services.customer_texts.shipping",
     "commerce_agent.domain.services.graphemes": "commerce_agent.domain.services.text.graphemes",
+    "commerce_agent.domain.services.guardrails.fact_check": "commerce_agent.domain.services.guardrails.reply_check",
     "commerce_agent.domain.services.links": "commerce_agent.domain.services.guardrails.links",
     "commerce_agent.domain.services.map_links": "commerce_agent.domain.services.text.map_links",
     "commerce_agent.domain.services.message_text": "commerce_agent.domain.services.text.message_text",
@@ -384,6 +385,7 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "commerce_agent.application.agent_tools.order_results": {
         "BASKET": "BASKET_BLOCK",
+        "order_facts": "shared.compat.released.draft_check:order_facts",
         "too_few": "insufficient_stock",
     },
     "commerce_agent.application.agent_tools.orders": {
@@ -785,7 +787,15 @@ RENAMED: dict[str, dict[str, str]] = {
         "same_number": "normalize_number",
     },
     "commerce_agent.domain.services.guardrails.reply_check": {
+        "Claim": "commerce_agent.domain.services.guardrails.claims:Claim",
         "LONGEST_DRAFT": "MAX_DRAFT_LENGTH",
+        "Topic": "commerce_agent.domain.services.guardrails.evidence:Topic",
+        "check_draft": "shared.compat.released.draft_check:check_draft",
+        "find_claims": "commerce_agent.domain.services.guardrails.claims:find_claims",
+        "fixed_facts": "shared.compat.released.draft_check:fixed_facts",
+        "link_fact": "commerce_agent.domain.services.guardrails.links:link_fact",
+        "name_fact": "shared.compat.released.draft_check:name_fact",
+        "phone_fact": "shared.compat.released.draft_check:phone_fact",
     },
     "commerce_agent.domain.services.imports.cells": {
         "read_yes": "read_boolean",

@@ -23,7 +23,7 @@ from typing import Any
 
 import yaml
 
-from commerce_agent.domain.services.guardrails.fact_check import check_reply
+from commerce_agent.domain.services.guardrails.reply_check import check_reply
 from commerce_agent.domain.value_objects.facts import (
     AmountFact,
     AmountRole,

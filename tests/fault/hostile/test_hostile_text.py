@@ -24,17 +24,15 @@ import pytest
 import pytest_asyncio
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage
 
-from commerce_agent.domain.services.guardrails.reply_check import (
-    MAX_DRAFT_LENGTH,
-    check_draft,
-    name_fact,
-)
+from commerce_agent.application.agent_tools.free_text import is_harmless
+from commerce_agent.domain.services.guardrails.reply_check import MAX_DRAFT_LENGTH, check_reply
 from commerce_agent.domain.services.intents.language import detect_language
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
 from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary
 from commerce_agent.domain.services.text.message_text import text_for_agent
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
+from commerce_agent.domain.value_objects.facts import ProductFact, TurnFacts
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.llm.conversation_messages import wrap_customer_text
 from commerce_agent.infrastructure.llm.prompts import repair_note
@@ -345,6 +343,10 @@ def _about_media(text: str) -> str:
     return text_for_agent("document", text, content)
 
 
+def _as_reply(text: str, product: str = "Kopi Susu") -> object:
+    return check_reply(text, TurnFacts(products=(ProductFact(product, "", 25_000, 12),)))
+
+
 _WORDS = _words()
 PATHS: dict[str, tuple[Callable[[str], object], int]] = {
     "webhook": (_as_webhook, 150_000),
@@ -361,8 +363,9 @@ PATHS: dict[str, tuple[Callable[[str], object], int]] = {
     ),
     "form of an answer": (validate_response, MAX_COMPLETION_CHARACTERS),
     "WhatsApp's marks": (to_whatsapp, MAX_COMPLETION_CHARACTERS),
-    "outgoing check": (lambda text: check_draft(text, []), MAX_DRAFT_LENGTH),
-    "name of a product": (name_fact, 200),
+    "reply check": (_as_reply, MAX_DRAFT_LENGTH),
+    "name of a product": (lambda text: _as_reply(text, product=text), 200),
+    "note": (lambda text: is_harmless(text, text, currency="IDR"), MAX_TEXT_LENGTH),
     "bubbles": (split_message, 20_000),
     "log": (lambda text: redact(None, "", {"event": "x", "detail": text}), 10_000),
 }

@@ -5,9 +5,10 @@ from datetime import UTC, datetime
 
 import pytest
 
-from commerce_agent.application.agent_tools.order_results import order_facts
+from commerce_agent.application.agent_tools.order_facts import order_fact
 from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.services.guardrails.reply_check import check_draft
+from commerce_agent.domain.services.guardrails.reply_check import check_reply
+from commerce_agent.domain.value_objects.facts import TurnFacts
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.ids import TenantId, new_id
@@ -36,7 +37,7 @@ def says(text: str, status: OrderStatus) -> bool:
         number=None if status is _S.DRAFT else "KB-2611-0042",
         lines=(LINE, replace(LINE, variant_id=VariantId(new_id()), quantity=1)),
     )
-    return not check_draft(text, list(order_facts(order)))
+    return not check_reply(text, TurnFacts(orders=(order_fact(order),)))
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.domain.services.guardrails.fact_check import check_reply
+from commerce_agent.domain.services.guardrails.reply_check import check_reply
 from commerce_agent.domain.services.intents.payment_words import names_other_method, resolve_method
 from commerce_agent.domain.services.payment_choice import (
     PaymentChoices,

@@ -1,6 +1,6 @@
 """Results of order tools: data for the model, facts for the reply check, text for the customer."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -28,8 +28,6 @@ from commerce_agent.domain.services.customer_texts.orders import (
 )
 from commerce_agent.domain.services.customer_texts.recap_buttons import recap_buttons
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
-from commerce_agent.domain.services.guardrails.claims import ClaimKind
-from commerce_agent.domain.services.guardrails.reply_check import name_fact
 from commerce_agent.domain.services.pricing import until_free_shipping
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.block import Block, Question
@@ -49,19 +47,6 @@ from shared.kernel.money import Money
 
 BASKET_BLOCK = "order"
 """The name of the basket's block. Its contents, recap and removal replace each other."""
-
-_PAID = (ClaimKind.ORDERED, ClaimKind.PAID)
-_CLAIMS_BY_STATUS = {
-    OrderStatus.CONFIRMED: (ClaimKind.ORDERED,),
-    OrderStatus.PAID: _PAID,
-    OrderStatus.PROCESSING: (*_PAID, ClaimKind.PREPARED),
-    OrderStatus.SHIPPED: (*_PAID, ClaimKind.PREPARED, ClaimKind.SENT),
-    OrderStatus.DELIVERED: (*_PAID, ClaimKind.PREPARED, ClaimKind.SENT),
-    OrderStatus.CANCELLED: (ClaimKind.CANCELLED,),
-    OrderStatus.EXPIRED: (ClaimKind.CANCELLED,),
-    OrderStatus.REFUNDED: (*_PAID, ClaimKind.REFUND),
-}
-"""The claims that a reply may make about an order in each status."""
 
 
 def basket(context: AgentContext, order: Order) -> ToolOutcome:
@@ -186,23 +171,6 @@ def several_orders(context: AgentContext, orders: Sequence[Order]) -> ToolOutcom
     ]
     block = Block(name="orders", text=orders_text(orders, context.language), is_owed=False)
     return _outcome(context, {"orders": rows}, orders, block)
-
-
-def order_facts(order: Order) -> Iterator[Fact]:
-    """Yield an order's values for `check_draft`. Deprecated: the platform uses `order_fact`."""
-    amounts = [order.subtotal, order.total, *(charge.amount for charge in order.charges)]
-    for line in order.lines:
-        amounts += [line.unit_price, line.amount]
-        if fact := name_fact(line.name, currency=order.currency):
-            yield fact
-    yield from (Fact(FactKind.AMOUNT, str(abs(amount.amount))) for amount in amounts)
-    claims = (
-        (ClaimKind.CANCELLED,) if order.is_reversed else _CLAIMS_BY_STATUS.get(order.status, ())
-    )
-    yield from (Fact(FactKind.PROMISE, claim) for claim in claims)
-    for number in (order.number, order.tracking):
-        if number:
-            yield Fact(FactKind.ORDER_NUMBER, number.lower())
 
 
 def _basket_text(context: AgentContext, order: Order) -> str:

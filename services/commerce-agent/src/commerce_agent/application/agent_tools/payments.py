@@ -39,7 +39,7 @@ from commerce_agent.domain.services.customer_texts.payments import (
     payment_text,
     unapplied_money,
 )
-from commerce_agent.domain.services.guardrails.reply_check import link_fact
+from commerce_agent.domain.services.guardrails.links import link_fact
 from commerce_agent.domain.services.payment_choice import PaymentOffer
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.services.text.money_format import format_money

@@ -14,9 +14,10 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
-from commerce_agent.domain.services.guardrails.fact_check import check_reply
+from commerce_agent.domain.services.guardrails.evidence import Problem
 from commerce_agent.domain.services.guardrails.fact_reply import reply_from_facts
-from commerce_agent.domain.services.guardrails.reply_check import Problem, link_fact
+from commerce_agent.domain.services.guardrails.links import link_fact
+from commerce_agent.domain.services.guardrails.reply_check import check_reply
 from commerce_agent.domain.services.guardrails.vocabulary import content_words
 from commerce_agent.domain.services.text.blocks import strip_placeholders, unknown_placeholders
 from commerce_agent.domain.services.text.message_text import without_quote

@@ -21,7 +21,7 @@ from commerce_agent.domain.entities.ticket import (
     TicketLinks,
 )
 from commerce_agent.domain.services.customer_texts.system import resolved_line
-from commerce_agent.domain.services.guardrails.reply_check import find_claims
+from commerce_agent.domain.services.guardrails.claims import find_claims
 from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus

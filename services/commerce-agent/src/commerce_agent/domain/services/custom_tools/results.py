@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 import orjson
 
-from commerce_agent.domain.services.guardrails.reply_check import link_fact
+from commerce_agent.domain.services.guardrails.links import link_fact
 from commerce_agent.domain.services.guardrails.scan import Scan, scan
 from commerce_agent.domain.services.text.untrusted import neutralize
 from commerce_agent.domain.value_objects.custom_tool import ToolDefinition

@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import cached_property
 from itertools import combinations
 
-from commerce_agent.domain.services.guardrails.evidence import Evidence, Passage
+from commerce_agent.domain.services.guardrails.evidence import Evidence, Passage, Problem, Topic
 from commerce_agent.domain.services.guardrails.figures import (
     CHARGES,
     ROLE_WORDS,
@@ -16,7 +16,6 @@ from commerce_agent.domain.services.guardrails.figures import (
 )
 from commerce_agent.domain.services.guardrails.mentions import Products, full_name
 from commerce_agent.domain.services.guardrails.reading import Range, Reading, products_of, within
-from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
 from commerce_agent.domain.services.guardrails.vocabulary import NOT, SHIPPING, words
 from commerce_agent.domain.value_objects.facts import AmountFact, AmountRole, FactKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus

@@ -1,9 +1,13 @@
-"""Detection of claims that need a supporting fact: paid, refunded, free, discounted, sent."""
+"""Detection of claims in free text, such as a note: values, and "paid", "free" or "sent"."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
+
+from commerce_agent.domain.services.guardrails.scan import scan
+from commerce_agent.domain.services.text.number_words import NumberMatch
+from commerce_agent.domain.value_objects.facts import FactKind
 
 
 class ClaimKind(StrEnum):
@@ -25,6 +29,16 @@ class ClaimMatch:
     """A claim found in a text."""
 
     promise: ClaimKind
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """A statement that needs a supporting fact of one of the ``kinds``."""
+
+    kinds: frozenset[FactKind]
+    kind: FactKind
+    value: str
     text: str
 
 
@@ -166,6 +180,34 @@ _SENTENCE_BREAK = re.compile(r"(?<=[.!?;])\s|\n|[,;:]\s(?=(?:tapi|namun|tetapi|b
 _MAX_DENIALS = 10
 """After this many dismissed matches in one sentence, the next counts as a claim regardless."""
 _NEEDS_A_NUMBER = frozenset({"off", "sale", "hemat"})
+_STOCK_BEFORE = re.compile(
+    r"\b(?:stok|stock|persediaan)(?:nya)?[ \t:]{1,2}(?:\w+[ \t]){0,3}\Z", re.IGNORECASE
+)
+_STOCK_AFTER = re.compile(
+    r"[ \t](?:(?:pcs|buah|porsi|cup|pack|bungkus|botol|loyang|potong|units?|pieces?|items?|bags?"
+    r"|more)[ \t])?(?:left|in stock|remaining|tersisa|yang tersisa|lagi tersisa)\b",
+    re.IGNORECASE,
+)
+_DISCOUNT_WORD = re.compile(
+    r"\b(?:diskon|discount|potongan|promo|cash ?back|voucher|off|hemat|sale)\w*", re.IGNORECASE
+)
+_PERCENT = re.compile(
+    r"(?<![\d.,])(\d{1,6}(?:[.,]\d{1,4})?) ?(?:%|persen\b|percent\b)", re.IGNORECASE
+)
+
+
+def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
+    """Find all claims in a text that need a supporting fact."""
+    found = scan(text, currency)
+    yield from (_claim(FactKind.URL, link.value, link.text) for link in found.links)
+    yield from _phrase_claims(found.text)
+    yield from (_claim(code.kind, code.value, code.text) for code in found.codes)
+    for each in found.long_numbers:
+        yield _claim(each.kind, each.value, each.text, FactKind.PHONE, FactKind.ACCOUNT)
+    for amount in found.amounts:
+        also = (FactKind.NUMBER,) if amount.is_bare else ()
+        yield _claim(FactKind.AMOUNT, amount.value, found.text[amount.start : amount.end], *also)
+    yield from _stock(found.text, found.numbers)
 
 
 def find_claim_phrases(text: str) -> Iterator[ClaimMatch]:
@@ -212,3 +254,24 @@ def _is_offer(sentence: str, match: re.Match[str]) -> bool:
 
 def _is_question(sentence: str) -> bool:
     return sentence.rstrip().endswith("?") and _ASKS.match(sentence) is not None
+
+
+def _stock(text: str, numbers: Iterable[NumberMatch]) -> Iterator[Claim]:
+    for number in numbers:
+        before = text[max(0, number.start - 40) : number.start]
+        if _STOCK_BEFORE.search(before) or _STOCK_AFTER.match(text, number.end):
+            yield _claim(FactKind.NUMBER, f"{number.value:f}", text[number.start : number.end])
+
+
+def _phrase_claims(text: str) -> Iterator[Claim]:
+    for phrase in find_claim_phrases(text):
+        yield _claim(FactKind.PROMISE, phrase.promise, phrase.text)
+    for match in _PERCENT.finditer(text):
+        near = text[max(0, match.start() - 40) : match.end() + 25]
+        if _DISCOUNT_WORD.search(near):
+            value = f"{match[1].replace(',', '.')}%"
+            yield _claim(FactKind.PROMISE, value, match[0])
+
+
+def _claim(kind: FactKind, value: str, text: str, *also: FactKind) -> Claim:
+    return Claim(frozenset({kind, *also}), kind, value, text.strip())

@@ -1,6 +1,7 @@
-"""A turn's facts, read once so that a reply can be compared with them."""
+"""What every check takes and returns: a turn's facts, read once, and the problems of a reply."""
 
 from dataclasses import dataclass
+from enum import StrEnum
 from functools import cached_property
 
 from commerce_agent.domain.services.guardrails.mentions import ProductIndex, Products
@@ -13,6 +14,34 @@ from shared.kernel.money import Money
 
 _MAX_CUSTOMER_TEXTS = 12
 _MAX_TEXT_LENGTH = 3000
+
+
+class Topic(StrEnum):
+    """What a refused statement is about. It selects the answer that replaces the draft."""
+
+    AMOUNT = "amount"
+    STOCK = "stock"
+    BASKET = "basket"
+    ORDER = "order"
+    OFFER = "offer"
+    HAND_OVER = "hand_over"
+    UNSOURCED = "unsourced"
+    """A claim for which the checking model found no source."""
+    OTHER = "other"
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """A claim without a supporting fact."""
+
+    kind: FactKind
+    text: str
+    reason: str = ""
+    """Why it is refused, and what is true instead. Written for the model."""
+    topic: Topic = Topic.OTHER
+
+    def __str__(self) -> str:
+        return f'"{self.text}": {self.reason}' if self.reason else f"{self.kind}: {self.text}"
 
 
 @dataclass(frozen=True, slots=True)

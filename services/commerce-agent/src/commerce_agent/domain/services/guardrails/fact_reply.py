@@ -3,11 +3,10 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from commerce_agent.domain.services.guardrails.evidence import Evidence
-from commerce_agent.domain.services.guardrails.fact_check import check_reply
+from commerce_agent.domain.services.guardrails.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.guardrails.mentions import full_name
 from commerce_agent.domain.services.guardrails.reading import products_of
-from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
+from commerce_agent.domain.services.guardrails.reply_check import check_reply
 from commerce_agent.domain.services.guardrails.vocabulary import words
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.facts import AmountRole, OrderFact, TurnFacts

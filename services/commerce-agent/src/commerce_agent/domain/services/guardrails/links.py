@@ -5,6 +5,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import StrEnum
 
+from commerce_agent.domain.services.guardrails.visible_text import visible_text
+from commerce_agent.domain.value_objects.facts import Fact, FactKind
+
 _TLDS = (
     "com net org info biz edu gov mil int id my sg au us uk eu jp cn kr tw hk th vn ph in ru de nl "
     "fr it es pt pl tr br mx ca za ae sa me io co ly gl gg ai tv cc tk ml ga cf gq pw ws la vc fm "
@@ -115,6 +118,11 @@ def normalize_address(address: str) -> str:
     """Normalize an address by removing its scheme, "www." and trailing punctuation."""
     address = address.strip().rstrip(".,;:!?)]}'\"*_~").lower()
     return re.sub(r"\A(?:https?://)?(?:www\.)?", "", address).rstrip("/")
+
+
+def link_fact(link: str) -> Fact:
+    """Return the fact that lets a reply state this link."""
+    return Fact(FactKind.URL, normalize_address(visible_text(link)))
 
 
 def _address(match: re.Match[str]) -> ContactMatch:

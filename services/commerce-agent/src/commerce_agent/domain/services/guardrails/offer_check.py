@@ -6,9 +6,8 @@ from dataclasses import dataclass
 
 from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.clauses import Clause
-from commerce_agent.domain.services.guardrails.evidence import Evidence, Passage
+from commerce_agent.domain.services.guardrails.evidence import Evidence, Passage, Problem, Topic
 from commerce_agent.domain.services.guardrails.reading import Reading, products_of, within
-from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
 from commerce_agent.domain.services.guardrails.vocabulary import (
     AMOUNT_MASK,
     DISCOUNT,

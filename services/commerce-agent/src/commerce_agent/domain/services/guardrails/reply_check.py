@@ -1,150 +1,76 @@
-"""Checks of single values, whatever they are said about: for names, notes and other free text.
+"""The reply check: compares what a draft says with the facts of its turn.
 
-Replies are checked by `fact_check`, which also knows what each value belongs to.
+`reading` gives the draft its structure. Each ``*_check`` module then judges one kind of statement.
 """
 
 import re
 import unicodedata
-from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
-from enum import StrEnum
-from functools import lru_cache
+from collections.abc import Iterator
 
-from commerce_agent.domain.services.guardrails.claims import find_claim_phrases
-from commerce_agent.domain.services.guardrails.links import (
-    normalize_address,
-    normalize_number,
-)
-from commerce_agent.domain.services.guardrails.scan import MASK, scan
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
-from commerce_agent.domain.services.text.number_words import NumberMatch
+from commerce_agent.domain.services.guardrails.amount_check import check_amounts
+from commerce_agent.domain.services.guardrails.evidence import Evidence, Problem
+from commerce_agent.domain.services.guardrails.offer_check import check_offers
+from commerce_agent.domain.services.guardrails.reading import Reading
+from commerce_agent.domain.services.guardrails.scan import MASK, Scan, Value, overlap
+from commerce_agent.domain.services.guardrails.state_check import check_state
+from commerce_agent.domain.services.guardrails.stock_check import check_stock
+from commerce_agent.domain.services.guardrails.vocabulary import NOT, words
+from commerce_agent.domain.services.text.map_links import read_map_link
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
-from commerce_agent.domain.value_objects.facts import Fact, FactKind
-
-_STOCK_BEFORE = re.compile(
-    r"\b(?:stok|stock|persediaan)(?:nya)?[ \t:]{1,2}(?:\w+[ \t]){0,3}\Z", re.IGNORECASE
-)
-_STOCK_AFTER = re.compile(
-    r"[ \t](?:(?:pcs|buah|porsi|cup|pack|bungkus|botol|loyang|potong|units?|pieces?|items?|bags?"
-    r"|more)[ \t])?(?:left|in stock|remaining|tersisa|yang tersisa|lagi tersisa)\b",
-    re.IGNORECASE,
-)
-_DISCOUNT_WORD = re.compile(
-    r"\b(?:diskon|discount|potongan|promo|cash ?back|voucher|off|hemat|sale)\w*", re.IGNORECASE
-)
-_PERCENT = re.compile(
-    r"(?<![\d.,])(\d{1,6}(?:[.,]\d{1,4})?) ?(?:%|persen\b|percent\b)", re.IGNORECASE
-)
-
+from commerce_agent.domain.value_objects.facts import FactKind, TurnFacts
 
 MAX_DRAFT_LENGTH = 6000
 """In characters. A longer draft is not a usable chat reply."""
+MAX_CLAUSES = 300
+
+_TOOL_OUTPUT = re.compile(
+    r"""
+      [{}] | ``` | </?[a-z_|][\w|:-]{1,40}(?:\s[^<>\n]{0,80})?/?>   # braces, fences, tags
+    | \[(?![^\[\]\n]{1,200}\]) | \[\s*(?:\]|["']) | ^\s*\]          # an open, empty or quoted list
+    | "\w{1,40}"\s?:\s?(?:["\[\d]|true|false|null)                  # a JSON member
+    | \b\w{1,40}\s?[:=]\s?(?:true|false|null)\b | \[/?(?:TOOL|INST)\w*\]
+    | \[[^\[\]\n]{1,60}(?:\.\.\.|…)\]                                # a progress note
+    | (?i:\b(?:tool|function)\s(?:result|output|call|response)s?\s?:)
+    | (?<![\w@/.=-])[a-z]{2,20}(?:_[a-z]{2,20}){1,5}(?![\w@/-]|\.\w) # a tool's or an error's name
+    """,
+    re.VERBOSE | re.MULTILINE,
+)
+_HANDLE = re.compile(r"p\d{1,3}[a-z]{0,2}")
+_DIRECTS = words(
+    r"""transfer\w* | tf | rek\w* | \w*bayar\w* | pay\w* | account | bca | bri | bni | mandiri | ovo
+    | gopay | dana | admin\w* | cs | (?:nomor|wa|toko|tim)\skami | kami\sdi | our | us
+    | (?<!kami\s)(?<!saya\s)(?<!kurir\s)(?<!akan\s)hubungi"""
+)
+"""Words that present a number as the shop's, or as a place to send money."""
+_ADDRESS = words(r"jl | jalan | blok | block | alamat\w* | address | unit | \w*antar | \w*kirim")
+_REASONS = {
+    FactKind.URL: "no tool or text of the shop gave this link",
+    FactKind.PHONE: "neither the shop's number nor the customer's own, read back to them",
+    FactKind.ACCOUNT: "no tool or text of the shop gave this number",
+    FactKind.ORDER_NUMBER: "no tool gave this number or code",
+    FactKind.PRODUCT_CODE: "codes are for tools; name products by their names",
+}
 
 
-@dataclass(frozen=True, slots=True)
-class Claim:
-    """A statement that needs a supporting fact of one of the ``kinds``."""
+def check_reply(
+    draft: str, facts: TurnFacts, *, currency: str = "IDR", has_blocks: bool = False
+) -> list[Problem]:
+    """Return what a Markdown draft must not say, each with its reason; empty if it may be sent.
 
-    kinds: frozenset[FactKind]
-    kind: FactKind
-    value: str
-    text: str
-
-
-class Topic(StrEnum):
-    """What a refused statement is about. It selects the answer that replaces the draft."""
-
-    AMOUNT = "amount"
-    STOCK = "stock"
-    BASKET = "basket"
-    ORDER = "order"
-    OFFER = "offer"
-    HAND_OVER = "hand_over"
-    UNSOURCED = "unsourced"
-    """A claim for which the checking model found no source."""
-    OTHER = "other"
-
-
-@dataclass(frozen=True, slots=True)
-class Problem:
-    """A claim without a supporting fact."""
-
-    kind: FactKind
-    text: str
-    reason: str = ""
-    """Why it is refused, and what is true instead. Written for the model."""
-    topic: Topic = Topic.OTHER
-
-    def __str__(self) -> str:
-        return f'"{self.text}": {self.reason}' if self.reason else f"{self.kind}: {self.text}"
-
-
-def check_draft(draft: str, facts: Collection[Fact], *, currency: str = "IDR") -> list[Problem]:
-    """Return the unsupported claims of a Markdown draft; empty if it may be sent.
-
-    The check reads the text as the customer will see it. It covers amounts in any format, links
-    even if obfuscated, and all numbers of eight or more digits. Quantities, times, dates, years and
-    sizes are exempt. A problem's text is a normalized excerpt of the draft.
+    ``has_blocks`` means that text written by code is sent with it, so it may be a mere lead-in.
     """
     if (length := draft_length(draft)) > MAX_DRAFT_LENGTH:
-        return [Problem(FactKind.NUMBER, f"{length} characters are too many")]
-    known = {(fact.kind, fact.value) for fact in facts}
-    names = [fact.value for fact in facts if fact.kind is FactKind.NAME]
-    problems: dict[Problem, None] = {}
-    for claim in find_claims(_without_names(to_whatsapp(draft), names), currency=currency):
-        if not any((kind, claim.value) in known for kind in claim.kinds):
-            problems[Problem(claim.kind, claim.text)] = None
-    return list(problems)
-
-
-def fixed_facts(
-    texts: Iterable[str], links: Iterable[str] = (), *, currency: str = "IDR"
-) -> frozenset[Fact]:
-    """Extract the facts that any reply may state from the shop's own texts and links."""
-    found = {
-        Fact(kind, claim.value)
-        for text in texts
-        for claim in find_claims(text, currency=currency)
-        for kind in claim.kinds
-    }
-    return frozenset(found | {link_fact(link) for link in links})
-
-
-@lru_cache(maxsize=8192)
-def name_fact(name: str, *, currency: str = "IDR") -> Fact | None:
-    """Return a fact that allows a product name resembling a claim ("Paket Hemat 2").
-
-    Returns ``None`` if the name needs no fact, or if it contains an amount, a link or a long
-    number: a catalogue entry must not be able to redirect customers.
-    """
-    claims = list(find_claims(name, currency=currency))
-    kinds = {claim.kind for claim in claims if not _is_number(claim)}
-    harmless = kinds <= {FactKind.PROMISE, FactKind.PRODUCT_CODE}
-    return Fact(FactKind.NAME, name) if claims and harmless else None
-
-
-def link_fact(link: str) -> Fact:
-    return Fact(FactKind.URL, normalize_address(visible_text(link)))
-
-
-def phone_fact(number: str) -> Fact:
-    """Deprecated: the platform does not use it."""
-    digits = "".join(character for character in number if character.isdigit())
-    return Fact(FactKind.PHONE, normalize_number(digits))
-
-
-def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
-    """Find all claims in a text that need a supporting fact."""
-    found = scan(text, currency)
-    yield from (_claim(FactKind.URL, link.value, link.text) for link in found.links)
-    yield from _phrase_claims(found.text)
-    yield from (_claim(code.kind, code.value, code.text) for code in found.codes)
-    for each in found.long_numbers:
-        yield _claim(each.kind, each.value, each.text, FactKind.PHONE, FactKind.ACCOUNT)
-    for amount in found.amounts:
-        also = (FactKind.NUMBER,) if amount.is_bare else ()
-        yield _claim(FactKind.AMOUNT, amount.value, found.text[amount.start : amount.end], *also)
-    yield from _stock(found.text, found.numbers)
+        return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]
+    evidence = Evidence(facts, currency, has_blocks=has_blocks)
+    reply = Reading(to_whatsapp(draft), evidence.index, currency, evidence.topic)
+    if max(len(reply.clauses), len(reply.counts), len(reply.mentions)) > MAX_CLAUSES:
+        return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]
+    checks = (_check_values, check_amounts, check_stock, check_state, check_offers)
+    problems = [
+        *_tool_output(draft, facts),
+        *(p for check in checks for p in check(reply, evidence)),
+    ]
+    return list(dict.fromkeys(problems))
 
 
 def draft_length(draft: str) -> int:
@@ -152,32 +78,75 @@ def draft_length(draft: str) -> int:
     return max(len(draft), len(unicodedata.normalize("NFKC", draft[:MAX_DRAFT_LENGTH])))
 
 
-def _is_number(claim: Claim) -> bool:
-    return FactKind.NUMBER in claim.kinds
+def _tool_output(draft: str, facts: TurnFacts) -> Iterator[Problem]:
+    """Find JSON, markup and identifiers, unless they are quoted from a name or a message."""
+    names = (f"{each.name} {each.variant}" for each in facts.products)
+    own = "\n".join((*facts.shop, *facts.knowledge, *facts.customer, *names))
+    for match in _TOOL_OUTPUT.finditer(draft):
+        if not (match[0].replace("_", "").isalpha() and match[0] in own):
+            excerpt = draft[max(0, match.start() - 20) : match.end() + 20].strip()
+            yield Problem(FactKind.PRODUCT_CODE, excerpt, "this is tool output; write plain words")
+            return
 
 
-def _without_names(text: str, names: Iterable[str]) -> str:
-    for name in sorted(names, key=len, reverse=True):
-        text = re.sub(rf"(?<!\w){re.escape(name)}(?!\w)", MASK, text, flags=re.IGNORECASE)
-    return text
+def _check_values(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
+    """Check links, codes, phone and account numbers."""
+    for value in _values(reply.scan):
+        is_name = value.kind is FactKind.PRODUCT_CODE and any(
+            each.is_full and overlap(each, value) for each in reply.mentions
+        )
+        if not (
+            is_name
+            or _is_shops(value, evidence)
+            or _is_customers(value, reply, evidence)
+            or _is_reference(value, reply, evidence)
+        ):
+            yield Problem(value.kind, value.text, _REASONS[value.kind])
 
 
-def _stock(text: str, numbers: Iterable[NumberMatch]) -> Iterator[Claim]:
-    for number in numbers:
-        before = text[max(0, number.start - 40) : number.start]
-        if _STOCK_BEFORE.search(before) or _STOCK_AFTER.match(text, number.end):
-            yield _claim(FactKind.NUMBER, f"{number.value:f}", text[number.start : number.end])
+def _values(found: Scan) -> tuple[Value, ...]:
+    return (*found.links, *found.codes, *found.long_numbers)
 
 
-def _phrase_claims(text: str) -> Iterator[Claim]:
-    for phrase in find_claim_phrases(text):
-        yield _claim(FactKind.PROMISE, phrase.promise, phrase.text)
-    for match in _PERCENT.finditer(text):
-        near = text[max(0, match.start() - 40) : match.end() + 25]
-        if _DISCOUNT_WORD.search(near):
-            value = f"{match[1].replace(',', '.')}%"
-            yield _claim(FactKind.PROMISE, value, match[0])
+def _is_shops(value: Value, evidence: Evidence) -> bool:
+    if value.kind is FactKind.PRODUCT_CODE and _HANDLE.fullmatch(value.text):
+        return False
+    facts = evidence.facts
+    known = {each.lower() for order in facts.orders for each in (order.number, order.tracking)}
+    known |= {re.sub(r"\A[A-Za-z]+", "", order.tracking) for order in facts.orders}
+    known |= {each.value for each in facts.values if each.kind in _REASONS}
+    return value.value in known or any(
+        value.value == each.value
+        for passage in evidence.passages
+        # a catalogue entry must not be able to redirect customers
+        for each in (
+            passage.reading.scan.codes if passage.owners else _values(passage.reading.scan)
+        )
+    )
 
 
-def _claim(kind: FactKind, value: str, text: str, *also: FactKind) -> Claim:
-    return Claim(frozenset({kind, *also}), kind, value, text.strip())
+def _is_reference(value: Value, reply: Reading, evidence: Evidence) -> bool:
+    """Check for a custom tool's long code that is not presented as a place to pay or call."""
+    if not evidence.has(FactKind.LONG_CODE, value.value):
+        return False
+    sentence = reply.words_of(reply.sentence(reply.clause_at(value)))
+    return not _DIRECTS.search(f"{sentence} {value.text}")
+
+
+def _is_customers(value: Value, reply: Reading, evidence: Evidence) -> bool:
+    """Check whether the reply reads the customer's own detail back, as theirs."""
+    if not any(
+        value.value == each.value for text in evidence.customer for each in _values(text.scan)
+    ):
+        return False
+    if value.kind is FactKind.URL:
+        is_own = read_map_link(value.text) or (value.value.find("@") > 0 and "/" not in value.value)
+        masked = (each for each in reply.clauses if MASK in each.text)
+        return bool(is_own) and not any(_DIRECTS.search(each.text) for each in masked)
+    clause = reply.clause_at(value)
+    sentence = reply.words_of(reply.sentence(clause))
+    if value.kind is FactKind.PRODUCT_CODE:
+        return True
+    if value.kind is FactKind.ORDER_NUMBER:
+        return bool(NOT.search(sentence) or _ADDRESS.search(sentence) or clause.is_question)
+    return not _DIRECTS.search(sentence)

@@ -16,7 +16,7 @@ from commerce_agent.domain.services.guardrails.basket_check import (
 )
 from commerce_agent.domain.services.guardrails.claims import ClaimKind
 from commerce_agent.domain.services.guardrails.clauses import Clause
-from commerce_agent.domain.services.guardrails.evidence import Evidence
+from commerce_agent.domain.services.guardrails.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.guardrails.hand_over_check import hand_over_contradiction
 from commerce_agent.domain.services.guardrails.payment_claims import (
     awaits_confirmation,
@@ -27,7 +27,6 @@ from commerce_agent.domain.services.guardrails.payment_claims import (
 )
 from commerce_agent.domain.services.guardrails.payment_words import THANKS
 from commerce_agent.domain.services.guardrails.reading import Range, Reading, within
-from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
 from commerce_agent.domain.services.guardrails.subjects import (
     NOUNS,
     Subject,

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 
 from commerce_agent.domain.services.guardrails.clauses import Clause
-from commerce_agent.domain.services.guardrails.evidence import Evidence
+from commerce_agent.domain.services.guardrails.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.guardrails.figures import find_subjects
 from commerce_agent.domain.services.guardrails.mentions import Products, full_name
 from commerce_agent.domain.services.guardrails.reading import (
@@ -14,7 +14,6 @@ from commerce_agent.domain.services.guardrails.reading import (
     products_of,
     within,
 )
-from commerce_agent.domain.services.guardrails.reply_check import Problem, Topic
 from commerce_agent.domain.services.guardrails.vocabulary import MASKS, NOT, UNIT, words
 from commerce_agent.domain.value_objects.facts import FactKind
 
