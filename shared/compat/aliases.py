@@ -600,6 +600,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "NoticeTemplateService": "NotificationTemplateService",
     },
     "commerce_agent.application.services.orders.order_service": {
+        "OrderService.put_in_basket": "shared.compat.released.orders:put_in_basket",
         "TooManyUnpaidOrders": "commerce_agent.application.services.orders.transitions:TooManyUnpaidOrders",
         "OrderService.deliver_by": "set_delivery",
         "Shown": "OrderPreview",
@@ -689,6 +690,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "WantsNoMessages": "RecipientOptedOut",
     },
     "commerce_agent.domain.entities.member": {
+        "Member.is_online": "shared.compat.released.members:is_online",
         "ONLINE_FOR": "ONLINE_WINDOW",
         "normal_email": "normalize_email",
     },
@@ -741,6 +743,9 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "commerce_agent.domain.repositories.label_repository": {
         "Standing": "LabelAssignment",
+    },
+    "commerce_agent.domain.repositories.order_repository": {
+        "OrderRepository.find_by_number": "shared.compat.released.orders:find_by_number",
     },
     "commerce_agent.domain.services.alias_rules": {
         "complete": "fill_missing_profile",
@@ -800,9 +805,13 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.domain.services.imports.cells": {
         "read_yes": "read_boolean",
     },
+    "commerce_agent.domain.services.intents.marketing_consent": {
+        "parse_marketing_keyword": "shared.compat.released.message_text:parse_marketing_keyword",
+    },
     "commerce_agent.domain.services.intents.opt_out": {
         "opt_line": "opt_confirmation_text",
-        "wants_messages": "parse_opt_keyword",
+        "parse_opt_keyword": "shared.compat.released.message_text:parse_opt_keyword",
+        "wants_messages": "shared.compat.released.message_text:parse_opt_keyword",
     },
     "commerce_agent.domain.services.intents.order_confirmation": {
         "calls_off": "requests_cancellation",
@@ -820,6 +829,9 @@ RENAMED: dict[str, dict[str, str]] = {
     },
     "commerce_agent.domain.services.reply_suggestions": {
         "suggested": "suggest_replies",
+    },
+    "commerce_agent.domain.services.search.preferences": {
+        "Preferences.limits_price": "shared.compat.released.message_text:limits_price",
     },
     "commerce_agent.domain.services.search.query_terms": {
         "MOST_WORDS": "MAX_QUERY_WORDS",
@@ -839,6 +851,9 @@ RENAMED: dict[str, dict[str, str]] = {
         "place": "insert_blocks",
         "unknown_marks": "unknown_placeholders",
         "without_marks": "strip_placeholders",
+    },
+    "commerce_agent.domain.services.text.graphemes": {
+        "is_boundary": "shared.compat.released.message_text:is_boundary",
     },
     "commerce_agent.domain.services.text.message_text": {
         "heard_text": "text_for_agent",
@@ -975,6 +990,9 @@ RENAMED: dict[str, dict[str, str]] = {
     "commerce_agent.infrastructure.persistence.notifications.templates": {
         "SqlNoticeTemplates": "SqlNotificationTemplateStore",
     },
+    "commerce_agent.infrastructure.persistence.orders.repository": {
+        "SqlOrderRepository.find_by_number": "shared.compat.released.orders:find_by_number",
+    },
     "commerce_agent.infrastructure.persistence.payments.repository": {
         "SqlPaymentRecord": "SqlPaymentAuditLog",
     },
@@ -1028,6 +1046,9 @@ RENAMED: dict[str, dict[str, str]] = {
     "gateway.application.ports.simulated_phone": {
         "AnswerState": "ReplyState",
         "Bubble": "ReplyPart",
+    },
+    "gateway.application.ports.staff": {
+        "Sessions.note_failure": "shared.compat.released.sessions:note_failure",
     },
     "gateway.application.services.auth.bearer": {
         "KEYS_STAY": "KEY_CACHE_TTL",
@@ -1322,6 +1343,9 @@ RENAMED: dict[str, dict[str, str]] = {
         "SHOP_OF_SLUG": "SHOP_BY_SLUG",
         "STAMP": "CHAT_VERSION",
         "TAKE_BACK": "DELETE_MESSAGE",
+    },
+    "gateway.infrastructure.persistence.staff": {
+        "SqlSessions.note_failure": "shared.compat.released.sessions:note_failure",
     },
     "gateway.interface.console.inbox": {
         "Filter": "gateway.interface.console.inbox.filters:InboxFilter",
@@ -1784,6 +1808,9 @@ RENAMED: dict[str, dict[str, str]] = {
         "Place": "Placeholder",
         "places": "find_placeholders",
     },
+    "llm_worker.domain.value_objects.provider": {
+        "ProviderType.is_openai_compatible": "shared.compat.released.models:is_openai_compatible",
+    },
     "llm_worker.infrastructure.cache.breaker_status": {
         "BreakerBoard": "BreakerStatusPublisher",
         "BreakerStatusPublisher.show": "publish",
@@ -1795,6 +1822,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "opening": "initial_state",
     },
     "llm_worker.infrastructure.llm.bounded_transport": {
+        "BoundedTransport.post": "shared.compat.released.models:post",
         "DOCUMENT_BYTES": "MAX_DOCUMENT_BYTES",
         "DOCUMENT_PARTS": "MAX_DOCUMENT_PARTS",
         "ERROR_BYTES": "MAX_ERROR_BYTES",
@@ -1843,6 +1871,7 @@ RENAMED: dict[str, dict[str, str]] = {
     "llm_worker.infrastructure.persistence.llm_config_repository": {
         "config_named": "load_llm_config",
         "models_of": "load_llm_configs",
+        "own_configs_without_keys": "shared.compat.released.models:own_configs_without_keys",
     },
     "llm_worker.infrastructure.persistence.llm_settings": {
         "REMEMBERED": "CACHE_TTL",
@@ -1874,6 +1903,7 @@ RENAMED: dict[str, dict[str, str]] = {
         "KEEP_ID": "SAVE_NATIVE_ID",
         "PUT_BACK": "REQUEUE",
         "TAKE_BACK": "RELEASE_CLAIM",
+        "TAKE_SLOT": "shared.compat.released.sends:TAKE_SLOT",
     },
     "messenger.infrastructure.sends": {
         "SqlSends": "SqlSendRepository",
@@ -1961,6 +1991,7 @@ RENAMED: dict[str, dict[str, str]] = {
     "shared.messaging.topology": {
         "Hint": "WakeUpMessage",
         "PATIENCE_SECONDS": "BROKER_TIMEOUT_SECONDS",
+        "all_names": "shared.compat.released.connections:all_names",
         "dead_name": "dead_letter_queue_name",
         "delay_name": "delay_queue_name",
     },
@@ -1980,6 +2011,7 @@ RENAMED: dict[str, dict[str, str]] = {
     "shared.persistence.database": {
         "Database.closes_with_it": "on_close",
         "NobodyToWake": "NullWaker",
+        "asyncpg_url": "shared.compat.released.connections:asyncpg_url",
         "committed": "fetch_autocommit",
     },
     "shared.persistence.driver.connection": {

@@ -5,7 +5,6 @@ inspection. Five TTL queues, one per delay tier, dead-letter into the work queue
 deleted at any time, because the tasks are in PostgreSQL.
 """
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from uuid import UUID
@@ -46,13 +45,6 @@ def dead_letter_queue_name(name: str) -> str:
 
 def delay_queue_name(name: str, step: timedelta) -> str:
     return f"{name}.delay.{int(step.total_seconds())}s"
-
-
-def all_names(settings: QueueSettings) -> Sequence[str]:
-    """Return the name of every RabbitMQ queue that these settings can create."""
-    names = [queue_name(settings, queue) for queue in Queue]
-    delays = [delay_queue_name(name, step) for name in names for step in DELAY_TIERS]
-    return [*names, *(dead_letter_queue_name(name) for name in names), *delays]
 
 
 async def declare(channel: AbstractChannel, name: str, *, passive: bool = False) -> AbstractQueue:

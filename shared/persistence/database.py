@@ -12,7 +12,6 @@ import asyncpg
 import orjson
 from sqlalchemy import event, text
 from sqlalchemy.dialects.postgresql.asyncpg import AsyncAdapt_asyncpg_dbapi
-from sqlalchemy.engine import make_url
 from sqlalchemy.exc import DBAPIError, InterfaceError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeout
 from sqlalchemy.ext.asyncio import AsyncConnection, AsyncEngine
@@ -127,11 +126,6 @@ class Database:
                 await self.engine.dispose()
         except TimeoutError:
             await self.engine.dispose(close=False)
-
-
-def asyncpg_url(url: str) -> str:
-    """Return the URL with the ``postgresql+asyncpg`` scheme."""
-    return make_url(url).set(drivername="postgresql+asyncpg").render_as_string(hide_password=False)
 
 
 @asynccontextmanager

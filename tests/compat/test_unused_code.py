@@ -1,6 +1,7 @@
 """Released code that the platform no longer uses still works under its old names."""
 
 from importlib import import_module
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -25,3 +26,23 @@ async def test_the_one_step_graph_runs_a_coroutine():
 
     old = import_module("commerce_agent.infrastructure.llm.one_step_graph")
     assert await old.OneStepGraph(double).run(21) == 42
+
+
+def test_old_functions_and_properties_give_their_old_results():
+    opt_out = import_module("commerce_agent.domain.services.intents.opt_out")
+    provider = import_module("llm_worker.domain.value_objects.provider").ProviderType
+    database = import_module("shared.persistence.database")
+
+    assert opt_out.wants_messages("STOP", opted_out=False) is False
+    assert opt_out.parse_opt_keyword("mulai", opted_out=True) is True
+    assert [each for each in provider if each.is_openai_compatible] == ["openai_compatible"]
+    assert database.asyncpg_url("postgres://me@db/shop") == "postgresql+asyncpg://me@db/shop"
+
+
+async def test_put_in_basket_adds_one_line():
+    service = import_module("commerce_agent.application.services.orders.order_service").OrderService
+    orders = AsyncMock()
+
+    await service.put_in_basket(orders, "shop", "customer", product_id=1, variant_id=2, quantity=3)
+
+    orders.put_all_in_basket.assert_awaited_once_with("shop", "customer", [(1, 2, 3)], effect=None)

@@ -17,13 +17,13 @@ from prometheus_client import REGISTRY
 from shared.config.settings import QueueSettings
 from shared.messaging.port import Queue, Task
 from shared.messaging.relay import Relay
-from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, all_names, declare, queue_name
+from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, declare, queue_name
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.faults.broker import BROKER_ONLY, EVERY, LEADERLESS, wired
 from tests.support.faults.live_platform import Customers, until
 from tests.support.queue_bench import SqlBench, open_bench, quick
 from tests.support.servers.postgres import TestDatabase
-from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
+from tests.support.servers.rabbitmq import RabbitForTests, all_names, installed_broker
 
 pytestmark = [pytest.mark.rabbitmq, pytest.mark.whole]
 

@@ -23,12 +23,10 @@ async def shop(payment_env):
 
 
 async def shown(shop, method, *, quantity=2, customer=None):
-    draft = await shop.orders.put_in_basket(
+    draft = await shop.orders.put_all_in_basket(
         shop.tenant_id,
         customer or shop.customer_id,
-        product_id=shop.product.id,
-        variant_id=shop.product.variants[0].id,
-        quantity=quantity,
+        [(shop.product.id, shop.product.variants[0].id, quantity)],
     )
     await shop.orders.set_delivery(shop.tenant_id, draft.id, HOME if method == "cod" else PICK_UP)
     await shop.orders.set_payment_method(shop.tenant_id, draft.id, PaymentMethod(method))

@@ -25,12 +25,10 @@ async def a_customer(payment_env):
 
 async def a_basket(payment_env, customer=None, quantity=1):
     product = payment_env.product
-    draft = await payment_env.orders.put_in_basket(
+    draft = await payment_env.orders.put_all_in_basket(
         payment_env.tenant_id,
         customer or payment_env.customer_id,
-        product_id=product.id,
-        variant_id=product.variants[0].id,
-        quantity=quantity,
+        [(product.id, product.variants[0].id, quantity)],
     )
     return await payment_env.orders.set_delivery(payment_env.tenant_id, draft.id, PICK_UP)
 

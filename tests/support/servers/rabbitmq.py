@@ -25,7 +25,9 @@ from pydantic import SecretStr
 
 from ai_platform.embedded.child import spawn, stop
 from shared.config.settings import QueueSettings
-from shared.messaging.topology import all_names
+from shared.messaging.delays import DELAY_TIERS
+from shared.messaging.port import Queue
+from shared.messaging.topology import dead_letter_queue_name, delay_queue_name, queue_name
 from tests.support.servers.ports import free_port
 
 _BINARIES = ("/usr/lib/rabbitmq/bin", "/usr/lib/rabbitmq/lib/*/sbin", "/opt/rabbitmq/sbin")
@@ -250,3 +252,10 @@ def _poll(ready: Any, process: subprocess.Popen[bytes], complaint: str) -> None:
         if process.poll() is not None or time.monotonic() > end:
             raise RuntimeError(complaint)
         time.sleep(0.1)
+
+
+def all_names(settings: QueueSettings) -> list[str]:
+    """Return the name of every RabbitMQ queue that these settings can create."""
+    names = [queue_name(settings, queue) for queue in Queue]
+    delays = [delay_queue_name(name, step) for name in names for step in DELAY_TIERS]
+    return [*names, *map(dead_letter_queue_name, names), *delays]

@@ -37,12 +37,10 @@ class Sale:
         self.product: Any = None
 
     async def confirmed(self, delivery: Delivery = HOME) -> Order:
-        order = await self.orders.put_in_basket(
+        order = await self.orders.put_all_in_basket(
             self.chat_env.tenant,
             self.customer,
-            product_id=self.product.id,
-            variant_id=self.product.variants[0].id,
-            quantity=2,
+            [(self.product.id, self.product.variants[0].id, 2)],
         )
         await self.orders.set_delivery(self.chat_env.tenant, order.id, delivery)
         shown = await self.orders.show(self.chat_env.tenant, order.id)

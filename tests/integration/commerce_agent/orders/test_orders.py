@@ -258,7 +258,6 @@ async def test_the_filter_alone_keeps_another_tenants_orders_and_stock_apart(
         assert await work.orders.find(order.id) is not None  # else this would prove nothing
     async with SqlUnitOfWork(database, ours) as work:
         assert await work.orders.find(order.id) is None
-        assert await work.orders.find_by_number("KB-2603-0001") is None
         assert await work.orders.find_draft(shop.customer.id) is None
         assert await work.orders.count_holds(shop.customer.id) == 0
         assert await work.orders.next_number("2603") == 1

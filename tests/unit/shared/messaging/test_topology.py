@@ -7,7 +7,8 @@ from aio_pika import DeliveryMode
 from shared.config.settings import QueueSettings
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue
-from shared.messaging.topology import WakeUpMessage, all_names, queue_name, row_id
+from shared.messaging.topology import WakeUpMessage, queue_name, row_id
+from tests.support.servers.rabbitmq import all_names
 
 
 def test_queues_are_called_what_the_settings_say() -> None:

@@ -5,8 +5,7 @@ conversation, only the owner, address and message ids are read, never message te
 message also marks its conversation: see `undelivered`.
 """
 
-from sqlalchemy import bindparam, text
-from sqlalchemy.dialects.postgresql import INTERVAL
+from sqlalchemy import text
 
 LOAD = text(
     """
@@ -53,13 +52,12 @@ SLOT_CTES = """
         RETURNING slot_at
     )
 """
+"""A slot unused for 30 seconds is replaced, so that a backlog is not sent in one burst."""
 SLOT_WAIT = """
     SELECT coalesce((SELECT slot_at FROM taken),
                     (SELECT slot_at FROM sends WHERE tenant_id = :tenant AND id = :send))
            - platform_now() AS wait
 """
-TAKE_SLOT = text(f"WITH {SLOT_CTES} {SLOT_WAIT}").bindparams(bindparam("gap", type_=INTERVAL))
-"""A slot unused for 30 seconds is replaced, so that a backlog is not sent in one burst."""
 
 BUSY_FOR = text(
     "SELECT next_send_at - platform_now() FROM channels WHERE tenant_id = :tenant AND id = :channel"

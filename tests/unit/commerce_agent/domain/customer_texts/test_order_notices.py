@@ -13,7 +13,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     render_notification,
     validate_notification_template,
 )
-from commerce_agent.domain.services.intents.opt_out import parse_opt_keyword
+from commerce_agent.domain.services.intents.opt_out import is_opt_in_keyword
 from commerce_agent.domain.value_objects.contact import BadVipRule, QuietHours, VipRule
 from commerce_agent.domain.value_objects.text import BadText
 from llm_worker.domain.services.template_renderer import InvalidTemplate
@@ -85,11 +85,7 @@ def test_vip_rule_needs_either_threshold() -> None:
         VipRule(orders=0)
 
 
-def test_opt_out_and_opt_in_keywords() -> None:
-    assert [
-        parse_opt_keyword(text, opted_out=False) for text in ("STOP", " Berhenti! ", "stop.")
-    ] == [False] * 3
-    assert parse_opt_keyword("stop kirim kopi ke sini", opted_out=False) is None
-    assert parse_opt_keyword("mulai", opted_out=False) is None
-    assert parse_opt_keyword("Mulai", opted_out=True) is True
-    assert parse_opt_keyword(None, opted_out=True) is None
+def test_only_the_keyword_alone_opts_in():
+    assert is_opt_in_keyword(" Mulai! ")
+    assert not is_opt_in_keyword("mulai jam berapa?")
+    assert not is_opt_in_keyword(None)

@@ -4,10 +4,11 @@ import re
 import time
 
 import pytest
+import regex
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from commerce_agent.domain.services.text.graphemes import is_boundary
+from commerce_agent.domain.services.text.graphemes import last_boundary
 from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH, MAX_PARTS, split_message
 
 
@@ -155,7 +156,7 @@ def test_grapheme_clusters_are_never_split(character: str) -> None:
 
 def test_a_flag_is_two_letters_and_four_letters_are_two_flags() -> None:
     flags = "🇮🇩🇮🇩"
-    assert [is_boundary(flags, position) for position in range(1, 4)] == [False, True, False]
+    assert [last_boundary(flags, 0, end) for end in (2, 3, 4)] == [2, 2, 4]
 
 
 _CHAT = st.text(
@@ -200,7 +201,7 @@ def test_every_cut_falls_between_visible_characters(text: str, times: int) -> No
         position = whole.index(bubble, position) + len(bubble)
         following = whole[position:].lstrip()
         start = len(whole) - len(following)
-        assert start > position or is_boundary(whole, position)
+        assert start > position or position in {each.end() for each in regex.finditer(r"\X", whole)}
 
 
 @pytest.mark.parametrize(

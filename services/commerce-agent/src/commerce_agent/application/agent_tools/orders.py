@@ -105,7 +105,7 @@ class OrderTools:
     ) -> None:
         """Add ``product`` and every line in ``items``, all or none.
 
-        Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_in_basket`.
+        Raises `UnknownHandle`, `VariantRequired`, and as `OrderService.put_all_in_basket`.
         """
         requested = [*([(product, quantity)] if product else ()), *items]
         await self.orders.put_all_in_basket(

@@ -107,10 +107,6 @@ class Member(Aggregate):
         """True until an invited person has chosen a password."""
         return not self.has_password and self.seen_at is None
 
-    def is_online(self, at: datetime) -> bool:
-        """Deprecated: the platform does not use it."""
-        return self.active and self.seen_at is not None and at - self.seen_at < ONLINE_WINDOW
-
     def change(
         self,
         *,

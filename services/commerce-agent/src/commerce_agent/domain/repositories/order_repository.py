@@ -20,10 +20,6 @@ class OrderRepository(Protocol):
 
     async def find(self, order_id: OrderId) -> Order | None: ...
 
-    async def find_by_number(self, number: str) -> Order | None:
-        """Deprecated: the platform does not use it."""
-        ...
-
     async def find_draft(self, customer_id: CustomerId) -> Order | None:
         """Return the customer's draft order. Concurrent calls serialize, so only one exists."""
         ...

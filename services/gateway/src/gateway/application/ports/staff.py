@@ -97,10 +97,6 @@ class Sessions(Protocol):
 
     async def find_account(self, email: str) -> Account | None: ...
 
-    async def note_failure(self, user_id: UserId) -> None:
-        """Count a wrong password against an account that is not locked."""
-        ...
-
     async def record_failure(self, membership: Membership, reason: str) -> None:
         """Write a failed sign-in to the shop's audit log."""
         ...

@@ -4,7 +4,6 @@ Sign-in uses the `ingest` role, as the tenant is not known yet. Accounts can spa
 written with the `operator` role.
 """
 
-from contextlib import suppress
 from datetime import timedelta
 
 from sqlalchemy import text
@@ -14,9 +13,8 @@ from commerce_agent.domain.entities.member import MemberNotFound
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.language import Language
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
-from gateway.application.ports.staff import Account, LoginAttempt, Membership, Session
+from gateway.application.ports.staff import Account, Membership, Session
 from gateway.domain.entities.second_factor import TwoFactorIsOff
-from gateway.domain.entities.staff import TooManyLogins
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -173,10 +171,6 @@ class SqlSessions:
                 if row.tenant_id is not None
             ],
         )
-
-    async def note_failure(self, user_id: UserId) -> None:
-        with suppress(TooManyLogins):
-            await self.throttle.charge(LoginAttempt(address=b"", user_id=user_id, client=None))
 
     async def record_failure(self, membership: Membership, reason: str) -> None:
         async with Transaction(self._database, membership.tenant_id) as tx:

@@ -23,10 +23,6 @@ class ProviderType(StrEnum):
         return self is ProviderType.ANTHROPIC
 
     @property
-    def is_openai_compatible(self) -> bool:
-        return self is ProviderType.OPENAI_COMPATIBLE
-
-    @property
     def is_offline(self) -> bool:
         return self is ProviderType.OFFLINE
 

@@ -7,7 +7,7 @@ or one stream event) is therefore checked before the SDK reads it.
 
 import asyncio
 import re
-from collections.abc import AsyncIterable, AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterable, AsyncIterator, Callable
 from typing import Final, TypeAlias
 
 import httpx2
@@ -49,14 +49,6 @@ class BoundedTransport(httpx2.AsyncBaseTransport):
         assert isinstance(response.stream, httpx2.AsyncByteStream)
         response.stream = _Body(response.stream, _select_reader(request, response))
         return response
-
-    async def post(self, address: str, headers: Sequence[tuple[str, str]], body: bytes) -> bytes:
-        """Deprecated: use an `httpx2.AsyncClient` over this transport. Sets no timeout."""
-        request = httpx2.Request("POST", address, headers=list(headers), content=body)
-        response = await self.handle_async_request(request)
-        response.request = request
-        await response.aread()
-        return response.raise_for_status().content
 
     async def aclose(self) -> None:
         await self._inner.aclose()

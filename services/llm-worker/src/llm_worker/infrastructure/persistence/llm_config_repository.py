@@ -188,13 +188,6 @@ async def load_llm_configs(
     return usable, unusable
 
 
-async def own_configs_without_keys(
-    connection: AsyncConnection, tenant_id: TenantId | None
-) -> list[LLMConfig]:
-    """Return the valid models of `inspect_own_configs`."""
-    return (await inspect_own_configs(connection, tenant_id)).valid
-
-
 async def inspect_own_configs(
     connection: AsyncConnection, tenant_id: TenantId | None
 ) -> Loaded[LLMConfig]:

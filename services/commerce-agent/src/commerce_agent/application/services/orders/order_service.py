@@ -104,20 +104,6 @@ class OrderService:
             await uow.commit(journal_step_for(effect, order))
         return order
 
-    async def put_in_basket(
-        self,
-        tenant_id: TenantId,
-        customer_id: CustomerId,
-        *,
-        product_id: ProductId,
-        variant_id: VariantId,
-        quantity: int,
-        effect: Effect[Order] | None = None,
-    ) -> Order:
-        """Run `open_draft` and `add_item` in one transaction. Raises as they do."""
-        lines = [(product_id, variant_id, quantity)]
-        return await self.put_all_in_basket(tenant_id, customer_id, lines, effect=effect)
-
     async def put_all_in_basket(
         self,
         tenant_id: TenantId,
@@ -126,7 +112,7 @@ class OrderService:
         *,
         effect: Effect[Order] | None = None,
     ) -> Order:
-        """Add a quantity of each variant, all or none. Raises as `put_in_basket` does."""
+        """Add a quantity of each variant, all or none. Raises as `open_draft` and `add_item`."""
         async with self.uow(tenant_id, effect) as uow:
             order = await self._get_or_create_draft(uow, tenant_id, customer_id)
             for each in lines:

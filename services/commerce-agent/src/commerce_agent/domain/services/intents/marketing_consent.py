@@ -3,8 +3,6 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.intents.stop_request import parse_stop_request
-
 SUBSCRIBE_KEYWORD: Final = {"id": "LANGGANAN PROMO", "en": "SUBSCRIBE OFFERS"}
 """Two words, because a plain yes may answer a recap, and "promo" alone is a question."""
 
@@ -29,18 +27,8 @@ UNSUBSCRIBED: Final = {
 }
 
 
-def parse_marketing_keyword(text: str | None) -> bool | None:
-    """Return ``True`` to subscribe, ``False`` to unsubscribe, or ``None`` for any other message.
-
-    Consent needs the keyword as the whole message, and a question is not consent. Every request
-    to stop ends marketing.
-    """
-    if parse_stop_request(text) is not None:
-        return False
-    return is_subscribe_keyword(text) or None
-
-
 def is_subscribe_keyword(text: str | None) -> bool:
+    """Check for the keyword as the whole message. A question is not consent."""
     words = re.sub(r"[\W_]+", " ", text or "").strip().lower()
     return words in _SUBSCRIBE and "?" not in (text or "")
 

@@ -4,8 +4,6 @@ import re
 from typing import Final
 
 from commerce_agent.domain.services.intents.marketing_consent import UNSUBSCRIBED
-from commerce_agent.domain.services.intents.stop_request import parse_stop_request
-from commerce_agent.domain.value_objects.stop_request import StopScope
 
 _IN: Final = frozenset({"start", "mulai", "subscribe"})
 
@@ -21,18 +19,8 @@ _IN_LINE: Final = {
 }
 
 
-def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:
-    """Return ``False`` for a request to stop everything, ``True`` for an opt-in, else ``None``.
-
-    The opt-in keyword must be the whole message. It counts only after an opt-out, because "mulai"
-    is also an ordinary word.
-    """
-    if (request := parse_stop_request(text)) is not None:
-        return False if request.scope is StopScope.ALL else None
-    return True if opted_out and is_opt_in_keyword(text) else None
-
-
 def is_opt_in_keyword(text: str | None) -> bool:
+    """Check for the keyword alone. "Mulai" is an ordinary word, so ask only after an opt-out."""
     return re.sub(r"\W+", " ", text or "").strip().lower() in _IN
 
 

@@ -27,10 +27,6 @@ class Preferences:
     min_price: int = 0
     max_price: int = MAX_PRICE
 
-    @property
-    def limits_price(self) -> bool:
-        return (self.min_price, self.max_price) != (0, MAX_PRICE)
-
 
 _ORDERS: Final = {
     ProductOrder.CHEAPEST: re.compile(

@@ -5,11 +5,6 @@ import regex
 _CLUSTER = regex.compile(r"\X")
 
 
-def is_boundary(text: str, position: int) -> bool:
-    """Check that a cut before ``text[position]`` leaves every visible character whole."""
-    return position <= 0 or position >= len(text) or position in _boundaries(text, 0, position)
-
-
 def last_boundary(text: str, start: int, end: int) -> int:
     """Return the last boundary in ``(start, end]``, or ``end`` if there is none."""
     return max(_boundaries(text, start, end), default=end)

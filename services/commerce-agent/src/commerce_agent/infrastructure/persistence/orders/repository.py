@@ -99,9 +99,6 @@ class SqlOrderRepository:
     async def find(self, order_id: OrderId) -> Order | None:
         return self._identity_map.find(order_id) or await self._first(orders.c.id == order_id)
 
-    async def find_by_number(self, number: str) -> Order | None:
-        return await self._first(orders.c.number == number)
-
     async def find_draft(self, customer_id: CustomerId) -> Order | None:
         await self._connection.execute(
             _LOCK_BASKET, {"tenant": str(self._tenant_id), "customer": str(customer_id)}
