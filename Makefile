@@ -19,8 +19,9 @@ BIN := .venv/bin
 # Biome formats and lints JavaScript and CSS. Its makers publish it on npm, not on PyPI.
 BIOME_VERSION := 2.6.11
 BIOME := .tools/biome/.installed-$(BIOME_VERSION)
-# Two workers take whole modules, in the order that tests/conftest.py gives them.
-PYTEST := $(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder
+# Two workers take whole modules, in the order that tests/conftest.py gives them. Without cached
+# bytecode, every process that a test starts would compile its imports again.
+PYTEST := env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder
 
 .PHONY: help setup run test test-all screenshots scenarios fault mutants bench check format docs images-check lock
 
