@@ -1,19 +1,27 @@
 """Keep the module paths and names of earlier releases working, with a `DeprecationWarning`.
 
-`aliases.py` is the table. The import hook here serves it, so no stub file stays in the folders and
-type checkers see only the current names. Each top-level package imports this one.
+`aliases.json` is the table. The import hook here serves it, so no stub file stays in the folders
+and type checkers see only the current names. Each top-level package imports this one.
 """
 
 import importlib
+import json
 import sys
 import warnings
 from collections.abc import Mapping, Sequence
 from importlib.abc import Loader, MetaPathFinder
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
+from pathlib import Path
 from types import ModuleType
-from typing import Any
+from typing import Any, Final
 
-from shared.compat.aliases import MOVED_MODULES, RENAMED
+_TABLE: Final = json.loads(Path(__file__).with_name("aliases.json").read_bytes())
+MOVED_MODULES: Final[Mapping[str, str]] = _TABLE["modules"]
+RENAMED: Final[Mapping[str, Mapping[str, str]]] = _TABLE["names"]
+_OLD_PACKAGES: Final = frozenset(
+    old.rsplit(".", depth)[0] for old in MOVED_MODULES for depth in range(1, old.count("."))
+)
+"""The packages that moved modules were in. Some are gone, and some are one module now."""
 
 
 class _AliasFinder(MetaPathFinder):
@@ -22,8 +30,12 @@ class _AliasFinder(MetaPathFinder):
     ) -> ModuleSpec | None:
         if name in MOVED_MODULES:
             return ModuleSpec(name, _MovedModuleLoader())
-        spec = PathFinder.find_spec(name, path) if name in RENAMED else None
-        if spec is not None and spec.origin is not None:
+        if name not in RENAMED and name not in _OLD_PACKAGES:
+            return None
+        spec = PathFinder.find_spec(name, path)
+        if spec is None:
+            return ModuleSpec(name, None, is_package=True) if name in _OLD_PACKAGES else None
+        if spec.origin is not None:
             spec.loader = _OldNamesLoader(name, spec.origin)
         return spec
 
@@ -43,7 +55,10 @@ class _OldNamesLoader(SourceFileLoader):
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
-        _add_old_names(module, RENAMED[module.__name__])
+        if module.__name__ in _OLD_PACKAGES:  # Python imports only from what has a path
+            vars(module).setdefault("__path__", [])
+        if module.__name__ in RENAMED:
+            _add_old_names(module, RENAMED[module.__name__])
 
 
 def _add_old_names(module: ModuleType, names: Mapping[str, str]) -> None:

@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from shared.compat.aliases import MOVED_MODULES
+from shared.compat import MOVED_MODULES
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
