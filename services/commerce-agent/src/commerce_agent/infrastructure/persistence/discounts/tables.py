@@ -10,8 +10,9 @@ from sqlalchemy import (
     Table,
     Text,
     UniqueConstraint,
+    Uuid,
 )
-from sqlalchemy.dialects.postgresql import JSONB, UUID
+from sqlalchemy.dialects.postgresql import JSONB
 
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
@@ -19,7 +20,7 @@ vouchers = Table(
     "vouchers",
     metadata,
     tenant_id(),
-    Column("id", UUID, nullable=False),
+    Column("id", Uuid, nullable=False),
     Column("code", Text, nullable=False),
     Column("discount", JSONB, nullable=False),
     timestamp_column("starts_at"),
@@ -39,7 +40,7 @@ voucher_misses = Table(
     "voucher_misses",
     metadata,
     tenant_id(),
-    Column("customer_id", UUID, nullable=False),
+    Column("customer_id", Uuid, nullable=False),
     Column("checksum", BigInteger, nullable=False),
     timestamp_column("tried_at", required=True),
     PrimaryKeyConstraint("tenant_id", "customer_id", "checksum"),

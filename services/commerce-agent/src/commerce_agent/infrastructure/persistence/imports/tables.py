@@ -1,7 +1,6 @@
 """The table of background imports."""
 
-from sqlalchemy import Column, Integer, LargeBinary, PrimaryKeyConstraint, Table, Text
-from sqlalchemy.dialects.postgresql import UUID
+from sqlalchemy import Column, Integer, LargeBinary, PrimaryKeyConstraint, Table, Text, Uuid
 
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
@@ -9,7 +8,7 @@ import_runs = Table(
     "import_runs",
     metadata,
     tenant_id(),
-    Column("id", UUID, nullable=False),
+    Column("id", Uuid, nullable=False),
     Column("kind", Text, nullable=False),
     Column("attempt", Integer, nullable=False),
     Column("file", LargeBinary),
