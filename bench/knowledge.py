@@ -14,11 +14,11 @@ from random import Random
 
 from bench.report import Row, percentile, row
 from bench.runner import Options
-from commerce_agent.application.ports.knowledge.embeddings import Embedder
+from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.services.knowledge.knowledge_service import add_entry
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
-from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
+from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
 from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.knowledge.vectors import SqlVectorStore
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

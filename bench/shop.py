@@ -12,11 +12,11 @@ from functools import partial
 from langchain_core.language_models import BaseChatModel
 
 from commerce_agent.application.ports.turns.shop_agent import ShopAgent
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
-from commerce_agent.application.tasks.turns import TURN_TASK
+from commerce_agent.application.tasks import TURN_TASK
 from commerce_agent.bootstrap import Container, assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner

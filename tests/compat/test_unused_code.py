@@ -29,7 +29,7 @@ async def test_the_one_step_graph_runs_a_coroutine():
 
 
 def test_old_functions_and_properties_give_their_old_results():
-    opt_out = import_module("commerce_agent.domain.services.intents.opt_out")
+    opt_out = import_module("commerce_agent.domain.services.intents.keywords")
     provider = import_module("llm_worker.domain.value_objects.provider").ProviderType
     database = import_module("shared.persistence.database")
 

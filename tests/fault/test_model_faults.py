@@ -16,8 +16,8 @@ import pytest_asyncio
 
 from commerce_agent.application.agent_tools.context import error_result
 from commerce_agent.domain.services.customer_texts.system import hand_over_line, please_wait_line
-from commerce_agent.domain.services.guardrails.fallback_replies import FallbackReason as Template
-from commerce_agent.domain.services.guardrails.fallback_replies import fallback_reply
+from commerce_agent.domain.services.reply_check.fallback_replies import FallbackReason as Template
+from commerce_agent.domain.services.reply_check.fallback_replies import fallback_reply
 from commerce_agent.domain.services.turn_rules import model_retry_delay
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import MAX_TOOL_CALLS
 from llm_worker.infrastructure.llm.backoff import BackoffConfig

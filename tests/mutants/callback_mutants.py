@@ -4,9 +4,9 @@ from tests.mutants.job_mutants import JOB_STORE, STATEMENTS
 from tests.mutants.mutant import Mutant
 
 AGENT = "services/commerce-agent/src/commerce_agent"
-SERVICE = f"{AGENT}/application/services/webhooks/callback_service.py"
+SERVICE = f"{AGENT}/application/services/webhooks.py"
 DELIVERIES = f"{AGENT}/infrastructure/persistence/webhooks/deliveries.py"
-SENDER = f"{AGENT}/infrastructure/webhooks/http_callbacks.py"
+SENDER = f"{AGENT}/infrastructure/webhooks.py"
 TESTS = "tests/integration/gateway/jobs/test_callbacks.py"
 
 CALLBACKS = (

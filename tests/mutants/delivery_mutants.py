@@ -7,7 +7,7 @@ SHIPPING = (
     Mutant(
         name="delivery-area-ignored",
         breaks="a shop that delivers only in Bandung accepts Jayapura",
-        file=f"{AGENT}/domain/services/shipping/routes.py",
+        file=f"{AGENT}/domain/services/delivery/routes.py",
         old="rules.area.match_place(place) if rules.area else Coverage.INSIDE",
         new="Coverage.INSIDE",
         tests=(
@@ -19,7 +19,7 @@ SHIPPING = (
     Mutant(
         name="stale-quote-charged",
         breaks="a heavier parcel ships for the fee of a lighter one",
-        file=f"{AGENT}/application/services/shipping/order_terms.py",
+        file=f"{AGENT}/application/services/delivery.py",
         old="if quote is None or not quote.fits(",
         new="if quote is None or False and quote.fits(",
         tests=(

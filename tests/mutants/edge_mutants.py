@@ -265,7 +265,7 @@ DOORS = (
     Mutant(
         name="draft-not-checked",
         breaks="the AI states a price that no tool supplied",
-        file="services/commerce-agent/src/commerce_agent/domain/services/guardrails/amount_check.py",
+        file="services/commerce-agent/src/commerce_agent/domain/services/reply_check/amount_check.py",
         old="if not check.supports(figure):",
         new="if False:",
         tests=(

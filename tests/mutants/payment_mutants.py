@@ -21,7 +21,7 @@ MONEY = (
     Mutant(
         name="amount-not-compared",
         breaks="one rupiah pays any order",
-        file=f"{AGENT}/domain/services/payment_rules.py",
+        file=f"{AGENT}/domain/services/payments.py",
         old="if money.amount != order.total.amount:",
         new="if money.amount <= 0:",
         tests=(f"{OUTCOMES}::test_only_exactly_what_was_asked_for_pays_an_order",),

@@ -7,7 +7,7 @@ RETENTION = (
     Mutant(
         name="parked-event-emptied",
         breaks="retention empties an event that was never processed",
-        file=f"{AGENT}/infrastructure/persistence/retention/kinds.py",
+        file=f"{AGENT}/infrastructure/persistence/retention.py",
         old="r.state IN ('stored', 'ignored') AND",
         new="r.state <> 'received' AND",
         tests=(

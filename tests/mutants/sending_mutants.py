@@ -222,7 +222,7 @@ SENDING = (
     Mutant(
         name="old-recap-button-confirms",
         breaks="the Confirm button of an outdated recap places the changed order",
-        file="services/commerce-agent/src/commerce_agent/domain/services/customer_texts/recap_buttons.py",
+        file="services/commerce-agent/src/commerce_agent/domain/services/customer_texts/orders.py",
         old='return f"{_CONFIRM}{question.order_id}:{question.recap.digest}"',
         new='return f"{_CONFIRM}{question.order_id}"',
         tests=(

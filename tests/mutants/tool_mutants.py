@@ -7,7 +7,7 @@ CUSTOM_TOOLS = (
     Mutant(
         name="tool-key-changes-on-resume",
         breaks="a resumed turn books the same table under a second idempotency key",
-        file=f"{AGENT}/application/services/custom_tools/tool_caller.py",
+        file=f"{AGENT}/application/services/custom_tools.py",
         old='f"{key.step}.{key.call}"',
         new='f"{key.step}.{key.call}.{key.lease_epoch}"',
         tests=(

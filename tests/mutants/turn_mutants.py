@@ -11,7 +11,7 @@ TURN = (
     Mutant(
         name="return-makes-no-work",
         breaks="returning a conversation to the AI schedules no turn",
-        file=f"{SERVICES}/conversations/return_to_ai.py",
+        file=f"{SERVICES}/conversations/hand_over.py",
         old="if await uow.messages.first_waiting_since(conversation.id) is not None:",
         new="if False:",
         tests=(f"{RULES}::test_return_makes_the_waiting_message_due_again",),

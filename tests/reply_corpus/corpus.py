@@ -23,8 +23,9 @@ from typing import Any
 
 import yaml
 
-from commerce_agent.domain.services.guardrails.reply_check import check_reply
-from commerce_agent.domain.value_objects.facts import (
+from commerce_agent.domain.services.reply_check.check import check_reply
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import (
     AmountFact,
     AmountRole,
     LineFact,
@@ -32,7 +33,6 @@ from commerce_agent.domain.value_objects.facts import (
     ProductFact,
     TurnFacts,
 )
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 
 FOLDER = Path(__file__).parent
 LABELS = ("correct", "wrong", "false_paid")

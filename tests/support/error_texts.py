@@ -10,7 +10,7 @@ _FOR_THE_MODEL = "/agent_tools/"
 _FOLDERS_NOT_IN_CONSOLE = (
     _FOR_THE_MODEL,
     # only in workers, which log an error or store its English text
-    "/infrastructure/email/",
+    "/infrastructure/smtp.py",
     "/infrastructure/llm/",
     # for operators, programs and customers
     "/interface/mcp/",

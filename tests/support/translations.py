@@ -16,7 +16,7 @@ from babel.messages.extract import DEFAULT_KEYWORDS, extract
 from babel.messages.pofile import read_po
 from jinja2 import Environment
 
-from commerce_agent.domain.value_objects import system_text
+from commerce_agent.domain.value_objects import ticket_texts as system_text
 from tests.support import error_texts
 
 ROOT = Path(__file__).parents[2]

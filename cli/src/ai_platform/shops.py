@@ -6,7 +6,7 @@ from functools import partial
 from ai_platform.errors import CommandFailed
 from ai_platform.targets import Target
 from commerce_agent.application.queries.tenant_queries import TenantRow
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.member import normalize_email
 from commerce_agent.domain.entities.tenant import SlugTaken
 from commerce_agent.domain.value_objects.role import Role

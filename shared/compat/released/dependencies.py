@@ -1,60 +1,58 @@
 """The released getters and annotations of the gateway's services, now `Service[...]`."""
 
 from commerce_agent.application.ports.alerts import AlertSettings
-from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.webhooks.endpoints import WebhookEndpoints
-from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets
+from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.webhooks import WebhookEndpoints, WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.channels.cloud_setup import CloudSetup
+from commerce_agent.application.services.channels.cloud_numbers import CloudSetup
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
-from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
+from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
+from commerce_agent.application.services.delivery import ShippingService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
+from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.order_service import OrderService
-from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountProbe,
     PaymentAccountService,
 )
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
-from commerce_agent.application.services.shipping.shipping_service import ShippingService
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
     TicketTemplateService,
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from commerce_agent.application.services.whatsapp_templates.chat_templates import ChatTemplates
-from commerce_agent.application.services.whatsapp_templates.template_service import (
+from commerce_agent.application.services.vouchers import VoucherService
+from commerce_agent.application.services.whatsapp_templates import (
+    ChatTemplates,
     WhatsAppTemplateService,
 )
 from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
-from commerce_agent.infrastructure.persistence.discounts.queries import SqlVoucherQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.public_urls import PublicAddresses
-from gateway.application.services.assistant.staff_assistant import StaffAssistant
+from gateway.application.services.assistant import StaffAssistant
 from gateway.application.services.auth.staff import StaffService
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.live_stream import LiveStream

@@ -5,14 +5,14 @@ from collections.abc import Collection, Iterable, Iterator
 from functools import lru_cache
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.guardrails.claims import Claim, ClaimKind, find_claims
-from commerce_agent.domain.services.guardrails.evidence import Problem
-from commerce_agent.domain.services.guardrails.links import link_fact, normalize_number
-from commerce_agent.domain.services.guardrails.reply_check import MAX_DRAFT_LENGTH, draft_length
-from commerce_agent.domain.services.guardrails.scan import MASK
+from commerce_agent.domain.services.reply_check.check import MAX_DRAFT_LENGTH, draft_length
+from commerce_agent.domain.services.reply_check.claims import Claim, ClaimKind, find_claims
+from commerce_agent.domain.services.reply_check.evidence import Problem
+from commerce_agent.domain.services.reply_check.links import link_fact, normalize_number
+from commerce_agent.domain.services.reply_check.scan import MASK
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
-from commerce_agent.domain.value_objects.facts import Fact, FactKind
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import Fact, FactKind
 
 _PAID = (ClaimKind.ORDERED, ClaimKind.PAID)
 _CLAIMS_BY_STATUS = {

@@ -1,11 +1,10 @@
 """Functions over a customer's text that the platform no longer uses."""
 
-from commerce_agent.domain.services.intents.marketing_consent import is_subscribe_keyword
-from commerce_agent.domain.services.intents.opt_out import is_opt_in_keyword
+from commerce_agent.domain.services.intents.keywords import is_opt_in_keyword, is_subscribe_keyword
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
 from commerce_agent.domain.services.search.preferences import MAX_PRICE, Preferences
 from commerce_agent.domain.services.text.graphemes import _boundaries
-from commerce_agent.domain.value_objects.stop_request import StopScope
+from commerce_agent.domain.value_objects.contact import StopScope
 
 
 def parse_opt_keyword(text: str | None, *, opted_out: bool) -> bool | None:

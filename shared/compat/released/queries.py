@@ -5,21 +5,20 @@ from collections.abc import Collection, Mapping, Sequence, Set
 from typing import Protocol
 from uuid import UUID
 
-from commerce_agent.application.ports.payments.reconciliations import Reconciliation
-from commerce_agent.application.queries.broadcasts.queries import (
+from commerce_agent.application.ports.payments.stores import Reconciliation
+from commerce_agent.application.queries.broadcast_queries import (
     BroadcastProgress,
     BroadcastReport,
     RecipientRow,
     RecipientStatus,
 )
-from commerce_agent.application.queries.conversation_queries import ConversationFilter
-from commerce_agent.application.queries.customer_timeline import TimelineEntry, TimelineKind
+from commerce_agent.application.queries.conversation_queries import ConversationFilter, InboxView
+from commerce_agent.application.queries.customer_queries import TimelineEntry, TimelineKind
 from commerce_agent.application.queries.follow_up_queries import (
     FollowUpFilter,
     FollowUpRow,
 )
 from commerce_agent.application.queries.helpdesk_queries import AppliedLabelRow
-from commerce_agent.application.queries.inbox_queries import InboxView
 from commerce_agent.application.queries.knowledge_queries import EntryRow, QuestionRow
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnpaidCounts
@@ -54,7 +53,7 @@ from commerce_agent.domain.value_objects.ids import (
     UserId,
     VoucherId,
 )
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.domain.value_objects.role import Viewer
 from shared.kernel.ids import ConversationId, TenantId
 

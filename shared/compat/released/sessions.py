@@ -3,7 +3,7 @@
 from contextlib import suppress
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.ports.staff import LoginAttempt
+from gateway.application.ports.auth import LoginAttempt
 from gateway.domain.entities.staff import TooManyLogins
 from gateway.infrastructure.persistence.staff import SqlSessions
 

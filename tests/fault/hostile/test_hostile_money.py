@@ -9,7 +9,7 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.domain.entities.order import IllegalOrderTransition, Order
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.services.pricing import ShippingRule

@@ -5,9 +5,9 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
+from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.voucher import VoucherTerms
-from commerce_agent.domain.value_objects.adjustments import Discount
+from commerce_agent.domain.value_objects.pricing import Discount
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import OpenShop, ask
 from tests.support.commerce.agent import gateways as gateways

@@ -25,14 +25,14 @@ import pytest_asyncio
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage
 
 from commerce_agent.application.agent_tools.free_text import is_harmless
-from commerce_agent.domain.services.guardrails.reply_check import MAX_DRAFT_LENGTH, check_reply
 from commerce_agent.domain.services.intents.language import detect_language
+from commerce_agent.domain.services.reply_check.check import MAX_DRAFT_LENGTH, check_reply
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
 from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary
 from commerce_agent.domain.services.text.message_text import text_for_agent
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
-from commerce_agent.domain.value_objects.facts import ProductFact, TurnFacts
+from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.llm.conversation_messages import wrap_customer_text
 from commerce_agent.infrastructure.llm.prompts import repair_note

@@ -15,10 +15,10 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
-from commerce_agent.application.ports.inbound.inbox import InboxState
+from commerce_agent.application.ports.inbound import InboxState
 from commerce_agent.application.ports.turns.shop_agent import Handle, ModelResponseStep
 from commerce_agent.application.ports.turns.store import JournalEntry, TurnOutcome
-from commerce_agent.application.ports.webhooks.callbacks import CallbackSubject
+from commerce_agent.application.ports.webhooks import CallbackSubject
 from commerce_agent.application.queries.webhook_delivery_queries import WebhookDeliveryNotFound
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.tenant import TenantNotFound

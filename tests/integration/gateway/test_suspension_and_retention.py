@@ -1,6 +1,6 @@
 """Suspended shops and removed data in the API and the console."""
 
-from commerce_agent.infrastructure.persistence.retention.sweeper import SqlRetention
+from commerce_agent.infrastructure.persistence.retention import SqlRetention
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database
 from tests.support import rows

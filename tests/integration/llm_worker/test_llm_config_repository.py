@@ -22,8 +22,8 @@ from llm_worker.domain.repositories.llm_config_repository import (
 from llm_worker.domain.services.llm_selector import NoModelFits
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.model_options import StructuredOutput
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.persistence.llm_config_repository import (
     SqlLLMConfigRepository,

@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import pytest
 from langchain_core.messages import AIMessage, HumanMessage, SystemMessage, ToolMessage
 
-from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
+from llm_worker.domain.value_objects.model_options import ReasoningEffort
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.llm import errors
 from llm_worker.infrastructure.llm.completions import read_completion

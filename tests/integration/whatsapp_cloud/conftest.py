@@ -7,12 +7,14 @@ from types import SimpleNamespace
 
 import pytest_asyncio
 
-from commerce_agent.application.services.channels.number_monitor import NumberMonitor
-from commerce_agent.application.tasks.number_checks import NUMBER_CHECK_TASK
+from commerce_agent.application.services.channels.cloud_numbers import NumberMonitor
+from commerce_agent.application.tasks import NUMBER_CHECK_TASK
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
-from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
-from commerce_agent.infrastructure.whatsapp_cloud.numbers import GraphCloudNumbers
+from commerce_agent.infrastructure.whatsapp_cloud import (
+    CloudChannelFiles,
+    GraphClients,
+    GraphCloudNumbers,
+)
 from messenger.bootstrap import make_routes
 from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings, WahaSettings
 from shared.messaging.port import Route

@@ -5,7 +5,7 @@ import time
 import pytest
 
 from ai_platform.audit.audit import audit_database
-from commerce_agent.application.tasks.conversations import CLOCK_TASK
+from commerce_agent.application.tasks import CLOCK_TASK
 from tests.support.fakes.meta_webhooks import change, message, status, text
 
 TEMPORARY, FINAL = 131000, 131053

@@ -14,7 +14,7 @@ from commerce_agent.application.services.conversations.inbox_service import (
     InboxChanges,
     InboxService,
 )
-from commerce_agent.application.services.follow_ups.settings import FollowUpSettings
+from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpSettings
 from commerce_agent.domain.entities.broadcast import BroadcastDraft
 from commerce_agent.domain.entities.whatsapp_template import (
     TemplateCategory,
@@ -24,7 +24,7 @@ from commerce_agent.domain.entities.whatsapp_template import (
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind, FollowUpRule
-from commerce_agent.domain.value_objects.template_content import TemplateContent
+from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.media.folder import MediaFolder
 from tests.support.commerce.payment_settings import offer_every_method

@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.intents.marketing_consent import UNSUBSCRIBED
+from commerce_agent.domain.services.intents.keywords import UNSUBSCRIBED
 from tests.support.fakes.meta_webhooks import message, tap, text
 
 

@@ -5,13 +5,10 @@ from functools import partial
 
 import pytest_asyncio
 
-from commerce_agent.application.services.whatsapp_templates.template_service import (
-    WhatsAppTemplateService,
-)
-from commerce_agent.application.tasks.whatsapp_templates import TEMPLATE_SYNC_TASK
+from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
+from commerce_agent.application.tasks import TEMPLATE_SYNC_TASK
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
-from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTemplateCatalog
+from commerce_agent.infrastructure.whatsapp_cloud import GraphClients, MetaTemplateCatalog
 from shared.messaging.port import Route
 from shared.security.crypto import KeyRing
 from tests.support import rows

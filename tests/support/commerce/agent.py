@@ -8,14 +8,14 @@ from typing import Any, TypeAlias
 
 import pytest
 
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.bootstrap import assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
-from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
+from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry

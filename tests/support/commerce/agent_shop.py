@@ -11,7 +11,7 @@ from langchain_core.messages import BaseMessage
 from commerce_agent.application.agent_tools.catalogue import CatalogueTools
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.application.agent_tools.customers import CustomerTools
-from commerce_agent.application.ports.catalogue_search import SearchResult
+from commerce_agent.application.ports.catalogue import SearchResult
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     CustomerInfo,

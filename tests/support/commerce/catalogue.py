@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.tenant_repository import TenantRegistry

@@ -14,8 +14,12 @@ from uuid import UUID
 
 import pytest_asyncio
 
-from commerce_agent.application.ports.channels.files import FileGone, FileReference
-from commerce_agent.application.ports.channels.server import ChannelServer, SessionState
+from commerce_agent.application.ports.channels import (
+    ChannelServer,
+    FileGone,
+    FileReference,
+    SessionState,
+)
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )

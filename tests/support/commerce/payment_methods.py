@@ -5,7 +5,7 @@ import pytest
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from tests.support.commerce.payment_settings import offer_every_method, send_proof
 from tests.support.commerce.payments import service

@@ -2,14 +2,14 @@
 
 from dataclasses import replace
 
-from commerce_agent.application.ports.channels.files import FileReference
+from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.proofs import take_proof
-from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_settings import (
+from commerce_agent.domain.value_objects.payments import (
     BankAccount,
     CodRule,
+    PaymentMethod,
     PaymentSettings,
 )
 from shared.kernel.ids import new_id

@@ -11,17 +11,17 @@ import pytest_asyncio
 
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.reconciliation_service import (
     ReconciliationService,
 )
-from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.application.services.tickets.ticket_service import TicketService
@@ -31,9 +31,12 @@ from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.ids import CustomerId, PaymentAccountId
-from commerce_agent.domain.value_objects.payment_method import ManualMethod, PaymentMethod
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from commerce_agent.domain.value_objects.payments import (
+    ManualMethod,
+    PaymentMethod,
+    PaymentProvider,
+    PaymentSettings,
+)
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.cache.memory import MemoryCache

@@ -5,7 +5,7 @@ from contextlib import asynccontextmanager
 
 import pytest
 
-from commerce_agent.infrastructure.transcription.open import open_transcriber
+from commerce_agent.infrastructure.transcription import open_transcriber
 from tests.support.commerce.documents import local_site
 from tests.support.fakes.fake_transcription import FakeTranscription
 from tests.support.fakes.waha_webhooks import file

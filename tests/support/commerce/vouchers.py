@@ -1,10 +1,10 @@
 """A shop with vouchers, over SQL."""
 
-from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
+from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
+from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.voucher import VoucherTerms
-from commerce_agent.domain.value_objects.adjustments import Discount
 from commerce_agent.domain.value_objects.delivery import PICK_UP
+from commerce_agent.domain.value_objects.pricing import Discount
 from shared.kernel.ids import new_id
 
 

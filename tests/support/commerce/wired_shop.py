@@ -10,7 +10,7 @@ from commerce_agent.application.services.payments.payment_account_service import
     PaymentAccountService,
 )
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import (
     PaymentProviders,
     StoredPaymentGateways,

@@ -9,9 +9,8 @@ It follows https://biteship.com/en/docs/api, including the documented error code
 import math
 from functools import partial
 
-from commerce_agent.application.services.shipping.settings import DeliverySettings
-from commerce_agent.application.services.shipping.shipping_service import ShippingService
-from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
+from commerce_agent.application.services.delivery import DeliverySettings, ShippingService
+from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.fakes.fake_provider import FakeServer, Refusal

@@ -22,17 +22,16 @@ from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from ai_platform.demo.delivery import seed_delivery_rules
 from ai_platform.demo.shop import DemoOptions
-from commerce_agent.application.services.catalogue.product_service import ProductService
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.voucher import VoucherTerms
-from commerce_agent.domain.services.shipping.area import Area
-from commerce_agent.domain.services.shipping.rules import DeliveryRules
-from commerce_agent.domain.value_objects.adjustments import Discount
+from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import Discount
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id

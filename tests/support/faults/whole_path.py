@@ -36,7 +36,7 @@ from commerce_agent.bootstrap import Container, assemble, shop_agent
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
+from commerce_agent.infrastructure.waha import WahaChannelServers
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
 from llm_worker.infrastructure.llm.model_call import ModelCaller, breaker_config

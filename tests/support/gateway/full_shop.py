@@ -7,11 +7,11 @@ from typing import Any
 import httpx2
 import orjson
 
-from commerce_agent.domain.services.custom_tools.schema import parse_schema
-from commerce_agent.domain.value_objects.adjustments import Discount
+from commerce_agent.domain.services.custom_tools import parse_schema
 from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
+from commerce_agent.domain.value_objects.pricing import Discount
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import discount_row
-from commerce_agent.infrastructure.persistence.tenants.custom_tools import custom_tools_row
+from commerce_agent.infrastructure.persistence.tenants.settings import custom_tools_row
 from shared.kernel.ids import new_id
 from tests.support.gateway.app import Shop, a_shop
 from tests.support.rows import a_payment

@@ -7,7 +7,7 @@ from commerce_agent.application.ports.payments.gateway import PaymentItem, Payme
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.sandbox_payments import SqlSandboxPayments
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.clock import utc_now

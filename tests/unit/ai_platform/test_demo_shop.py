@@ -4,7 +4,7 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from ai_platform.demo.colours import mix
+from ai_platform.demo.canvas import mix
 from ai_platform.demo.images import SIDE, draw, draw_missing
 from ai_platform.demo.motifs import MOTIFS
 from ai_platform.demo.shop import Illustration, kopi_braga

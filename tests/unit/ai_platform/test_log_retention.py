@@ -2,8 +2,7 @@
 
 from datetime import UTC, datetime, timedelta
 
-from ai_platform.embedded.log_retention import rotate_logs
-from ai_platform.embedded.log_tail import LogTail
+from ai_platform.embedded.logs import LogTail, rotate_logs
 
 
 def test_an_open_log_is_rotated_once_a_day_and_expires(tmp_path):

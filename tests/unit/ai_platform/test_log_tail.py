@@ -1,7 +1,7 @@
 import json
 from pathlib import Path
 
-from ai_platform.embedded.log_tail import LogTail, readable
+from ai_platform.embedded.logs import LogTail, readable
 
 
 def test_only_what_is_new_is_told(tmp_path: Path) -> None:

@@ -8,8 +8,8 @@ from io import BytesIO
 
 import pytest
 
-from commerce_agent.application.ports.inbound.transcriber import TranscriptionRefused
-from commerce_agent.infrastructure.transcription.local_whisper import LocalWhisper
+from commerce_agent.application.ports.inbound import TranscriptionRefused
+from commerce_agent.infrastructure.transcription import LocalWhisper
 
 MODEL = os.environ.get("TEST_WHISPER_MODEL", "")
 

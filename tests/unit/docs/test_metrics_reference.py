@@ -14,7 +14,7 @@ MODULES_WITH_METRICS = (
     "gateway.application.services.readiness",
     "gateway.infrastructure.queue_health",
     "gateway.interface.http.context",
-    "llm_worker.infrastructure.llm.metrics",
+    "llm_worker.infrastructure.llm.telemetry",
     "llm_worker.interface.handlers.message_handler",
     "messenger.application.metrics",
 )

@@ -7,7 +7,7 @@ from uuid import UUID
 import pytest
 from pydantic import SecretStr
 
-from gateway.application.ports.api_keys import NewApiKey, StoredKey
+from gateway.application.ports.auth import NewApiKey, StoredKey
 from gateway.application.services.auth.bearer import Authentication, TenantSuspended
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.errors import Unauthorized

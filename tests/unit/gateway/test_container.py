@@ -9,7 +9,7 @@ from fastapi import FastAPI
 
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
-from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
+from gateway.application.services.webhooks import WebhookAccess
 from gateway.crm import dependencies
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Caller

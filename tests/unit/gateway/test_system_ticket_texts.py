@@ -3,10 +3,10 @@
 from datetime import UTC, datetime
 
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft
-from commerce_agent.domain.services.payment_rules import PaymentIssue
-from commerce_agent.domain.value_objects.language import Language
-from commerce_agent.domain.value_objects.system_text import TEXTS, SystemText
+from commerce_agent.domain.services.payments import PaymentIssue
+from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
 from gateway.interface.formatting.tickets import ticket_description, ticket_subject
 from gateway.interface.i18n.translations import use_language
 from shared.kernel.ids import new_id

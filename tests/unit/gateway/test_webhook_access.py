@@ -5,12 +5,8 @@ from uuid import UUID
 
 import pytest
 
-from gateway.application.ports.webhook_endpoints import Endpoint
-from gateway.application.services.webhooks.whatsapp_signature import (
-    BadSignature,
-    UnknownEndpoint,
-    WebhookAccess,
-)
+from gateway.application.ports.webhooks import Endpoint
+from gateway.application.services.webhooks import BadSignature, UnknownEndpoint, WebhookAccess
 from shared.kernel.ids import ChannelId, TenantId
 from shared.security.signatures import hmac_sha512
 

@@ -10,8 +10,8 @@ import orjson
 import pytest
 from starlette.types import Message
 
-from gateway.application.ports.webhook_endpoints import Endpoint
-from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
+from gateway.application.ports.webhooks import Endpoint
+from gateway.application.services.webhooks import WebhookAccess
 from gateway.interface.controllers.crm.webhook_controller import WhatsAppWebhook
 from gateway.interface.http.webhook_endpoint import MAX_IN_FLIGHT, TenantBulkhead, TooBusy
 from shared.inbox import InboxEvent

@@ -17,7 +17,7 @@ from langchain_core.messages import (
 )
 
 from ai_platform.scenarios.shops import ProductSpec, ShopSpec
-from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
+from commerce_agent.domain.services.customer_texts.delivery import delivery_terms
 from commerce_agent.domain.services.intents.language import choose_language
 from commerce_agent.domain.services.intents.order_confirmation import agrees
 from commerce_agent.domain.services.pricing import until_free_shipping

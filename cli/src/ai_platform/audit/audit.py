@@ -8,19 +8,19 @@ import asyncpg
 from ai_platform.audit import (
     broadcasts,
     callbacks,
-    desk,
-    discounts,
+    delivery,
     follow_ups,
+    helpdesk,
     inbox_and_queue,
     jobs,
     messages,
     orders,
-    paying,
+    payment_methods,
     payments,
     sends,
-    shipping,
     tenancy,
     turns,
+    vouchers,
 )
 from ai_platform.audit.rules import Bounds, Rule, Violation
 
@@ -34,11 +34,11 @@ RULES: tuple[Rule, ...] = (
     *jobs.RULES,
     *callbacks.RULES,
     *orders.RULES,
-    *discounts.RULES,
-    *shipping.RULES,
+    *vouchers.RULES,
+    *delivery.RULES,
     *payments.RULES,
-    *paying.RULES,
-    *desk.RULES,
+    *payment_methods.RULES,
+    *helpdesk.RULES,
     *tenancy.RULES,
 )
 _TENANTS = """

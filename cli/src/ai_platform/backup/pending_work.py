@@ -9,13 +9,18 @@ from typing import Final
 
 import asyncpg
 
-from commerce_agent.application.tasks.alerts import DISPATCH_ALERTS_TASK, SEND_ALERT_TASK
-from commerce_agent.application.tasks.broadcasts import BROADCAST_TASK
-from commerce_agent.application.tasks.email import EMAIL_TASK
-from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
-from commerce_agent.application.tasks.orders import FOLLOW_UP_TASK, NOTIFICATION_TASK
-from commerce_agent.application.tasks.payments import CHECK_TASK, INSTRUCTIONS_TASK
-from commerce_agent.application.tasks.turns import TURN_TASK
+from commerce_agent.application.tasks import (
+    BROADCAST_TASK,
+    CHECK_TASK,
+    DISPATCH_ALERTS_TASK,
+    DUE_FOLLOW_UP_TASK,
+    EMAIL_TASK,
+    FOLLOW_UP_TASK,
+    INSTRUCTIONS_TASK,
+    NOTIFICATION_TASK,
+    SEND_ALERT_TASK,
+    TURN_TASK,
+)
 from shared.alerts import WHATSAPP_ALERT_TASK
 from shared.channels.attention import AWAITED_SEND_SQL, Attention
 from shared.jobs import CALLBACK, DISPATCH_EVENTS

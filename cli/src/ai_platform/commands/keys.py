@@ -12,7 +12,7 @@ from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 
 if TYPE_CHECKING:
-    from gateway.application.ports.api_keys import KeyRow
+    from gateway.application.ports.auth import KeyRow
     from gateway.application.services.auth.api_keys import ApiKeyService
     from shared.kernel.ids import TenantId
 

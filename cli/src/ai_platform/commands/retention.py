@@ -32,10 +32,10 @@ def retention(days: DaysOption = None, data_dir: DataDirOption = None) -> None:
 
 
 async def _count(days: int | None, data_dir: Path | None) -> list[tuple[str, int | None, int]]:
-    from ai_platform.embedded.log_retention import expired_logs
+    from ai_platform.embedded.logs import expired_logs
     from ai_platform.targets import find_target
-    from commerce_agent.infrastructure.persistence.retention.kinds import KINDS
-    from commerce_agent.infrastructure.persistence.retention.sweeper import (
+    from commerce_agent.infrastructure.persistence.retention import (
+        KINDS,
         SqlRetention,
         retention_days,
     )

@@ -21,7 +21,7 @@ def setup_link(data_dir: DataDirOption = None) -> None:
 
 async def _issue(data_dir: Path | None) -> str:
     from ai_platform.targets import browser_url, find_target
-    from gateway.application.services.setup.link import SetupLinks
+    from gateway.application.services.setup.opening import SetupLinks
     from gateway.infrastructure.persistence.setup import SqlSetup
 
     target = find_target(data_dir)

@@ -4,9 +4,8 @@ from datetime import timedelta
 from typing import Final
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.services.shipping.area import Area
-from commerce_agent.domain.services.shipping.couriers import CourierAccount, RateProvider
-from commerce_agent.domain.services.shipping.rules import DeliveryRules, Zone
+from commerce_agent.domain.services.delivery.couriers import CourierAccount, RateProvider
+from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
 from shared.kernel.ids import TenantId
 
 SHOP_LOCATION: Final = (-6.9175, 107.6091)

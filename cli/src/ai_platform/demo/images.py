@@ -8,8 +8,7 @@ from pathlib import Path
 
 from PIL import Image
 
-from ai_platform.demo.canvas import Canvas
-from ai_platform.demo.colours import darker, lighter, mix
+from ai_platform.demo.canvas import Canvas, darker, lighter, mix
 from ai_platform.demo.motifs import MOTIFS
 from ai_platform.demo.shop import DemoProduct, Illustration
 

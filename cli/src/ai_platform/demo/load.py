@@ -13,20 +13,20 @@ from pydantic import SecretStr
 from ai_platform.demo import vouchers
 from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION, seed_delivery_rules
 from ai_platform.demo.images import draw_missing, file_name
-from ai_platform.demo.paying import DEMO_PAYMENT, QRIS_IMAGE, draw_code
+from ai_platform.demo.payments import DEMO_PAYMENT, QRIS_IMAGE, draw_code
 from ai_platform.demo.shop import DemoProduct, DemoShop
 from ai_platform.embedded.credentials import DemoCredentials
-from commerce_agent.application.ports.catalogue_search import SearchSynonyms
+from commerce_agent.application.ports.catalogue import SearchSynonyms
 from commerce_agent.application.queries.tenant_queries import TenantQueries
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
-from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound

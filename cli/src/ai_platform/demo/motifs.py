@@ -2,8 +2,7 @@
 
 from collections.abc import Callable, Mapping
 
-from ai_platform.demo.canvas import Canvas
-from ai_platform.demo.colours import darker, lighter
+from ai_platform.demo.canvas import Canvas, darker, lighter
 from ai_platform.demo.shop import Illustration
 
 Motif = Callable[[Canvas, Illustration], None]

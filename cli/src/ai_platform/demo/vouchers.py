@@ -3,8 +3,7 @@
 from typing import Final
 
 from commerce_agent.domain.entities.voucher import VoucherTerms
-from commerce_agent.domain.value_objects.adjustments import Discount
-from commerce_agent.domain.value_objects.percent import Percent
+from commerce_agent.domain.value_objects.pricing import Discount, Percent
 
 CODE: Final = "HEMAT10"
 PERCENT_OFF: Final = 10

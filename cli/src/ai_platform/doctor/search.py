@@ -5,8 +5,8 @@ import asyncio
 import asyncpg
 
 from ai_platform.doctor.report import Finding, note, ok
-from commerce_agent.application.ports.knowledge.embeddings import EmbeddingFailed
-from commerce_agent.infrastructure.embeddings.open import open_embedder
+from commerce_agent.application.ports.knowledge import EmbeddingFailed
+from commerce_agent.infrastructure.embeddings import open_embedder
 from shared.config.settings import EmbeddingSettings
 from shared.persistence.connect import UnusableDatabaseUrl, connect
 from shared.persistence.provisioning import HAS_PGVECTOR

@@ -26,8 +26,7 @@ from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
 from ai_platform.embedded.environment import Addresses, has_simulator, service_environment
-from ai_platform.embedded.log_retention import expire_logs
-from ai_platform.embedded.log_tail import LogTail, readable
+from ai_platform.embedded.logs import LogTail, expire_logs, readable
 from ai_platform.embedded.options import UpOptions
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.prepare import create_empty_database
@@ -186,7 +185,7 @@ class Supervisor:
 
     async def _setup_link(self, environment: Mapping[str, str]) -> str | None:
         # imported late, while the services are starting
-        from gateway.application.services.setup.link import SetupLinks
+        from gateway.application.services.setup.opening import SetupLinks
         from gateway.infrastructure.persistence.setup import SqlSetup
 
         url = SecretStr(environment["DATABASE_URL"])

@@ -19,7 +19,7 @@ from pydantic import SecretStr
 
 import commerce_agent.bootstrap
 import messenger.bootstrap
-from ai_platform.demo.paying import QRIS_IMAGE, draw_code
+from ai_platform.demo.payments import QRIS_IMAGE, draw_code
 from ai_platform.scenarios.clock import AdjustableClock
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,

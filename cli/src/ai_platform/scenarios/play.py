@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Final
 
-from ai_platform.demo.paying import draw_code
+from ai_platform.demo.payments import draw_code
 from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.scenarios.scenario import (
     CatalogueCart,
@@ -20,7 +20,7 @@ from ai_platform.scenarios.scenario import (
 )
 from ai_platform.scenarios.staff import Staff, StaffActionFailed
 from ai_platform.scenarios.texts import missing, present
-from commerce_agent.application.ports.payments.sandbox import SandboxPaymentEnded
+from commerce_agent.application.ports.payments.stores import SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction
 from gateway.application.ports.simulated_phone import SimulatedShop
 from gateway.application.services.whatsapp.simulator import (

@@ -10,10 +10,8 @@ import yaml
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, ValidationError, model_validator
 
 from ai_platform.errors import CommandFailed
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
 
 _DURATION = re.compile(r"(\d+) ?(s|min|h|d)")
 _SECONDS = {"s": 1, "min": 60, "h": 3600, "d": 86400}

@@ -6,12 +6,12 @@ from dataclasses import dataclass, replace
 from ai_platform.demo.delivery import seed_delivery_rules
 from ai_platform.scenarios.environment import ScenarioEnvironment
 from ai_platform.scenarios.shops import ShopSpec
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
-from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
+from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.selling import SellingRules

@@ -11,19 +11,17 @@ from pydantic import Field, ValidationError, model_validator
 
 from ai_platform.demo import vouchers
 from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION
-from ai_platform.demo.paying import DEMO_PAYMENT
+from ai_platform.demo.payments import DEMO_PAYMENT
 from ai_platform.demo.shop import DemoOptions, kopi_braga
 from ai_platform.errors import CommandFailed
-from ai_platform.scenarios.discounts import TaxSpec, VoucherSpec
 from ai_platform.scenarios.scenario import StrictModel, documents, problem_of
+from ai_platform.scenarios.vouchers import TaxSpec, VoucherSpec
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
+from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
-from commerce_agent.domain.services.shipping.area import Area
-from commerce_agent.domain.services.shipping.rules import DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
+from commerce_agent.domain.value_objects.payments import CodRule, PaymentMethod, PaymentSettings
 from shared.kernel.money import Money
 
 

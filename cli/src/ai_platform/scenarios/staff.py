@@ -5,7 +5,7 @@ from typing import Final
 from uuid import UUID
 
 from ai_platform.scenarios.environment import ScenarioEnvironment
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId

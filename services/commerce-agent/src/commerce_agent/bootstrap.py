@@ -15,15 +15,18 @@ from typing import TYPE_CHECKING, Final
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
-from commerce_agent.application.ports.channels.files import ChannelFiles, ChannelFilesByKind
-from commerce_agent.application.ports.channels.server import ChannelServers
-from commerce_agent.application.ports.inbound.transcriber import Transcriber
-from commerce_agent.application.ports.knowledge.embeddings import Embedder
+from commerce_agent.application.ports.channels import (
+    ChannelFiles,
+    ChannelFilesByKind,
+    ChannelServers,
+)
+from commerce_agent.application.ports.inbound import Transcriber
+from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.ports.payments.accounts import PaymentGateways
 from commerce_agent.application.ports.turns.shop_agent import ShopAgent
-from commerce_agent.application.ports.webhooks.callbacks import CallbackSender
+from commerce_agent.application.ports.webhooks import CallbackSender
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
-from commerce_agent.application.services.channels.number_monitor import NumberMonitor
+from commerce_agent.application.services.channels.cloud_numbers import NumberMonitor
 from commerce_agent.application.services.chatbot_orchestrator import (
     AgentRunner,
     ChatbotOrchestrator,
@@ -33,8 +36,9 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.delivery import DeliverySettings, ShippingService
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
@@ -57,38 +61,29 @@ from commerce_agent.application.services.payments.reconciliation_service import 
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
-from commerce_agent.application.services.shipping.settings import DeliverySettings
-from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.lease import LeaseKeeper
 from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.services.turns.turn_service import TurnService
-from commerce_agent.application.services.webhooks.callback_service import (
-    CallbackService,
-    CallLimiter,
-)
-from commerce_agent.application.services.whatsapp_templates.template_service import (
-    WhatsAppTemplateService,
-)
-from commerce_agent.application.tasks.number_checks import NUMBER_CHECK_TASK
-from commerce_agent.application.tasks.whatsapp_templates import TEMPLATE_SYNC_TASK
+from commerce_agent.application.services.webhooks import CallbackService, CallLimiter
+from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
+from commerce_agent.application.tasks import NUMBER_CHECK_TASK, TEMPLATE_SYNC_TASK
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.turn_rules import BufferRule
 from commerce_agent.infrastructure.alerts.sender import AlertSender
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.cache.conversation_cache import ConversationCache
-from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
-from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
+from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
+from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
-from commerce_agent.infrastructure.email.smtp import SmtpMailer
-from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
-from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
+from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
+from commerce_agent.infrastructure.map_links import HttpMapLinkResolver
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.persistence.alerts.dispatch import SqlAlertDispatcher
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
-from commerce_agent.infrastructure.persistence.channels.restore_gap import SqlRestoreGap
+from commerce_agent.infrastructure.persistence.channels.history import SqlRestoreGap
 from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
 from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.knowledge.vectors import SqlVectorStore
@@ -97,14 +92,16 @@ from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlEventFanOut
-from commerce_agent.infrastructure.transcription.open import open_transcriber
-from commerce_agent.infrastructure.waha.channel_files import StoredChannelFiles
-from commerce_agent.infrastructure.waha.channel_servers import WahaChannelServers
-from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
-from commerce_agent.infrastructure.whatsapp_cloud.channel_files import CloudChannelFiles
-from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
-from commerce_agent.infrastructure.whatsapp_cloud.numbers import GraphCloudNumbers
-from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTemplateCatalog
+from commerce_agent.infrastructure.smtp import SmtpMailer
+from commerce_agent.infrastructure.transcription import open_transcriber
+from commerce_agent.infrastructure.waha import StoredChannelFiles, WahaChannelServers
+from commerce_agent.infrastructure.webhooks import HttpCallbackSender
+from commerce_agent.infrastructure.whatsapp_cloud import (
+    CloudChannelFiles,
+    GraphClients,
+    GraphCloudNumbers,
+    MetaTemplateCatalog,
+)
 from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache

@@ -13,7 +13,7 @@ import structlog
 from sqlalchemy.exc import DBAPIError
 
 from commerce_agent.bootstrap import Container, build
-from commerce_agent.infrastructure.persistence.retention.sweeper import SqlRetention, retention_days
+from commerce_agent.infrastructure.persistence.retention import SqlRetention, retention_days
 from shared.config.settings import PlatformSettings
 from shared.kernel.errors import Unavailable
 from shared.messaging.consume import consume

@@ -9,13 +9,12 @@ from functools import partial
 from pydantic import SecretStr
 from sqlalchemy import text
 
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from commerce_agent.infrastructure.embeddings.open import open_embedder, semantic_search
+from commerce_agent.domain.value_objects.payments import PaymentProvider
+from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.public_urls import PublicAddresses
-from gateway.application.services.defaults.channel import DefaultChannel
-from gateway.application.services.defaults.payment_account import DefaultPaymentAccount
+from gateway.application.services.defaults import DefaultChannel, DefaultPaymentAccount
 from gateway.application.services.jobs.watcher import AWAITED_JOB_TOPICS
 from gateway.application.services.readiness import ReadinessService
 from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore

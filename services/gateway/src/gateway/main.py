@@ -15,7 +15,10 @@ from starlette.types import ASGIApp, Lifespan, Receive, Scope, Send
 from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX, WAHA_WEBHOOK_PREFIX
 from gateway.bootstrap import build
 from gateway.interface import error_pages, openapi
-from gateway.interface.controllers.crm import payment_webhook_controller, webhook_controller
+from gateway.interface.controllers.crm import webhook_controller
+from gateway.interface.controllers.crm.payments import (
+    webhook_controller as payment_webhook_controller,
+)
 from gateway.interface.controllers.whatsapp_cloud.webhook import CloudWebhook
 from gateway.interface.fast_path.protocol import FastPathHttp
 from gateway.interface.fast_path.submit_job import JobFastPath

@@ -8,7 +8,7 @@ from offline_model.dialogue import Dialogue
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.policy.basket import CHANGES, expected
 from offline_model.policy.lookups import HAND_OVER, hand_over, missing_lookups, wants_person
-from offline_model.policy.paying import with_payment_choice
+from offline_model.policy.payments import with_payment_choice
 from offline_model.policy.sale import QUOTE, Sale
 from offline_model.policy.stock_requests import answer_stock_request
 from offline_model.policy.tools import Call, MissingCalls, Tools

@@ -8,11 +8,7 @@ import pytest
 from sqlalchemy import text
 
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
-from commerce_agent.infrastructure.persistence.retention.kinds import KINDS
-from commerce_agent.infrastructure.persistence.retention.sweeper import (
-    SqlRetention,
-    retention_days,
-)
+from commerce_agent.infrastructure.persistence.retention import KINDS, SqlRetention, retention_days
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebhookEndpoints
 from shared.config.settings import RetentionSettings
 from shared.inbox import InboxEvent, InboxWriter

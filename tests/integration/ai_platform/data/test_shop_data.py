@@ -13,7 +13,7 @@ from ai_platform.errors import CommandFailed
 from ai_platform.shop_data.deletion import delete_shop
 from ai_platform.shop_data.export import SKIPPED_TABLES, export_shop
 from ai_platform.shop_data.schema import get_shop, owner_connection
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.tenant import TenantBeingDeleted
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

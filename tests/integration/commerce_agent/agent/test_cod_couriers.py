@@ -6,12 +6,12 @@ from functools import partial
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.couriers import CouriersUnavailable
-from commerce_agent.application.services.shipping.settings import DeliverySettings
-from commerce_agent.domain.services.shipping.couriers import RateProvider
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.infrastructure.couriers.biteship_client import BiteshipClient
-from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
+from commerce_agent.application.ports.delivery import CouriersUnavailable
+from commerce_agent.application.services.delivery import DeliverySettings
+from commerce_agent.domain.services.delivery.couriers import RateProvider
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.infrastructure.delivery.biteship_client import BiteshipClient
+from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.security.crypto import KeyRing

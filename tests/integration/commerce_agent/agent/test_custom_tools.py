@@ -5,11 +5,11 @@ from functools import partial
 import orjson
 import pytest
 
-from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
+from commerce_agent.application.services.custom_tools import CustomToolService
 from commerce_agent.application.services.turns.journal import TurnJournal
-from commerce_agent.domain.services.custom_tools.schema import parse_schema
+from commerce_agent.domain.services.custom_tools import parse_schema
 from commerce_agent.domain.value_objects.custom_tool import PREFIX, ToolDefinition
-from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
+from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.security.crypto import KeyRing
 from tests.support import rows

@@ -5,8 +5,8 @@ from datetime import datetime, time, timedelta
 
 import pytest
 
-from commerce_agent.application.ports.couriers import CouriersUnavailable
-from commerce_agent.infrastructure.couriers.sandbox import SandboxCouriers
+from commerce_agent.application.ports.delivery import CouriersUnavailable
+from commerce_agent.infrastructure.delivery.gateways import SandboxCouriers
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent

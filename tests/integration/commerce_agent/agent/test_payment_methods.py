@@ -4,7 +4,7 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
+from commerce_agent.application.agent_tools.confirmation import ProposedConsent
 from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.xendit_client import XenditClient

@@ -20,7 +20,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HistoryMessage,
     ModelResponseStep,
 )
-from commerce_agent.domain.services.custom_tools.schema import parse_schema
+from commerce_agent.domain.services.custom_tools import parse_schema
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory

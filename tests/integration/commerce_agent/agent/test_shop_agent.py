@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from commerce_agent.domain.services.guardrails.fallback_replies import (
+from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )

@@ -2,7 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
+from commerce_agent.domain.services.intents.keywords import stop_confirmation_text
 from tests.support.commerce.agent import ask
 from tests.support.commerce.voice_notes import open_chat as open_chat
 from tests.support.commerce.voice_notes import server as server

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from commerce_agent.application.ports.inbound.transcriber import TranscriberUnavailable
+from commerce_agent.application.ports.inbound import TranscriberUnavailable
 from commerce_agent.application.services.inbound.voice_notes import MAX_AUDIO_BYTES
 from commerce_agent.domain.services.customer_texts.system import please_type_line
 from tests.support.commerce.voice_notes import open_chat as open_chat

@@ -13,7 +13,7 @@ from commerce_agent.domain.entities.whatsapp_template import (
     WhatsAppTemplate,
 )
 from commerce_agent.domain.value_objects.audience import Audience
-from commerce_agent.domain.value_objects.template_content import TemplateContent
+from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from shared.kernel.ids import new_id
 from tests.support import rows
 

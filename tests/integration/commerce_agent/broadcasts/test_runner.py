@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ai_platform.backup.pending_work import settle_pending_work
-from commerce_agent.application.queries.broadcasts.queries import BroadcastProgress
+from commerce_agent.application.queries.broadcast_queries import BroadcastProgress
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.broadcast import BroadcastStatusConflict, NoRecipients
 from commerce_agent.domain.services.broadcasts.limits import BadBroadcastPace

@@ -8,7 +8,7 @@ from functools import partial
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.catalogue_search import SearchResult
+from commerce_agent.application.ports.catalogue import SearchResult
 from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms

@@ -26,7 +26,7 @@ from commerce_agent.domain.entities.tenant import (
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import CustomerId, ProductId
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.phone import Phone
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.kernel.money import Money

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest_asyncio
 
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money

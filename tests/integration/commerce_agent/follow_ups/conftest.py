@@ -7,13 +7,15 @@ from functools import partial
 import pytest_asyncio
 
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.conversations.inbox_service import (
     InboxChanges,
     InboxService,
 )
-from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
-from commerce_agent.application.services.follow_ups.settings import FollowUpSettings
+from commerce_agent.application.services.follow_ups.follow_up_service import (
+    FollowUpService,
+    FollowUpSettings,
+)
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync

@@ -5,7 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from commerce_agent.application.ports.report_totals import Metric
+from commerce_agent.application.ports.reports import Metric
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.period import Period

@@ -18,7 +18,7 @@ from commerce_agent.domain.entities.whatsapp_template import (
 )
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
-from commerce_agent.domain.value_objects.template_content import TemplateContent
+from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from tests.support import rows
 
 SCHEDULED = FollowUpKind.SCHEDULED

@@ -5,7 +5,7 @@ from functools import partial
 
 import pytest
 
-from commerce_agent.application.ports.channels.files import FileReference
+from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.tenant import Tenant

@@ -4,8 +4,11 @@ import time
 
 import pytest
 
-from commerce_agent.domain.services.intents.marketing_consent import SUBSCRIBED, UNSUBSCRIBED
-from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
+from commerce_agent.domain.services.intents.keywords import (
+    SUBSCRIBED,
+    UNSUBSCRIBED,
+    stop_confirmation_text,
+)
 
 
 async def state(chat_env):

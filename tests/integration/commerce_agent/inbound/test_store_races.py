@@ -3,7 +3,7 @@
 import asyncio
 
 from commerce_agent.application.ports.conversations.message_store import NewMessage
-from commerce_agent.application.ports.inbound.out_of_order_events import OutOfOrderEvent
+from commerce_agent.application.ports.inbound import OutOfOrderEvent
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id

@@ -4,9 +4,9 @@ from functools import partial
 
 import pytest_asyncio
 
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

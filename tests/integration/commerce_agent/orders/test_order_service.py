@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.application.ports.stock import OutOfStock
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.orders.transitions import TooManyUnpaidOrders

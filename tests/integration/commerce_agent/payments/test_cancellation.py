@@ -6,7 +6,7 @@ from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from tests.support.commerce.payments import PRICE, PaymentEnv
 
 

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.payments.manual_payments import (
     AlreadyPaid,
     AmountTooHigh,

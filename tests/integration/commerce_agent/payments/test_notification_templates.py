@@ -8,7 +8,7 @@ from commerce_agent.domain.entities.whatsapp_template import (
     WhatsAppTemplate,
 )
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.value_objects.template_content import TemplateContent
+from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support import rows
 from tests.support.commerce.payments import PaymentEnv

@@ -4,10 +4,10 @@ from functools import partial
 
 import pytest
 
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.payments.gateway import TransactionState
-from commerce_agent.application.ports.stock import OutOfStock
 from commerce_agent.application.services.orders.changes import PaymentStillOpen
-from commerce_agent.application.services.orders.filling import Shortfall
+from commerce_agent.application.services.orders.items import Shortfall
 from commerce_agent.domain.entities.order import RecapOutdated
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from shared.kernel.cart import Cart, CartItem

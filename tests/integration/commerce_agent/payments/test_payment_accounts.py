@@ -9,8 +9,8 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from commerce_agent.application.services.payments.account_connection import PaymentAccountConnection
 from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountConnection,
     PaymentAccountService,
 )
 from commerce_agent.domain.entities.payment_account import (
@@ -21,10 +21,10 @@ from commerce_agent.domain.entities.payment_account import (
     PaymentAccountOff,
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.interface.schemas.payment_accounts import PaymentAccountCreate
+from gateway.interface.controllers.crm.payments.account_controller import PaymentAccountCreate
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database

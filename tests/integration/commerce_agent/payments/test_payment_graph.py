@@ -3,7 +3,7 @@
 import asyncpg
 import pytest
 
-from commerce_agent.domain.value_objects.payment_status import TRANSITIONS, PaymentStatus
+from commerce_agent.domain.value_objects.payments import TRANSITIONS, PaymentStatus
 from tests.support import rows
 from tests.support.servers.postgres import TestDatabase
 

@@ -11,7 +11,7 @@ import pytest
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.kernel.money import Money
 from tests.support import rows
 from tests.support.commerce.payments import PRICE, PaymentEnv, an_account

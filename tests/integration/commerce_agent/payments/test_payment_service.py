@@ -16,7 +16,7 @@ from commerce_agent.application.services.payments.payment_service import (
     PaymentTooLate,
 )
 from commerce_agent.domain.entities.payment import BadRefund
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from shared.kernel.money import Money
 from tests.support.commerce.payments import PRICE, PaymentEnv

@@ -8,7 +8,7 @@ import pytest
 import pytest_asyncio
 
 from commerce_agent.application.services.payments.payment_service import NoPaymentAccount
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.open import open_payment_gateways
 from shared.config.settings import HttpSettings, PlatformSettings
 from shared.security.crypto import KeyRing

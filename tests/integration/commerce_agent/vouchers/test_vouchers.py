@@ -5,13 +5,13 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.application.services.discounts.order_adjustments import (
+from commerce_agent.application.services.orders.adjustments import (
     MAX_MISSES,
     OrderAdjustmentService,
     TooManyWrongCodes,
 )
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.order import RecapOutdated
 from commerce_agent.domain.entities.voucher import (
     VoucherAlreadyUsed,
@@ -19,9 +19,8 @@ from commerce_agent.domain.entities.voucher import (
     VoucherUsedUp,
 )
 from commerce_agent.domain.services.customer_texts.orders import recap_text
-from commerce_agent.domain.value_objects.adjustments import Discount
-from commerce_agent.domain.value_objects.payment_method import ManualMethod
-from commerce_agent.domain.value_objects.refunds import RefundItems
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.domain.value_objects.pricing import Discount, RefundItems
 from tests.support.commerce.payments import PRICE
 from tests.support.commerce.payments import payment_env as payment_env
 from tests.support.commerce.vouchers import a_basket, a_customer, a_voucher, confirm, shown

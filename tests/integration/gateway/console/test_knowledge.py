@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from commerce_agent.domain.value_objects.read_failure import ReadFailure
+from commerce_agent.domain.value_objects.knowledge import ReadFailure
 from gateway.interface.console.knowledge import _FAILURES
 from shared.kernel.ids import new_id
 from tests.support import rows

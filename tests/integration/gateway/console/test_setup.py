@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 import pytest_asyncio
 
-from gateway.application.services.setup.link import SetupLinks
+from gateway.application.services.setup.opening import SetupLinks
 from gateway.application.services.setup.public_address import AddressState, PublicAddressCheck
 from gateway.infrastructure.persistence.setup import SqlSetup
 from shared.config.settings import PaymentSettings, WahaSettings

@@ -10,14 +10,10 @@ from uuid import UUID
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.webhooks.callbacks import (
-    Callback,
-    CallbackResult,
-    CallbackSubject,
-)
-from commerce_agent.application.services.webhooks.callback_service import MAX_CALLS_PER_TENANT
+from commerce_agent.application.ports.webhooks import Callback, CallbackResult, CallbackSubject
+from commerce_agent.application.services.webhooks import MAX_CALLS_PER_TENANT
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import SqlDeliveryRepository
-from commerce_agent.infrastructure.webhooks.http_callbacks import HttpCallbackSender
+from commerce_agent.infrastructure.webhooks import HttpCallbackSender
 from shared.jobs import CALLBACK, callback_task
 from shared.kernel.ids import TenantId
 from shared.messaging.dead_letters import redrive

@@ -7,8 +7,8 @@ import pytest
 from aiohttp import web
 
 from commerce_agent.application.services.knowledge.documents import DocumentImport
-from commerce_agent.application.tasks.knowledge import READ_TASK
-from commerce_agent.domain.value_objects.read_failure import UnreadableDocument
+from commerce_agent.application.tasks import READ_TASK
+from commerce_agent.domain.value_objects.knowledge import UnreadableDocument
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.messaging.platform import open_queue_runtime

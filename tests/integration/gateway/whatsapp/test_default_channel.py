@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from pydantic import SecretStr
 
-from gateway.application.services.defaults.channel import DefaultChannel
+from gateway.application.services.defaults import DefaultChannel
 from gateway.bootstrap import build
 from gateway.wiring.container import Container
 from shared.config.settings import PlatformSettings, SecuritySettings, WahaSettings

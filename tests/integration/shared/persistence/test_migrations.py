@@ -15,20 +15,20 @@ from sqlalchemy import Connection, MetaData, text
 from sqlalchemy.dialects.postgresql.base import ischema_names
 from sqlalchemy.ext.asyncio import create_async_engine
 
+from commerce_agent.infrastructure.persistence import imports as import_tables
 from commerce_agent.infrastructure.persistence import tables as commerce_tables
+from commerce_agent.infrastructure.persistence import whatsapp_templates as template_tables
 from commerce_agent.infrastructure.persistence.alerts import tables as alert_tables
 from commerce_agent.infrastructure.persistence.broadcasts import tables as broadcast_tables
 from commerce_agent.infrastructure.persistence.follow_ups import tables as follow_up_tables
 from commerce_agent.infrastructure.persistence.helpdesk import tables as helpdesk_tables
-from commerce_agent.infrastructure.persistence.imports import tables as import_tables
 from commerce_agent.infrastructure.persistence.knowledge import tables as knowledge_tables
 from commerce_agent.infrastructure.persistence.orders import tables as order_tables
-from commerce_agent.infrastructure.persistence.payments import proof_tables, sandbox_tables
+from commerce_agent.infrastructure.persistence.payments import tables
 from commerce_agent.infrastructure.persistence.payments import tables as payment_tables
 from commerce_agent.infrastructure.persistence.reports import tables as report_tables
 from commerce_agent.infrastructure.persistence.tenants import tables as member_tables
 from commerce_agent.infrastructure.persistence.tickets import tables as ticket_tables
-from commerce_agent.infrastructure.persistence.whatsapp_templates import tables as template_tables
 from gateway.infrastructure.persistence import tables as gateway_tables
 from llm_worker.infrastructure.persistence import tables as llm_tables
 from shared.persistence import tables as shared_tables
@@ -52,8 +52,8 @@ CONTEXTS = (
     report_tables,
     import_tables,
     payment_tables,
-    sandbox_tables,
-    proof_tables,
+    tables,
+    tables,
     ticket_tables,
     template_tables,
     gateway_tables,

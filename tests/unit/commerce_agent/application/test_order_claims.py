@@ -7,10 +7,10 @@ import pytest
 
 from commerce_agent.application.agent_tools.order_facts import order_fact
 from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.services.guardrails.reply_check import check_reply
-from commerce_agent.domain.value_objects.facts import TurnFacts
+from commerce_agent.domain.services.reply_check.check import check_reply
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import TurnFacts
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 

@@ -13,7 +13,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Question,
 )
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
-from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.domain.value_objects.selling import Recap
 from shared.kernel.ids import new_id
 
 AT = datetime(2026, 11, 24, 3, 0, tzinfo=UTC)

@@ -22,11 +22,10 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.sla import Sla
-from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS
+from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS, BusinessHours
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 

@@ -12,7 +12,7 @@ from commerce_agent.domain.events.customer_events import (
     CustomerOptedOut,
     CustomerUpdated,
 )
-from commerce_agent.domain.value_objects.language import UnknownLanguage
+from commerce_agent.domain.value_objects.locale import UnknownLanguage
 from commerce_agent.domain.value_objects.phone import BadPhone, Phone
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import DomainError

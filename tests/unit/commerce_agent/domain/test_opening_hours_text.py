@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from commerce_agent.domain.services.customer_texts.hours import describe_hours
-from commerce_agent.domain.services.intents.hand_over_words import hand_over_reason
-from commerce_agent.domain.value_objects.business_hours import BusinessHours, openings_of, week_of
+from commerce_agent.domain.services.intents.staff_request import hand_over_reason
+from commerce_agent.domain.value_objects.service_rules import BusinessHours, openings_of, week_of
 
 DAY, NIGHT, ALL_DAY = [(time(8), time(17))], [(time(18), time(2))], [(time(), time())]
 SPLIT = [(time(8), time(12)), (time(13), time(21, 30))]

@@ -5,13 +5,16 @@ from dataclasses import replace
 import pytest
 
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
-from commerce_agent.domain.services.customer_texts.receipts import receipt_of
+from commerce_agent.domain.services.customer_texts.payments import receipt_of
 from commerce_agent.domain.services.order_changes import is_change_void, start_change
 from commerce_agent.domain.services.pricing import Charge, ChargeKind, sum_of
-from commerce_agent.domain.value_objects.adjustments import Adjustments, Discount, StaffDiscount
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.percent import Percent
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.pricing import (
+    Adjustments,
+    Discount,
+    Percent,
+    StaffDiscount,
+)
 from shared.kernel.money import Money
 from tests.support.commerce.entities import AT, MOST, confirmed
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from commerce_agent.domain.services.customer_texts.standard_templates import STANDARD_TEMPLATES
-from commerce_agent.domain.value_objects.template_content import TemplateContent
+from commerce_agent.domain.services.customer_texts.order_notifications import STANDARD_TEMPLATES
+from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from shared.kernel.errors import Invalid
 
 BODY = "Gamis baru sudah datang."

@@ -19,8 +19,7 @@ from commerce_agent.domain.events.tenant_events import (
     TenantSuspended,
     TenantUpdated,
 )
-from commerce_agent.domain.value_objects.currency import UnknownCurrency
-from commerce_agent.domain.value_objects.language import Language, UnknownLanguage
+from commerce_agent.domain.value_objects.locale import Language, UnknownCurrency, UnknownLanguage
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import DomainError

@@ -22,17 +22,19 @@ from commerce_agent.domain.services.refund_shares import (
     refundable,
 )
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
-from commerce_agent.domain.value_objects.adjustments import (
+from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.pricing import (
     Adjustments,
     AppliedVoucher,
+    BadPercent,
+    BadRefundItems,
     Discount,
+    Percent,
+    RefundItems,
     StaffDiscount,
     StaffShippingFee,
+    TaxRule,
 )
-from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.percent import BadPercent, Percent
-from commerce_agent.domain.value_objects.refunds import BadRefundItems, RefundItems
-from commerce_agent.domain.value_objects.tax import TaxRule
 from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 

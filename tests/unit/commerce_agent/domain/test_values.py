@@ -2,8 +2,13 @@
 
 import pytest
 
-from commerce_agent.domain.value_objects.currency import UnknownCurrency, currency, minor_digits
-from commerce_agent.domain.value_objects.language import Language, UnknownLanguage
+from commerce_agent.domain.value_objects.locale import (
+    Language,
+    UnknownCurrency,
+    UnknownLanguage,
+    currency,
+    minor_digits,
+)
 from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone, phone_search_digits
 from commerce_agent.domain.value_objects.text import (
     BadText,

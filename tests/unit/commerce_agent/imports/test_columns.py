@@ -4,7 +4,7 @@ import pytest
 
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import BadImportOption, parse_mapping
-from commerce_agent.domain.services.imports.skus import make_sku
+from commerce_agent.domain.services.imports.cells import make_sku
 from tests.support.commerce.import_files import a_workbook, customers, products
 
 FIELDS = ("sku", "name", "price", "on_hand")

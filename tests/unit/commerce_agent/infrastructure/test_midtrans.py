@@ -14,7 +14,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderRefused,
     TransactionState,
 )
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.midtrans_wire import is_signed, read_status, signature
 from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders

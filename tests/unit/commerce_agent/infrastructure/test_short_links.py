@@ -8,7 +8,7 @@ import pytest
 
 from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.infrastructure.maps.short_links import HttpMapLinkResolver
+from commerce_agent.infrastructure.map_links import HttpMapLinkResolver
 
 LINK = ShortLink("https://maps.app.goo.gl/abc123")
 BRAGA = "https://www.google.com/maps/place/Jl.+Braga/@-6.9175,107.6095,17z"

@@ -3,7 +3,7 @@
 import pytest
 
 from commerce_agent.domain.services.knowledge.passages import MAX_PASSAGE_LENGTH, passages_of
-from commerce_agent.domain.value_objects.read_failure import UnreadableDocument
+from commerce_agent.domain.value_objects.knowledge import UnreadableDocument
 from commerce_agent.infrastructure.documents.extract import extract
 from tests.support.commerce.documents import a_docx, a_pdf, a_picture, paragraph, table
 

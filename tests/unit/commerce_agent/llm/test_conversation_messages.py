@@ -14,7 +14,7 @@ from commerce_agent.infrastructure.llm.conversation_messages import (
 )
 from commerce_agent.infrastructure.llm.prompts import SHOP_WROTE_FIRST
 from commerce_agent.infrastructure.llm.tools.tool_registry import TOOLS_BY_STATE
-from llm_worker.infrastructure.llm.images import messages_for_model
+from llm_worker.infrastructure.llm.prompts import messages_for_model
 from tests.support.commerce.agent_shop import (
     CONFIG,
     AgentShop,

@@ -28,7 +28,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ModelResponseStep,
     ToolResultStep,
 )
-from commerce_agent.domain.services.guardrails.fallback_replies import (
+from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )

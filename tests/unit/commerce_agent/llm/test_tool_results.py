@@ -6,8 +6,8 @@ import httpx2
 import orjson
 import pytest
 
-from commerce_agent.application.ports.couriers import CouriersUnavailable
-from commerce_agent.application.ports.knowledge.embeddings import EmbeddingFailed
+from commerce_agent.application.ports.delivery import CouriersUnavailable
+from commerce_agent.application.ports.knowledge import EmbeddingFailed
 from commerce_agent.infrastructure.llm import tool_calls
 from shared.kernel.errors import Unavailable
 from tests.support.commerce.agent_shop import AgentShop

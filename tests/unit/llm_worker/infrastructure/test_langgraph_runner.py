@@ -12,8 +12,8 @@ from llm_worker.application.services.processing_service import Agent
 from llm_worker.domain.entities.agent_config import AgentType
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.model_options import StructuredOutput
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.infrastructure.llm.circuit_breaker import CircuitBreakerRegistry
 from llm_worker.infrastructure.llm.errors import ModelRefused, ModelUnavailable
 from llm_worker.infrastructure.llm.langgraph_runner import LangGraphRunner

@@ -8,8 +8,8 @@ from pydantic import BaseModel, Field, ValidationError
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.model_options import StructuredOutput
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.infrastructure.llm.completions import Completion, ToolCall
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from llm_worker.infrastructure.llm.structured import OutputSchema, best_method

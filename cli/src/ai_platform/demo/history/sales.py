@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from ai_platform.demo.history.plan import STAFF, Visit, texts
 from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
-from commerce_agent.application.ports.payments.record import ProviderOperation
+from commerce_agent.application.ports.payments.stores import ProviderOperation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.product import Product
@@ -19,7 +19,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import ManualMethod
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.orders.repository import SqlOrderRepository
 from commerce_agent.infrastructure.persistence.payments.repository import SqlPaymentRepository

@@ -13,41 +13,41 @@ from types import TracebackType
 from typing import Any, Protocol, Self
 
 from commerce_agent.application.ports.alerts import AlertPhones
-from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
-from commerce_agent.application.ports.channels.history import ChannelHistory
+from commerce_agent.application.ports.broadcasts import BroadcastRecipients
+from commerce_agent.application.ports.catalogue import Stock
+from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.send_store import SendStore
-from commerce_agent.application.ports.inbound.inbox import Inbox
-from commerce_agent.application.ports.inbound.intake import Intake
-from commerce_agent.application.ports.inbound.out_of_order_events import OutOfOrderEventStore
-from commerce_agent.application.ports.knowledge.unanswered_questions import UnansweredQuestions
-from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
-from commerce_agent.application.ports.payments.proofs import PaymentProofStore
-from commerce_agent.application.ports.payments.reconciliations import ReconciliationStore
-from commerce_agent.application.ports.payments.record import PaymentAuditLog
-from commerce_agent.application.ports.stock import Stock
+from commerce_agent.application.ports.inbound import Inbox, Intake, OutOfOrderEventStore
+from commerce_agent.application.ports.knowledge import UnansweredQuestions
+from commerce_agent.application.ports.notifications import NotificationTemplateStore
+from commerce_agent.application.ports.payments.stores import (
+    PaymentAuditLog,
+    PaymentProofStore,
+    ReconciliationStore,
+)
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
-from commerce_agent.application.ports.turns.snapshot import TurnSnapshotReader
-from commerce_agent.application.ports.turns.store import TurnStore
+from commerce_agent.application.ports.turns.store import TurnSnapshotReader, TurnStore
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
-from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
+from commerce_agent.domain.repositories.conversation_repository import (
+    ConversationRepository,
+    NoteRepository,
+)
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
 from commerce_agent.domain.repositories.follow_up_repository import FollowUpRepository
 from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
-from commerce_agent.domain.repositories.member_repository import MemberRepository
-from commerce_agent.domain.repositories.note_repository import NoteRepository
 from commerce_agent.domain.repositories.order_repository import OrderRepository
-from commerce_agent.domain.repositories.payment_account_repository import (
+from commerce_agent.domain.repositories.payment_repository import (
     PaymentAccountRepository,
+    PaymentRepository,
 )
-from commerce_agent.domain.repositories.payment_repository import PaymentRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
-from commerce_agent.domain.repositories.tenant_repository import TenantRepository
+from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
     TicketRepository,

@@ -27,9 +27,7 @@ from commerce_agent.domain.repositories.payment_repository import PaymentReposit
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.tenant_repository import TenantRepository
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.services.assistant.facts import ReplyFacts
-from gateway.application.services.assistant.jobs import AssistantJobs
-from gateway.application.services.assistant.staff_assistant import StaffAssistant
+from gateway.application.services.assistant import AssistantJobs, ReplyFacts, StaffAssistant
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.outreach import Outreach
 from gateway.domain.entities.api_key import Caller, Scope

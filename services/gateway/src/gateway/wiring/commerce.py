@@ -3,46 +3,49 @@
 import random
 from functools import partial
 
-from commerce_agent.application.services.catalogue.product_service import ProductService
-from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
+from commerce_agent.application.services.catalogue import ProductService
+from commerce_agent.application.services.delivery import DeliverySettings, ShippingService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ListKind
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
-from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
+from commerce_agent.application.services.payments.payment_account_service import PaymentAccountProbe
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
-from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.reports.report_service import ReportService
-from commerce_agent.application.services.shipping.settings import DeliverySettings
-from commerce_agent.application.services.shipping.shipping_service import ShippingService
-from commerce_agent.application.services.tenants.tenant_service import TenantService
-from commerce_agent.infrastructure.couriers.gateways import HttpCourierGateways
+from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.application.services.vouchers import VoucherService
+from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
-from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerQueries
-from commerce_agent.infrastructure.persistence.customers.timeline import SqlCustomerTimeline
-from commerce_agent.infrastructure.persistence.discounts.queries import SqlVoucherQueries
-from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
-from commerce_agent.infrastructure.persistence.orders.overviews import SqlOrderOverviews
-from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
+from commerce_agent.infrastructure.persistence.customers.queries import (
+    SqlCustomerQueries,
+    SqlCustomerTimeline,
+)
+from commerce_agent.infrastructure.persistence.imports import SqlImportStore
+from commerce_agent.infrastructure.persistence.orders.queries import (
+    SqlOrderOverviews,
+    SqlOrderQueries,
+)
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from gateway.application.services.product_images import ProductImageService
 from gateway.wiring.container import CommerceServices

@@ -6,32 +6,30 @@ from dataclasses import dataclass
 from typing import Self
 
 from commerce_agent.application.ports.alerts import AlertSettings
-from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.webhooks.endpoints import WebhookEndpoints
-from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets
+from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.webhooks import WebhookEndpoints, WebhookSecrets
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
-from commerce_agent.application.queries.order_overview import OrderOverviews
-from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
-from commerce_agent.application.services.channels.cloud_setup import CloudSetup
+from commerce_agent.application.services.channels.cloud_numbers import CloudSetup
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
-from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
+from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
-from commerce_agent.application.services.discounts.voucher_service import VoucherService
-from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
-from commerce_agent.application.services.follow_ups.settings import FollowUpSettings
+from commerce_agent.application.services.delivery import ShippingService
+from commerce_agent.application.services.follow_ups.follow_up_service import (
+    FollowUpService,
+    FollowUpSettings,
+)
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
@@ -42,45 +40,46 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
+from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
-from commerce_agent.application.services.payments.account_check import PaymentAccountProbe
-from commerce_agent.application.services.payments.account_connection import PaymentAccountConnection
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountConnection,
+    PaymentAccountProbe,
     PaymentAccountService,
 )
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
-from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.report_service import ReportService
-from commerce_agent.application.services.shipping.shipping_service import ShippingService
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
     TicketTemplateService,
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from commerce_agent.application.services.whatsapp_templates.chat_templates import ChatTemplates
-from commerce_agent.application.services.whatsapp_templates.template_service import (
+from commerce_agent.application.services.vouchers import VoucherService
+from commerce_agent.application.services.whatsapp_templates import (
+    ChatTemplates,
     WhatsAppTemplateService,
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.value_objects.role import Viewer
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
-from commerce_agent.infrastructure.persistence.customers.timeline import SqlCustomerTimeline
-from commerce_agent.infrastructure.persistence.discounts.queries import SqlVoucherQueries
+from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerTimeline
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from gateway.application.ports.audit_log import AuditLog
 from gateway.application.ports.idempotency import IdempotencyStore
@@ -106,14 +105,12 @@ from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates
 from gateway.application.services.product_images import ProductImageService
 from gateway.application.services.readiness import ReadinessService
-from gateway.application.services.setup.link import SetupLinks
 from gateway.application.services.setup.model_choice import ModelChoice
 from gateway.application.services.setup.numbers import HostedNumbers
-from gateway.application.services.setup.opening import ShopOpening
+from gateway.application.services.setup.opening import SetupLinks, ShopOpening
 from gateway.application.services.setup.playground import Playground
 from gateway.application.services.setup.public_address import PublicAddressCheck
-from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
-from gateway.application.services.webhooks.whatsapp_signature import WebhookAccess
+from gateway.application.services.webhooks import PaymentWebhookAccess, WebhookAccess
 from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from functools import lru_cache, partial
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
@@ -14,8 +14,10 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.follow_ups.follow_up_service import FollowUpService
-from commerce_agent.application.services.follow_ups.settings import FollowUpSettings
+from commerce_agent.application.services.follow_ups.follow_up_service import (
+    FollowUpService,
+    FollowUpSettings,
+)
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
@@ -25,8 +27,8 @@ from commerce_agent.application.services.tickets.boards import (
     TicketTemplateService,
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from commerce_agent.application.services.whatsapp_templates.chat_templates import ChatTemplates
-from commerce_agent.application.services.whatsapp_templates.template_service import (
+from commerce_agent.application.services.whatsapp_templates import (
+    ChatTemplates,
     WhatsAppTemplateService,
 )
 from commerce_agent.domain.entities.channel import Channel
@@ -40,8 +42,7 @@ from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFoll
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
-from commerce_agent.infrastructure.whatsapp_cloud.template_catalog import MetaTemplateCatalog
+from commerce_agent.infrastructure.whatsapp_cloud import GraphClients, MetaTemplateCatalog
 from gateway.application.services.conversations.live_stream import LiveStream
 from gateway.application.services.conversations.presence import Presence
 from gateway.application.services.conversations.reply_trace import ReplyTraceService

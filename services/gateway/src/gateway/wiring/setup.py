@@ -8,12 +8,13 @@ from urllib.parse import urlsplit
 import httpx2
 from pydantic import SecretStr
 
-from commerce_agent.application.services.payments.account_connection import PaymentAccountConnection
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountConnection,
+)
 from gateway.application.services.auth.passwords import Passwords
-from gateway.application.services.setup.link import SetupLinks
 from gateway.application.services.setup.model_choice import ModelChoice
 from gateway.application.services.setup.numbers import HostedNumbers
-from gateway.application.services.setup.opening import ShopOpening
+from gateway.application.services.setup.opening import SetupLinks, ShopOpening
 from gateway.application.services.setup.playground import Playground
 from gateway.application.services.setup.public_address import PublicAddressCheck
 from gateway.infrastructure.persistence.setup import SqlSetup

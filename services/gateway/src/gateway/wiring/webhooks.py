@@ -3,20 +3,20 @@
 from datetime import timedelta
 from functools import partial
 
-from commerce_agent.application.services.channels.cloud_setup import CloudSetup
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
-from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
-from commerce_agent.infrastructure.custom_tools.http_endpoints import HttpToolEndpoints
+from commerce_agent.application.services.channels.cloud_numbers import CloudSetup
+from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
+from commerce_agent.infrastructure.custom_tools import HttpToolEndpoints
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import SqlWebhookEndpoints
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from commerce_agent.infrastructure.persistence.webhooks.secrets import SqlWebhookSecrets
-from commerce_agent.infrastructure.whatsapp_cloud.graph_clients import GraphClients
-from commerce_agent.infrastructure.whatsapp_cloud.numbers import GraphCloudNumbers
-from gateway.application.services.webhooks.payment_signature import PaymentWebhookAccess
-from gateway.application.services.webhooks.whatsapp_signature import META_SIGNATURE, WebhookAccess
-from gateway.infrastructure.persistence.payment_endpoints import StoredPaymentEndpoints
-from gateway.infrastructure.persistence.webhook_endpoints import SqlEndpointSource
+from commerce_agent.infrastructure.whatsapp_cloud import GraphClients, GraphCloudNumbers
+from gateway.application.services.webhooks import (
+    META_SIGNATURE,
+    PaymentWebhookAccess,
+    WebhookAccess,
+)
+from gateway.infrastructure.persistence.webhooks import SqlEndpointSource, StoredPaymentEndpoints
 from gateway.wiring.container import WebhookServices
 from gateway.wiring.resources import Resources
 from shared.inbox import InboxWriter

@@ -7,7 +7,7 @@ from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.changes import Kind
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.policy.basket import CHANGE_ORDER, CREATE
-from offline_model.policy.paying import switches_placed_order
+from offline_model.policy.payments import switches_placed_order
 from offline_model.policy.tools import Tools
 from offline_model.replies.order_reply import OrderReply
 

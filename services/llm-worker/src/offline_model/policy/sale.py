@@ -21,7 +21,7 @@ from offline_model.parsing.sentences import is_question
 from offline_model.pending_questions import Choice
 from offline_model.policy import addresses as places
 from offline_model.policy import basket as baskets
-from offline_model.policy import shipping
+from offline_model.policy import delivery
 from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket
 from offline_model.policy.basket_sources import start_basket
 from offline_model.policy.change_collector import ChangeCollector
@@ -138,10 +138,10 @@ class Sale:
 
     def _is_about_shipping(self) -> bool:
         """Answer a message about the fee, the courier, the place or the time, and nothing else."""
-        if self._placed.confirmed is None and (args := shipping.checkout_answer(self._dialogue)):
+        if self._placed.confirmed is None and (args := delivery.checkout_answer(self._dialogue)):
             self._quote(None, "", **args)
             return True
-        return shipping.answer_rate_question(self._dialogue, self._tools, self._order)
+        return delivery.answer_rate_question(self._dialogue, self._tools, self._order)
 
     def _as_confirmation(self, change: Change, basket: Basket) -> Change:
         """Read "betul 3" as no change if a line has that quantity."""
@@ -334,7 +334,7 @@ class Sale:
     def _quote(self, wanted: Destination | None, note: str, **args: Any) -> None:
         if wanted is not None:
             args["delivery"] = wanted.method
-            if wanted.is_known and shipping.was_offered_last_address(self._dialogue):
+            if wanted.is_known and delivery.was_offered_last_address(self._dialogue):
                 args["delivery"] = "last_address"
             if wanted.address:
                 args["address"] = wanted.address

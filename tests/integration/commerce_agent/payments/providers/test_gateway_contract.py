@@ -22,12 +22,12 @@ from commerce_agent.application.ports.payments.gateway import (
     ReferenceTaken,
     TransactionState,
 )
-from commerce_agent.application.ports.payments.sandbox import SandboxState
+from commerce_agent.application.ports.payments.stores import SandboxState
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import PaymentProviders
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.sandbox_client import notification

@@ -9,12 +9,12 @@ from typing import Any, cast
 import pytest
 import pytest_asyncio
 
-from commerce_agent.application.ports.payments.sandbox import SandboxState
+from commerce_agent.application.ports.payments.stores import SandboxState
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.payment_gateways import (
     PaymentProviders,
     StoredPaymentGateways,

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.domain.services.custom_tools.results import read_result, result_facts
-from commerce_agent.domain.services.guardrails.reply_check import check_reply
+from commerce_agent.domain.services.custom_tools import read_result, result_facts
+from commerce_agent.domain.services.reply_check.check import check_reply
 from commerce_agent.domain.value_objects.custom_tool import ToolDefinition
-from commerce_agent.domain.value_objects.facts import OrderFact, ProductFact, TurnFacts
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import OrderFact, ProductFact, TurnFacts
 
 TOOL = ToolDefinition(
     name="member",

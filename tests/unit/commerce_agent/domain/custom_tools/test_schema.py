@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from commerce_agent.domain.services.custom_tools.schema import (
+from commerce_agent.domain.services.custom_tools import (
     BadToolArguments,
     BadToolSchema,
     check_arguments,

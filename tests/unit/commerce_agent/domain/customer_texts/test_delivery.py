@@ -1,6 +1,6 @@
 """Delivery information shown to customers before they order."""
 
-from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
+from commerce_agent.domain.services.customer_texts.delivery import delivery_terms
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.delivery import Location
 

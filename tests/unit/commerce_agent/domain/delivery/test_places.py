@@ -2,14 +2,14 @@
 
 import pytest
 
-from commerce_agent.domain.services.shipping.address_words import is_place_only
-from commerce_agent.domain.services.shipping.area import (
+from commerce_agent.domain.services.delivery.address_words import is_place_only
+from commerce_agent.domain.services.delivery.places import find_places
+from commerce_agent.domain.services.delivery.rules import (
     AmbiguousPlace,
     Area,
     Coverage,
     UnknownPlace,
 )
-from commerce_agent.domain.services.shipping.places import find_places
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 
 BANDUNG = ["Kabupaten Bandung", "Kota Bandung"]

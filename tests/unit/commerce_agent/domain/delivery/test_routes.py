@@ -4,12 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.domain.services.imports.weights import read_grams
-from commerce_agent.domain.services.pricing import ShippingRule
-from commerce_agent.domain.services.shipping.area import Area
-from commerce_agent.domain.services.shipping.couriers import Rate, matching_rates, split_tracking
-from commerce_agent.domain.services.shipping.places import complete_address
-from commerce_agent.domain.services.shipping.routes import (
+from commerce_agent.domain.services.delivery.couriers import Rate, matching_rates, split_tracking
+from commerce_agent.domain.services.delivery.places import complete_address
+from commerce_agent.domain.services.delivery.routes import (
     OutsideDeliveryArea,
     PlaceUnclear,
     Route,
@@ -17,7 +14,9 @@ from commerce_agent.domain.services.shipping.routes import (
     find_route,
     with_home_city,
 )
-from commerce_agent.domain.services.shipping.rules import DeliveryRules, Zone
+from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
+from commerce_agent.domain.services.imports.cells import read_grams
+from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
 
 

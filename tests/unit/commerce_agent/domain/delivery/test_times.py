@@ -5,13 +5,13 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from commerce_agent.domain.services.shipping.schedule import (
+from commerce_agent.domain.services.delivery.schedule import (
     TimeNotAvailable,
     check_time,
     opening_hours,
+    read_time,
 )
-from commerce_agent.domain.services.shipping.time_words import read_time
-from commerce_agent.domain.value_objects.business_hours import BusinessHours
+from commerce_agent.domain.value_objects.service_rules import BusinessHours
 
 JAKARTA = ZoneInfo("Asia/Jakarta")
 HOURS = opening_hours(BusinessHours(zone=JAKARTA), "08.00–21.00")

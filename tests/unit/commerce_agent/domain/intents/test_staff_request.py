@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from commerce_agent.domain.services.guardrails.fallback_replies import (
+from commerce_agent.domain.services.intents.staff_request import asks_for_staff
+from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )
-from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from offline_model.replies.phrases import phrases
 
 

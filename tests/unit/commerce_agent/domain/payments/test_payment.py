@@ -13,9 +13,13 @@ from commerce_agent.domain.entities.payment import (
     RefundInProgress,
     new_reference,
 )
-from commerce_agent.domain.value_objects.balance import Balance, LedgerAccount, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import (
+    Balance,
+    LedgerAccount,
+    PaymentStatus,
+    Posting,
+)
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 

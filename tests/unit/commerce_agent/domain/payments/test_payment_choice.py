@@ -4,19 +4,18 @@ from dataclasses import replace
 
 import pytest
 
-from commerce_agent.domain.services.guardrails.reply_check import check_reply
+from commerce_agent.domain.services.delivery.rules import Area
 from commerce_agent.domain.services.intents.payment_words import names_other_method, resolve_method
-from commerce_agent.domain.services.payment_choice import (
+from commerce_agent.domain.services.payments import (
     PaymentChoices,
     PaymentMethodUnavailable,
     unique_amount,
 )
-from commerce_agent.domain.services.shipping.area import Area
+from commerce_agent.domain.services.reply_check.check import check_reply
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
-from commerce_agent.domain.value_objects.facts import AmountFact, AmountRole, OrderFact, TurnFacts
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_settings import CodRule, PaymentSettings
+from commerce_agent.domain.value_objects.payments import CodRule, PaymentMethod, PaymentSettings
+from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, OrderFact, TurnFacts
 from shared.kernel.money import Money
 from tests.support.commerce.payment_settings import EVERY_METHOD
 

@@ -8,7 +8,7 @@ from commerce_agent.domain.services.text.blocks import (
     strip_placeholders,
     unknown_placeholders,
 )
-from commerce_agent.domain.value_objects.block import Block
+from commerce_agent.domain.value_objects.replies import Block
 
 RECAP = Block(name="order", text="Total: Rp50.000")
 LINK = Block(name="payment KB-2611-0042", text="https://pay.example/x_1_y")

@@ -11,12 +11,12 @@ from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
 from commerce_agent.application.agent_tools.free_text import is_harmless
-from commerce_agent.application.services.orders.filling import FilledBasket, LeftOut
+from commerce_agent.application.services.orders.items import FilledBasket, LeftOut
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.customer_texts.basket import left_out_text
-from commerce_agent.domain.value_objects.block import Block
+from commerce_agent.domain.services.customer_texts.orders import left_out_text
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import Block
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.cart import Cart
 from shared.kernel.errors import NotFound

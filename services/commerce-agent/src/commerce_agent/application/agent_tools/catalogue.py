@@ -7,7 +7,7 @@ from typing import Any
 
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.ports.catalogue_search import CatalogueSearch
+from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import (
     ProductQueries,
     ProductRow,
@@ -20,8 +20,8 @@ from commerce_agent.application.services.follow_ups.stock_requests import (
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.facts import ProductFact, TurnFacts
 from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 from shared.kernel.errors import Conflict
 from shared.media.ownership import first_image
 

@@ -16,15 +16,14 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HistoryMessage,
     PendingRecap,
 )
+from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
-from commerce_agent.domain.services.shipping.rules import DeliveryRules
-from commerce_agent.domain.value_objects.block import Block, Question
-from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.facts import NO_FACTS, Fact, TurnFacts
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from commerce_agent.domain.value_objects.payments import PaymentSettings
+from commerce_agent.domain.value_objects.replies import NO_FACTS, Block, Fact, Question, TurnFacts
+from commerce_agent.domain.value_objects.service_rules import BusinessHours
 from shared.kernel.ids import ConversationId, TenantId
 
 T = TypeVar("T")

@@ -11,11 +11,8 @@ from commerce_agent.application.agent_tools.context import (
     as_result,
     error_result,
 )
-from commerce_agent.application.services.custom_tools.tool_caller import (
-    CustomToolCaller,
-    call_id_of,
-)
-from commerce_agent.domain.services.custom_tools.results import read_result, result_facts
+from commerce_agent.application.services.custom_tools import CustomToolCaller, call_id_of
+from commerce_agent.domain.services.custom_tools import read_result, result_facts
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 
 CALL_CUSTOM_TOOL: Final = "call_custom_tool"

@@ -6,11 +6,10 @@ from commerce_agent.application.agent_tools.context import AgentContext, ToolOut
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
+from commerce_agent.domain.services.intents.keywords import stop_confirmation_text
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
-from commerce_agent.domain.value_objects.block import Block
-from commerce_agent.domain.value_objects.facts import TurnFacts
-from commerce_agent.domain.value_objects.stop_request import StopScope
+from commerce_agent.domain.value_objects.contact import StopScope
+from commerce_agent.domain.value_objects.replies import Block, TurnFacts
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,19 +1,28 @@
-"""Resolves an order's delivery from tool arguments, shared locations and the customer's profile."""
+"""Resolves an order's address, recipient and time from tool arguments and the customer's words."""
 
 import re
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.free_text import is_harmless, validate_free_text
-from commerce_agent.application.ports.inbound.locations import (
-    LocationFinder,
-    MapLinkResolver,
-    SharedLocation,
+from commerce_agent.application.agent_tools.free_text import (
+    UnsafeFreeText,
+    is_harmless,
+    validate_free_text,
 )
+from commerce_agent.application.ports.inbound import LocationFinder, MapLinkResolver, SharedLocation
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.domain.entities.order import OrderIncomplete
+from commerce_agent.domain.entities.order import Order, OrderIncomplete
 from commerce_agent.domain.services.customer_texts.orders import point_text
-from commerce_agent.domain.services.shipping.places import complete_address
+from commerce_agent.domain.services.delivery.places import complete_address
+from commerce_agent.domain.services.delivery.schedule import (
+    TimeNotAvailable,
+    check_time,
+    is_only_time,
+    means_at_once,
+    names_day,
+    read_time,
+)
 from commerce_agent.domain.services.text.map_links import ShortLink
 from commerce_agent.domain.value_objects.delivery import (
     PICK_UP,
@@ -21,6 +30,7 @@ from commerce_agent.domain.value_objects.delivery import (
     DeliveryMethod,
     Location,
 )
+from commerce_agent.domain.value_objects.phone import parse_phone
 
 LAST_ADDRESS = "last_address"
 """The delivery method that ships to where the customer's last order went."""
@@ -114,3 +124,96 @@ def _is_same_address(new: str, old: str) -> bool:
     """Check whether two addresses are the same, one perhaps more complete than the other."""
     new_words, old_words = (set(re.findall(r"\w+", each.lower())) for each in (new, old))
     return new_words <= old_words or old_words <= new_words
+
+
+_SIGNIFICANT_DIGITS = 8
+
+
+@dataclass(frozen=True, slots=True)
+class DeliveryDetails:
+    delivery: Delivery | None
+    note: str | None
+    """``None`` leaves the order's note as it is."""
+    is_time_unclear: bool = False
+
+
+def with_recipient(
+    context: AgentContext, delivery: Delivery | None, name: str | None, phone: str | None
+) -> Delivery | None:
+    """Set the name and the phone number that are given. Raises `UnsafeFreeText`, `BadPhone`."""
+    if delivery is None:
+        return None
+    if name is not None:
+        delivery = replace(delivery, recipient_name=validate_free_text(context, name))
+    if phone and parse_phone(phone)[-_SIGNIFICANT_DIGITS:] not in re.sub(
+        r"\D", "", context.written
+    ):
+        raise UnsafeFreeText
+    return delivery if phone is None else replace(delivery, recipient_phone=phone)
+
+
+def with_time(
+    context: AgentContext, delivery: Delivery | None, note: str | None, time: str | None, saved: str
+) -> DeliveryDetails:
+    """Set the time. ``saved`` is the order's note so far. Raises `UnsafeFreeText`.
+
+    If the shop takes times, one in the note counts too, so that it is always checked. If it does
+    not, words without an hour, such as "sore", go into the note.
+    """
+    if delivery is None:
+        return DeliveryDetails(delivery, note)
+    if note and context.delivery.takes_times:
+        parts = [each.strip() for each in note.split(";")]
+        times = [each for each in parts if _is_time(context, each)]
+        note = "; ".join(each for each in parts if each not in times)
+        time = time or next(reversed(times), None)
+    if not time:
+        return DeliveryDetails(delivery, note)
+    moment = read_time(
+        _with_day(context, delivery, time, note or saved), context.opening_hours, context.now
+    )
+    if moment is not None or means_at_once(time):
+        return DeliveryDetails(replace(delivery, scheduled_for=moment), note)
+    if context.delivery.takes_times:
+        return DeliveryDetails(delivery, note, is_time_unclear=True)
+    rest, time_text = saved if note is None else note, validate_free_text(context, time)
+    return DeliveryDetails(
+        delivery, rest if time_text in rest else f"{rest}; {time_text}".removeprefix("; ")
+    )
+
+
+def time_in(context: AgentContext, order: Order, remarks: str) -> datetime | None:
+    """Return the time among the remarks that came with a yes, if the shop takes times.
+
+    A bare hour is on the day that the remarks or the recap name.
+    """
+    words = " ".join(filter(is_only_time, remarks.split(", ")))
+    if not (words and context.delivery.takes_times and order.delivery):
+        return None
+    words = _with_day(context, order.delivery, words, order.note)
+    return read_time(words, context.opening_hours, context.now)
+
+
+def fits_recap(context: AgentContext, order: Order, time: datetime) -> bool:
+    """Check that a time is available, and that the recap names no other."""
+    try:
+        check_time(time, context.opening_hours, context.delivery.lead_time, context.now)
+    except TimeNotAvailable:
+        return False
+    return order.delivery is not None and order.delivery.scheduled_for in (None, time)
+
+
+def _with_day(context: AgentContext, delivery: Delivery, time: str, note: str) -> str:
+    """Add the day to a bare hour: that of the order's time, or one in the note ("buat besok")."""
+    if names_day(time):
+        return time
+    if delivery.scheduled_for is not None and delivery.scheduled_for > context.now:
+        return f"{delivery.scheduled_for:%Y-%m-%d} {time}"
+    days = [each for each in note.split(";") if is_only_time(each) and names_day(each)]
+    return " ".join((*days[-1:], time))
+
+
+def _is_time(context: AgentContext, text: str) -> bool:
+    """Check that a text is a time with an hour, or "secepatnya", and nothing else."""
+    has_hour = read_time(text, context.opening_hours, context.now) is not None
+    return is_only_time(text) and (has_hour or means_at_once(text))

@@ -7,10 +7,10 @@ check.
 import re
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.domain.services.guardrails.claims import find_claims
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
+from commerce_agent.domain.services.reply_check.claims import find_claims
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
 from commerce_agent.domain.services.text.map_links import read_map_link
-from commerce_agent.domain.value_objects.facts import FactKind
+from commerce_agent.domain.value_objects.replies import FactKind
 from shared.kernel.errors import Invalid
 
 _FORBIDDEN_KINDS = frozenset({FactKind.URL, FactKind.PROMISE})

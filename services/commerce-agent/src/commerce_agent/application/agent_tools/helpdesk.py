@@ -1,4 +1,4 @@
-"""Agent tools for labels and tickets."""
+"""Agent tools for hand-over to staff, labels and tickets."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -6,9 +6,34 @@ from dataclasses import dataclass
 import orjson
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from commerce_agent.domain.value_objects.facts import STAFF_NOTIFIED, Fact, FactKind
+from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Fact, FactKind
+
+
+@dataclass(frozen=True, slots=True)
+class HandOverTools:
+    conversations: ConversationService
+
+    async def hand_over_to_human(
+        self, context: AgentContext, *, reason: str, summary: str
+    ) -> ToolOutcome:
+        """Make staff the conversation's owner and notify the customer.
+
+        Raises:
+            Fenced: the worker has lost the conversation's lease.
+        """
+        result = await self.conversations.hand_over(
+            context.tenant_id,
+            context.conversation_id,
+            reason=reason,
+            summary=summary,
+            effect=context.effect(),
+        )
+        return ToolOutcome(result=result, committed=True)
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,7 +9,7 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeHit, KnowledgeSearch
 from commerce_agent.domain.services.intents import safety
 from commerce_agent.domain.services.knowledge.terms import topic_of
-from commerce_agent.domain.value_objects.facts import STAFF_NOTIFIED, Fact, FactKind, TurnFacts
+from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Fact, FactKind, TurnFacts
 
 MAX_PASSAGES: Final = 3
 NEEDS_PERSON: Final = "needs_person"

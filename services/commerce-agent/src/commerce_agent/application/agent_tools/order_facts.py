@@ -9,14 +9,14 @@ from commerce_agent.application.agent_tools.context import AgentContext, ToolOut
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
-from commerce_agent.domain.value_objects.facts import (
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import (
     AmountFact,
     AmountRole,
     LineFact,
     OrderFact,
     TurnFacts,
 )
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 
 CURRENT_ORDERS: Final = "current_orders"
 """The name of the executor. The reply check calls it; it is not a tool."""

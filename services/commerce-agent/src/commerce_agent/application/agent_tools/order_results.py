@@ -13,7 +13,7 @@ from commerce_agent.application.agent_tools.context import (
 )
 from commerce_agent.application.agent_tools.order_facts import order_fact
 from commerce_agent.application.agent_tools.vouchers import discount_facts
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.services.customer_texts.delivery import last_address_text, time_text
@@ -24,24 +24,25 @@ from commerce_agent.domain.services.customer_texts.orders import (
     order_text,
     orders_text,
     placed_text,
+    recap_buttons,
     recap_text,
 )
-from commerce_agent.domain.services.customer_texts.recap_buttons import recap_buttons
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
 from commerce_agent.domain.services.pricing import until_free_shipping
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.block import Block, Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
-from commerce_agent.domain.value_objects.facts import (
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import (
     AmountFact,
     AmountRole,
+    Block,
     Fact,
     FactKind,
     OrderFact,
+    Question,
     TurnFacts,
 )
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 

@@ -4,29 +4,30 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from commerce_agent.application.agent_tools import order_results, shipping_results
+from commerce_agent.application.agent_tools import delivery as shipping_results
+from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.basket_lines import WantedLine, choose_line
+from commerce_agent.application.agent_tools.confirmation import (
+    AnswersSomethingElse,
+    NotAgreed,
+    ProposedConsent,
+)
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
-from commerce_agent.application.agent_tools.delivery_details import (
+from commerce_agent.application.agent_tools.delivery import ShippingTools
+from commerce_agent.application.agent_tools.destination import (
+    DeliveryResolver,
     fits_recap,
     time_in,
     with_recipient,
     with_time,
 )
-from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.free_text import validate_free_text
-from commerce_agent.application.agent_tools.proposed_consent import (
-    AnswersSomethingElse,
-    NotAgreed,
-    ProposedConsent,
-)
-from commerce_agent.application.agent_tools.shipping import ShippingTools
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.discounts.order_adjustments import OrderAdjustmentService
+from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import (
     CUSTOMER,

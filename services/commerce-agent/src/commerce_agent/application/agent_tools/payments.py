@@ -26,32 +26,30 @@ from commerce_agent.application.services.payments.status_sync import PaymentConf
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.orders import clock_text
-from commerce_agent.domain.services.customer_texts.payment_instructions import (
-    PaymentInstructions,
-    payment_instructions,
-)
 from commerce_agent.domain.services.customer_texts.payment_methods import (
     fallback_text,
     unavailable_line,
 )
 from commerce_agent.domain.services.customer_texts.payments import (
+    PaymentInstructions,
     is_being_confirmed,
+    payment_instructions,
     payment_text,
     unapplied_money,
 )
-from commerce_agent.domain.services.guardrails.links import link_fact
-from commerce_agent.domain.services.payment_choice import PaymentOffer
+from commerce_agent.domain.services.payments import PaymentOffer
+from commerce_agent.domain.services.reply_check.links import link_fact
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.facts import (
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import (
     STAFF_NOTIFIED,
     AmountFact,
     AmountRole,
+    Block,
     TurnFacts,
 )
-from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.money import Money
 

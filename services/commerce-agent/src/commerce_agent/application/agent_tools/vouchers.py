@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, error_result
-from commerce_agent.application.services.discounts.order_adjustments import (
+from commerce_agent.application.services.orders.adjustments import (
     OrderAdjustmentService,
     TooManyWrongCodes,
 )
@@ -18,7 +18,7 @@ from commerce_agent.domain.entities.voucher import (
     normalize_code,
 )
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.facts import (
+from commerce_agent.domain.value_objects.replies import (
     AmountFact,
     AmountRole,
     Fact,

@@ -13,18 +13,15 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.channels.server import ChannelServers
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.inbound.inbox import InboxState, ReceivedEvent
+from commerce_agent.application.ports.channels import ChannelServers
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.ports.inbound import InboxState, ReceivedEvent
 from commerce_agent.application.services.channels.secrets import (
     PREVIOUS_WEBHOOK_SECRET,
     ChannelSecrets,
 )
 from commerce_agent.application.services.inbound.address_changes import follow_address_change
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
-from commerce_agent.application.services.inbound.marketing_preferences import (
-    apply_marketing_preference,
-)
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.number_state import (
     apply_account_event,
@@ -40,8 +37,8 @@ from commerce_agent.application.services.inbound.result import (
     stored_result,
 )
 from commerce_agent.application.services.inbound.send_statuses import apply_status
-from commerce_agent.application.tasks.backfill import repair_task
-from commerce_agent.application.tasks.whatsapp_templates import template_sync_task
+from commerce_agent.application.services.inbound.stop_requests import apply_marketing_preference
+from commerce_agent.application.tasks import repair_task, template_sync_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelState
 from commerce_agent.domain.entities.tenant import Tenant

@@ -1,13 +1,15 @@
-"""Read models of conversations for the console and the REST API."""
+"""Read models of conversations, the inbox's views, and the sources of a reply."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
+from enum import StrEnum
 from typing import Any, Final, Literal, Protocol, TypeAlias
 from uuid import UUID
 
+import orjson
+
 from commerce_agent.application.queries.page import Page
-from commerce_agent.application.queries.reply_sources import SourceRow, sources_of
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import (
     describe,
@@ -20,10 +22,32 @@ from commerce_agent.domain.value_objects.conversation_state import (
     Owner,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, LabelId, ReplyId, TurnId, UserId
+from commerce_agent.domain.value_objects.replies import FactKind
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from shared.channels.attention import Attention
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SourceRow:
+    entry_id: UUID
+    title: str
+    text: str
+    relevant: bool
+
+
+def sources_of(tool_steps: Iterable[tuple[Mapping[str, Any], str | None]]) -> list[SourceRow]:
+    """Pair the passages in each tool step's result with the entry ids in its stored body."""
+    sources: dict[SourceRow, None] = {}
+    for body, result in tool_steps:
+        ids = [value for kind, value in body.get("facts", ()) if kind == FactKind.SOURCE]
+        if not ids:
+            continue
+        shown = orjson.loads(result or body["result"])
+        for entry_id, passage in zip(ids, shown.get("related") or shown["passages"], strict=True):
+            sources[SourceRow(entry_id=UUID(entry_id), relevant=shown["found"], **passage)] = None
+    return list(sources)
 
 
 class ReplyNotFound(NotFound):
@@ -304,3 +328,26 @@ class ConversationQueries(Protocol):
     async def why(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
         """Return the turn that produced a reply, with its journal. Raises `ReplyNotFound`."""
         ...
+
+
+MAX_COUNT: Final = 100
+"""Counting stops here, so that a count costs the same in a shop of any size."""
+
+
+class InboxView(StrEnum):
+    """A tab of the inbox."""
+
+    NEEDS_PERSON = "needs_person"
+    MINE = "mine"
+    UNASSIGNED = "unassigned"
+    ALL = "all"
+
+    def narrow(self, which: ConversationFilter, member_id: UserId | None) -> ConversationFilter:
+        """Limit a filter to this view. ``member_id`` is required for `MINE`."""
+        assert member_id is not None or self is not InboxView.MINE
+        return replace(
+            which,
+            needs_person=self is InboxView.NEEDS_PERSON,
+            unassigned=self is InboxView.UNASSIGNED,
+            involving=member_id if self is InboxView.MINE else None,
+        )

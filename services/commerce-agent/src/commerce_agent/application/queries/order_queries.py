@@ -1,13 +1,156 @@
-"""Order queries for the console and the REST API."""
+"""Read models of orders: lists, timelines and open money questions."""
 
-from typing import Protocol
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from typing import Any, Final, Protocol
 
-from commerce_agent.application.queries.order_overview import OrderFilter
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from shared.kernel.ids import TenantId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from shared.kernel.errors import Invalid
+from shared.kernel.ids import ConversationId, TenantId
+from shared.kernel.money import Money
+
+MAX_COUNT: Final = 100
+"""Counts stop here, so that they cost the same in a shop of any size."""
+
+
+class BadPeriod(Invalid):
+    code = "bad_period"
+    message = "The first day must not be after the last day."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderFilter:
+    """Filters for a list of orders. Raises `BadPeriod`."""
+
+    statuses: Sequence[OrderStatus] = ()
+    first_day: date | None = None
+    """With ``last_day``: the days on which the order was placed, in the shop's time zone."""
+    last_day: date | None = None
+    search: str = ""
+    """Part of the order's number, or of the customer's name or phone number."""
+    customer_id: CustomerId | None = None
+    include_tests: bool = True
+    fulfilment_status: FulfilmentStatus | None = None
+    payment_method: PaymentMethod | None = None
+    awaits_cash: bool = False
+    """Only cash and COD orders that are not paid yet."""
+    cash_in_statuses: bool = False
+    """Let ``statuses`` also match the fulfilment of unpaid cash and COD orders."""
+
+    def __post_init__(self) -> None:
+        if self.first_day and self.last_day and self.first_day > self.last_day:
+            raise BadPeriod
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderOverview:
+    """An order with its customer and payments."""
+
+    order: Order
+    customer_name: str | None
+    customer_phone: str | None
+    conversation_id: ConversationId | None
+    """The chat in which the customer last wrote."""
+    payments: Sequence[Payment]
+
+    @property
+    def settled_payment(self) -> Payment | None:
+        """The payment that paid the order, even if it has been refunded since."""
+        with_money = [each for each in self.payments if each.status.has_money]
+        if not self.order.status.is_paid and self.order.status is not OrderStatus.REFUNDED:
+            return None
+        return max(with_money, key=lambda each: each.balance.allocated, default=None)
+
+    @property
+    def open_payment(self) -> Payment | None:
+        """The payment whose link the customer can use."""
+        return next(
+            (each for each in self.payments if each.status.is_open and each.is_issued), None
+        )
+
+    @property
+    def received(self) -> Money:
+        return self._sum("captured")
+
+    @property
+    def refunded(self) -> Money:
+        return self._sum("refunded")
+
+    @property
+    def unapplied(self) -> Money:
+        return self._sum("unapplied")
+
+    def _sum(self, account: str) -> Money:
+        currency = self.order.currency
+        balances = (each.balance for each in self.payments if each.balance.currency == currency)
+        return Money(sum(getattr(each, account) for each in balances), currency)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TimelineEntry:
+    """An event of an order or of one of its payments."""
+
+    name: str
+    body: Mapping[str, Any]
+    occurred_at: datetime
+
+
+class OrderOverviews(Protocol):
+    """Read-only queries that join orders with customers and payments."""
+
+    async def get(self, tenant_id: TenantId, order_id: OrderId) -> OrderOverview:
+        """Raises `OrderNotFound`."""
+        ...
+
+    async def get_many(
+        self, tenant_id: TenantId, order_ids: Sequence[OrderId]
+    ) -> Mapping[OrderId, OrderOverview]:
+        """Return those of the orders that exist."""
+        ...
+
+    async def list(
+        self, tenant_id: TenantId, which: OrderFilter, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[OrderOverview]:
+        """List placed orders, the latest first. Raises `BadCursor`, `BadLimit`."""
+        ...
+
+    async def count(
+        self, tenant_id: TenantId, statuses: Sequence[OrderStatus]
+    ) -> Mapping[OrderStatus, int]:
+        """Count the placed orders in each status, up to `MAX_COUNT`."""
+        ...
+
+    async def find_replacement(self, order: Order) -> Order | None:
+        """Return the placed order that is a changed version of this one."""
+        ...
+
+    async def latest_chat(
+        self, tenant_id: TenantId, customer_id: CustomerId
+    ) -> ConversationId | None:
+        """Return the chat in which the customer last wrote, if they have one."""
+        ...
+
+    async def timeline(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[TimelineEntry]:
+        """Return what happened since the order was placed, oldest first."""
+        ...
+
+    async def unsettled_payments(
+        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[Payment]:
+        """List payments with unapplied money or a pending refund, oldest first."""
+        ...
+
+    async def latest_payments(
+        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[Payment]:
+        """List payments that brought money, newest first."""
+        ...
 
 
 class OrderQueries(Protocol):

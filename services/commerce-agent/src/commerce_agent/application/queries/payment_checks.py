@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from commerce_agent.domain.entities.payment_proof import PaymentProof
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

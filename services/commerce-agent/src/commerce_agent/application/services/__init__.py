@@ -8,7 +8,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from commerce_agent.application.services.catalogue.product_service import ProductService
+    from commerce_agent.application.services.catalogue import ProductService
     from commerce_agent.application.services.chatbot_orchestrator import ChatbotOrchestrator
     from commerce_agent.application.services.conversations.conversation_service import (
         ConversationService,
@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from commerce_agent.application.services.orders.order_service import OrderService
     from commerce_agent.application.services.payments.payment_service import PaymentService
     from commerce_agent.application.services.quick_reply_service import QuickReplyService
-    from commerce_agent.application.services.tenants.tenant_service import TenantService
+    from commerce_agent.application.services.tenants import TenantService
     from commerce_agent.application.services.tickets.ticket_service import TicketService
 
 __all__ = [
@@ -41,9 +41,9 @@ _EXPORTS = {
     "LabelService": "label_service:LabelService",
     "OrderService": "orders.order_service:OrderService",
     "PaymentService": "payments.payment_service:PaymentService",
-    "ProductService": "catalogue.product_service:ProductService",
+    "ProductService": "catalogue:ProductService",
     "QuickReplyService": "quick_reply_service:QuickReplyService",
-    "TenantService": "tenants.tenant_service:TenantService",
+    "TenantService": "tenants:TenantService",
     "TicketService": "tickets.ticket_service:TicketService",
 }
 

@@ -5,22 +5,21 @@ from typing import Protocol
 
 from commerce_agent.application.agent_tools.basket_sources import BasketSources
 from commerce_agent.application.agent_tools.catalogue import CatalogueTools
+from commerce_agent.application.agent_tools.confirmation import ProposedConsent
 from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL, CustomToolExecutor
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.customers import CustomerTools
+from commerce_agent.application.agent_tools.delivery import ShippingTools
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
-from commerce_agent.application.agent_tools.hand_over import HandOverTools
-from commerce_agent.application.agent_tools.helpdesk import HelpdeskTools
+from commerce_agent.application.agent_tools.helpdesk import HandOverTools, HelpdeskTools
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
 from commerce_agent.application.agent_tools.order_facts import CURRENT_ORDERS, CurrentOrders
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
-from commerce_agent.application.agent_tools.proposed_consent import ProposedConsent
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW, SaleOverview
-from commerce_agent.application.agent_tools.shipping import ShippingTools
-from commerce_agent.application.ports.catalogue_search import CatalogueSearch
-from commerce_agent.application.ports.inbound.locations import LocationFinder, MapLinkResolver
+from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.ports.inbound import LocationFinder, MapLinkResolver
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Journal,
@@ -31,15 +30,15 @@ from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
+from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.delivery import ShippingService
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
-from commerce_agent.application.services.shipping.shipping_service import ShippingService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from commerce_agent.domain.services.shipping.offer import NoShippingRate
+from commerce_agent.domain.services.delivery.offer import NoShippingRate
 from commerce_agent.domain.value_objects.custom_tool import CustomToolNotFound
 from llm_worker.application.ports.llm_settings import (
     LLMSettingsSource,

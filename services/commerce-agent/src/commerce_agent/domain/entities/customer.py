@@ -10,11 +10,10 @@ from commerce_agent.domain.events.customer_events import (
     CustomerOptedOut,
     CustomerUpdated,
 )
+from commerce_agent.domain.value_objects.contact import ConsentSource, MarketingConsent, StopScope
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.language import Language
-from commerce_agent.domain.value_objects.marketing_consent import ConsentSource, MarketingConsent
+from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.phone import Phone, parse_phone
-from commerce_agent.domain.value_objects.stop_request import StopScope
 from commerce_agent.domain.value_objects.text import optional_line, paragraph, tidy_line
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate

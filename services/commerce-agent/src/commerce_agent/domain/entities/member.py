@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Final
 
-from commerce_agent.domain.events.member_events import MemberAdded, MemberChanged
+from commerce_agent.domain.events.tenant_events import MemberAdded, MemberChanged
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Role, Visibility
 from commerce_agent.domain.value_objects.text import line, optional_line

@@ -58,9 +58,7 @@ from commerce_agent.domain.services.pricing import (
     price,
     total,
 )
-from commerce_agent.domain.value_objects.adjustments import Adjustments, AppliedVoucher
 from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     LineId,
@@ -69,10 +67,10 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.options import ChosenOption
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.recap import Recap
-from commerce_agent.domain.value_objects.refunds import Refunds
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import Adjustments, AppliedVoucher, Refunds
+from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel.errors import Detail
 from shared.kernel.events import Aggregate

@@ -14,11 +14,15 @@ from commerce_agent.domain.events.payment_events import (
     PaymentReversed,
     PaymentStarted,
 )
-from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
-from commerce_agent.domain.value_objects.payment_method import ManualMethod, PaymentMethod
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import (
+    Balance,
+    ManualMethod,
+    PaymentCode,
+    PaymentMethod,
+    PaymentStatus,
+    Posting,
+)
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id

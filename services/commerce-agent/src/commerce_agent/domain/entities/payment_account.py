@@ -3,12 +3,9 @@
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from commerce_agent.domain.events.payment_account_events import (
-    PaymentAccountAdded,
-    PaymentAccountUpdated,
-)
+from commerce_agent.domain.events.payment_events import PaymentAccountAdded, PaymentAccountUpdated
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate

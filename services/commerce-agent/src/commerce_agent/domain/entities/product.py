@@ -15,8 +15,8 @@ from commerce_agent.domain.events.product_events import (
     VariantAdded,
     VariantUpdated,
 )
-from commerce_agent.domain.value_objects.currency import currency as read_currency
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.locale import currency as read_currency
 from commerce_agent.domain.value_objects.options import OptionGroup, validate_option_groups
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound

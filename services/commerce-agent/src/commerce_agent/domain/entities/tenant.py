@@ -18,10 +18,8 @@ from commerce_agent.domain.events.tenant_events import (
     TenantUpdated,
 )
 from commerce_agent.domain.services.customer_texts.hours import describe_hours
-from commerce_agent.domain.services.shipping.rules import DeliveryRules
+from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.sla import Sla
-from commerce_agent.domain.value_objects.business_hours import BusinessHours
-from commerce_agent.domain.value_objects.currency import currency as read_currency
 from commerce_agent.domain.value_objects.custom_tool import (
     MAX_TOOLS,
     CustomTool,
@@ -30,13 +28,13 @@ from commerce_agent.domain.value_objects.custom_tool import (
     TooManyTools,
 )
 from commerce_agent.domain.value_objects.follow_up_rules import DEFAULT_RULES, FollowUpRules
-from commerce_agent.domain.value_objects.language import Language
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.locale import currency as read_currency
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
+from commerce_agent.domain.value_objects.pricing import TaxRule
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules, initials
-from commerce_agent.domain.value_objects.service_rules import ServiceRules
-from commerce_agent.domain.value_objects.tax import TaxRule
+from commerce_agent.domain.value_objects.service_rules import BusinessHours, ServiceRules
 from commerce_agent.domain.value_objects.text import line, lines, paragraph
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate

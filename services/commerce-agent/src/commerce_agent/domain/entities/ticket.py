@@ -24,9 +24,9 @@ from commerce_agent.domain.value_objects.ids import (
     TicketId,
     UserId,
 )
-from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.kernel.errors import Conflict, Detail, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id

@@ -8,8 +8,8 @@ from enum import StrEnum
 from typing import Final, NamedTuple
 
 from commerce_agent.domain.entities.order_line import OrderLine
-from commerce_agent.domain.value_objects.adjustments import AppliedVoucher, Discount
 from commerce_agent.domain.value_objects.ids import VoucherId
+from commerce_agent.domain.value_objects.pricing import AppliedVoucher, Discount
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId

@@ -14,13 +14,13 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     NotificationKind,
 )
 from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
-from commerce_agent.domain.value_objects.template_content import (
+from commerce_agent.domain.value_objects.text import tidy_line
+from commerce_agent.domain.value_objects.whatsapp_templates import (
     HEADER_PREFIX,
     MAX_BODY_LENGTH,
     BadTemplateVariable,
     TemplateContent,
 )
-from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId, new_id

@@ -1,10 +1,10 @@
-"""Domain events of payments. Amounts are in minor units."""
+"""Domain events of payments and payment accounts. Amounts are in minor units."""
 
 from dataclasses import dataclass
 from datetime import datetime
 from typing import ClassVar
 
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from shared.kernel.events import DomainEvent
 
 
@@ -84,3 +84,20 @@ class PaymentEnded(PaymentEvent):
     name: ClassVar[str] = "payment.ended"
 
     status: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class PaymentAccountAdded(DomainEvent):
+    name: ClassVar[str] = "payment_account.added"
+
+    account_id: PaymentAccountId
+    provider: str
+    is_production: bool
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class PaymentAccountUpdated(DomainEvent):
+    name: ClassVar[str] = "payment_account.updated"
+
+    account_id: PaymentAccountId
+    fields: tuple[str, ...]

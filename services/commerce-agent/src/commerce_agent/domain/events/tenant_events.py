@@ -1,8 +1,9 @@
-"""Domain events of tenants and their channels."""
+"""Domain events of tenants, their channels and their members."""
 
 from dataclasses import dataclass
 from typing import ClassVar
 
+from commerce_agent.domain.value_objects.ids import UserId
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId
 
@@ -76,3 +77,24 @@ class AiResumed(DomainEvent):
     name: ClassVar[str] = "tenant.ai_resumed"
 
     actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class MemberEvent(DomainEvent):
+    user_id: UserId
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class MemberAdded(MemberEvent):
+    name: ClassVar[str] = "member.added"
+
+    role: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class MemberChanged(MemberEvent):
+    """A member was updated; ``fields`` names the changes."""
+
+    name: ClassVar[str] = "member.changed"
+
+    fields: tuple[str, ...]

@@ -1,4 +1,4 @@
-"""Repository interface for conversations and worker leases."""
+"""Repository interfaces for conversations, their worker leases and their notes."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -7,6 +7,7 @@ from typing import Protocol
 from uuid import UUID
 
 from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId
@@ -125,4 +126,10 @@ class ConversationRepository(Protocol):
 
     async def flush(self) -> list[DomainEvent]:
         """Write pending changes and return the recorded events."""
+        ...
+
+
+class NoteRepository(Protocol):
+    def add(self, note: Note) -> None:
+        """Add a new note."""
         ...

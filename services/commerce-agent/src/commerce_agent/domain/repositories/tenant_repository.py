@@ -1,8 +1,11 @@
-"""Repository interfaces for tenants."""
+"""Repository interfaces for tenants and their members."""
 
+from collections.abc import Sequence
 from typing import Protocol
 
+from commerce_agent.domain.entities.member import Member
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.ids import UserId
 from shared.kernel.ids import TenantId
 
 
@@ -27,4 +30,38 @@ class TenantRegistry(Protocol):
         Raises:
             SlugTaken: nothing was stored.
         """
+        ...
+
+
+class MemberRepository(Protocol):
+    """The members of the unit of work's tenant."""
+
+    async def get(self, user_id: UserId) -> Member:
+        """Raises `MemberNotFound`."""
+        ...
+
+    async def working(self, user_id: UserId) -> Member:
+        """Return an active member. Raises `MemberNotFound`, also for an inactive one."""
+        ...
+
+    async def active(self) -> Sequence[Member]:
+        """Return the active members."""
+
+    async def all(self) -> Sequence[Member]:
+        """Return all members, including inactive ones."""
+        ...
+
+    async def owners(self) -> int:
+        """Count the active owners, blocking other member changes until the transaction ends."""
+        ...
+
+    async def next_in_turn(self, team: str | None = None) -> Member | None:
+        """Pick the next online, available member by round robin, and record the assignment time.
+
+        A ``team`` of ``None`` means any team.
+        """
+        ...
+
+    def add(self, member: Member) -> None:
+        """Add a new member."""
         ...

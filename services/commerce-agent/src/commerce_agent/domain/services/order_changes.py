@@ -10,9 +10,8 @@ from datetime import datetime
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from commerce_agent.domain.services.pricing import discounts
-from commerce_agent.domain.value_objects.adjustments import Adjustments
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.pricing import Adjustments
 from shared.kernel.errors import Detail
 
 

@@ -9,9 +9,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from commerce_agent.domain.entities.order_line import OrderLine
-from commerce_agent.domain.value_objects.adjustments import Adjustments
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
-from commerce_agent.domain.value_objects.tax import TaxRule
+from commerce_agent.domain.value_objects.pricing import Adjustments, TaxRule
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 

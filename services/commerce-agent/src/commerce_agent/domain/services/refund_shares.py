@@ -10,8 +10,7 @@ from datetime import datetime
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of
-from commerce_agent.domain.value_objects.percent import divide_half_up
-from commerce_agent.domain.value_objects.refunds import (
+from commerce_agent.domain.value_objects.pricing import (
     FEES,
     SHIPPING,
     BadRefundItems,
@@ -19,6 +18,7 @@ from commerce_agent.domain.value_objects.refunds import (
     RefundItems,
     Refunds,
     Share,
+    divide_half_up,
 )
 
 

@@ -4,8 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from commerce_agent.domain.value_objects.business_hours import BusinessHours
-from commerce_agent.domain.value_objects.service_rules import SlaTarget
+from commerce_agent.domain.value_objects.service_rules import BusinessHours, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 
 _ZERO = timedelta(0)

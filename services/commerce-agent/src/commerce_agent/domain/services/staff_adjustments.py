@@ -3,8 +3,8 @@
 from dataclasses import replace
 
 from commerce_agent.domain.entities.order import Order, OrderIncomplete
-from commerce_agent.domain.value_objects.adjustments import StaffDiscount, StaffShippingFee
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
+from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
 from shared.kernel.errors import Conflict, Invalid
 
 

@@ -1,7 +1,8 @@
-"""Quiet hours and VIP rules for contacting customers."""
+"""When a customer may be contacted: quiet hours, VIP rules, consent and requests to stop."""
 
 from dataclasses import dataclass
 from datetime import datetime, time, timedelta
+from enum import StrEnum
 
 from shared.kernel.errors import Invalid
 
@@ -59,3 +60,34 @@ class VipRule:
         return (self.orders is not None and orders >= self.orders) or (
             self.spent is not None and spent >= self.spent
         )
+
+
+class ConsentSource(StrEnum):
+    """``chat``: the customer wrote the keyword. ``staff``: staff or an API client recorded it."""
+
+    CHAT = "chat"
+    STAFF = "staff"
+
+
+@dataclass(frozen=True, slots=True)
+class MarketingConsent:
+    """How and when a customer agreed to receive marketing messages."""
+
+    source: ConsentSource
+    given_at: datetime
+
+
+class StopScope(StrEnum):
+    """``marketing``: only offers end. ``all``: every unsolicited message ends."""
+
+    MARKETING = "marketing"
+    ALL = "all"
+
+
+@dataclass(frozen=True, slots=True)
+class StopRequest:
+    """What a message asks to stop."""
+
+    scope: StopScope
+    is_whole_message: bool = True
+    """False if the message also says something else, which still needs a reply."""

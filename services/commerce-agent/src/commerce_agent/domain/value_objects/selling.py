@@ -1,5 +1,6 @@
-"""A shop's rules for orders, stock reservations, shipping and reminders."""
+"""A shop's rules for orders, stock reservations and reminders, and the fingerprint of a recap."""
 
+import hashlib
 import re
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
@@ -58,3 +59,33 @@ def initials(shop_name: str) -> str:
     """Return the default order number prefix, such as ``KB`` for "Kopi Baik"."""
     words = re.findall(r"[A-Za-z0-9]+", shop_name)
     return "".join(word[0] for word in words[:3]).upper() or "NO"
+
+
+_ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ"
+"""Without I and O, which read like digits."""
+_DIGITS = "23456789"
+
+
+@dataclass(frozen=True, slots=True)
+class Recap:
+    """A hash of everything in an order that the customer agrees to.
+
+    Any change to a line, a price, a fee or the address gives a different recap.
+    """
+
+    digest: str
+    """SHA-256 over the canonical text, in hexadecimal."""
+
+    @classmethod
+    def of(cls, canonical: str) -> "Recap":
+        return cls(hashlib.sha256(canonical.encode()).hexdigest())
+
+    @property
+    def code(self) -> str:
+        """A confirmation code such as ``KR47``, which the customer may type instead of yes."""
+        number = int(self.digest[:12], 16)
+        number, first = divmod(number, len(_ALPHABET))
+        number, second = divmod(number, len(_ALPHABET))
+        number, third = divmod(number, len(_DIGITS))
+        fourth = number % len(_DIGITS)
+        return _ALPHABET[first] + _ALPHABET[second] + _DIGITS[third] + _DIGITS[fourth]

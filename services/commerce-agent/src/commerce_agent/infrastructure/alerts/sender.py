@@ -8,8 +8,8 @@ from uuid import UUID
 import orjson
 from sqlalchemy import delete, select, text, update
 
-from commerce_agent.application.ports.webhooks.callbacks import CallbackResult, CallbackSender
-from commerce_agent.application.tasks.alerts import Alert
+from commerce_agent.application.ports.webhooks import CallbackResult, CallbackSender
+from commerce_agent.application.tasks import Alert
 from commerce_agent.domain.services.alert_texts import TEST_MARK, alert_text
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription

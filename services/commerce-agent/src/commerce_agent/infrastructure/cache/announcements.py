@@ -4,7 +4,7 @@ from typing import Final
 
 import orjson
 
-from commerce_agent.application.ports.conversations.change_notifier import shop_topic
+from commerce_agent.application.ports.conversations.participants import shop_topic
 from shared.cache.port import Cache
 from shared.kernel.ids import ConversationId, TenantId
 

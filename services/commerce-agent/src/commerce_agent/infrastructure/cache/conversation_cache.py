@@ -4,8 +4,8 @@ from datetime import datetime, timedelta
 
 import orjson
 
-from commerce_agent.application.ports.turns.prompt_cache import CachedHistory
 from commerce_agent.application.ports.turns.shop_agent import HistoryMessage
+from commerce_agent.application.ports.turns.store import CachedHistory
 from shared.cache.port import Cache
 from shared.kernel.ids import ConversationId, TenantId
 

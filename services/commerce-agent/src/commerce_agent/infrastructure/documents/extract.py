@@ -6,12 +6,12 @@ import unicodedata
 from copy import deepcopy
 from typing import Any, Final
 
+from commerce_agent.application.ports.documents import Document
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
-from commerce_agent.application.ports.knowledge.documents import Document
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH
 from commerce_agent.domain.services.knowledge.formats import DocumentFormat, format_of
-from commerce_agent.domain.value_objects.read_failure import (
+from commerce_agent.domain.value_objects.knowledge import (
     MAX_PDF_PAGES,
     ReadFailure,
     UnreadableDocument,

@@ -6,7 +6,7 @@ import sys
 from contextlib import suppress
 from typing import Final
 
-from commerce_agent.domain.value_objects.read_failure import (
+from commerce_agent.domain.value_objects.knowledge import (
     READ_TIMEOUT_SECONDS,
     ReadFailure,
     UnreadableDocument,

@@ -12,8 +12,8 @@ import httpx2
 import orjson
 import structlog
 
-from commerce_agent.application.ports.knowledge.documents import Document
-from commerce_agent.domain.value_objects.read_failure import (
+from commerce_agent.application.ports.documents import Document
+from commerce_agent.domain.value_objects.knowledge import (
     MAX_FILE_BYTES,
     READ_TIMEOUT_SECONDS,
     ReadFailure,

@@ -8,9 +8,9 @@ import orjson
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 
 from commerce_agent.application.agent_tools.context import as_result
-from commerce_agent.domain.services.guardrails.evidence import Problem, Topic
-from commerce_agent.domain.services.guardrails.mentions import full_name
-from commerce_agent.domain.value_objects.facts import FactKind, TurnFacts
+from commerce_agent.domain.services.reply_check.evidence import Problem, Topic
+from commerce_agent.domain.services.reply_check.mentions import full_name
+from commerce_agent.domain.value_objects.replies import FactKind, TurnFacts
 
 CHECK_TIMEOUT: Final = timedelta(seconds=10)
 

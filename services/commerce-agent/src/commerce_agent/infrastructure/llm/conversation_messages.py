@@ -28,7 +28,7 @@ from commerce_agent.infrastructure.llm.prompts import (
     repair_note,
     turn_data,
 )
-from llm_worker.infrastructure.llm.prompt_prefix import system_message
+from llm_worker.infrastructure.llm.prompts import system_message
 from llm_worker.infrastructure.llm.provider_data import carrying
 
 _MAX_MESSAGE_LENGTH = 4000

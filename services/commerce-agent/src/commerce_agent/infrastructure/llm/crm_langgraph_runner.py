@@ -29,16 +29,15 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     Turn,
 )
-from commerce_agent.domain.services.customer_texts.recap_buttons import reply_to_tap
+from commerce_agent.domain.services.customer_texts.orders import reply_to_tap
 from commerce_agent.domain.services.customer_texts.system import please_type_line
-from commerce_agent.domain.services.guardrails.evidence import Problem
-from commerce_agent.domain.services.guardrails.fallback_replies import (
+from commerce_agent.domain.services.intents.language import choose_language
+from commerce_agent.domain.services.intents.staff_request import asks_for_staff, hand_over_reason
+from commerce_agent.domain.services.reply_check.evidence import Problem
+from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
     fallback_reply,
 )
-from commerce_agent.domain.services.intents.hand_over_words import hand_over_reason
-from commerce_agent.domain.services.intents.language import choose_language
-from commerce_agent.domain.services.intents.staff_request import asks_for_staff
 from commerce_agent.domain.services.text.blocks import (
     insert_blocks,
     strip_placeholder,

@@ -14,15 +14,15 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
-from commerce_agent.domain.services.guardrails.evidence import Problem
-from commerce_agent.domain.services.guardrails.fact_reply import reply_from_facts
-from commerce_agent.domain.services.guardrails.links import link_fact
-from commerce_agent.domain.services.guardrails.reply_check import check_reply
-from commerce_agent.domain.services.guardrails.vocabulary import content_words
+from commerce_agent.domain.services.reply_check.check import check_reply
+from commerce_agent.domain.services.reply_check.evidence import Problem
+from commerce_agent.domain.services.reply_check.fact_reply import reply_from_facts
+from commerce_agent.domain.services.reply_check.links import link_fact
+from commerce_agent.domain.services.reply_check.vocabulary import content_words
 from commerce_agent.domain.services.text.blocks import strip_placeholders, unknown_placeholders
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.facts import NO_FACTS, FactKind, TurnFacts
+from commerce_agent.domain.value_objects.replies import NO_FACTS, FactKind, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.claim_check import (
     CHECK_TIMEOUT,

@@ -32,10 +32,9 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
-from commerce_agent.domain.value_objects.block import Question
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
-from commerce_agent.domain.value_objects.facts import TurnFacts
+from commerce_agent.domain.value_objects.replies import Question, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.custom_tools import (

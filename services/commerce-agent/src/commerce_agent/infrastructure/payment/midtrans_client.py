@@ -22,14 +22,15 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.infrastructure.payment.midtrans_charges import charge_fields, read_code
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.infrastructure.payment.midtrans_wire import (
     CURRENCY,
     JAKARTA,
     REFERENCE_FIELD,
     TIME,
+    charge_fields,
     is_signed,
+    read_code,
     read_notification,
     read_status,
 )

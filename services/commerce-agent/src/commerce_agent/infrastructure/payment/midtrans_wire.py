@@ -1,7 +1,4 @@
-"""Parse Midtrans status responses and notifications, which share one format.
-
-The sandbox provider produces the same format, so it exercises this code.
-"""
+"""Midtrans's requests and responses, and their translation."""
 
 import hmac
 from collections.abc import Mapping
@@ -14,6 +11,7 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionState,
     TransactionStatus,
 )
+from commerce_agent.domain.value_objects.payments import PaymentCode, PaymentMethod
 from commerce_agent.infrastructure.payment.wire import (
     read_event,
     read_id,
@@ -24,6 +22,10 @@ from commerce_agent.infrastructure.payment.wire import (
     read_text,
 )
 from shared.kernel.money import Money
+
+# Parse Midtrans status responses and notifications, which share one format.
+#
+# The sandbox provider produces the same format, so it exercises this code.
 
 JAKARTA: Final = timezone(timedelta(hours=7))
 """The time zone of Midtrans timestamps, which carry no offset."""
@@ -193,3 +195,26 @@ def _parse_time(text: str) -> datetime | None:
         return datetime.strptime(text, TIME).replace(tzinfo=JAKARTA)
     except ValueError:
         return None
+
+
+def charge_fields(method: PaymentMethod, reference: str) -> dict[str, Any]:
+    """Return the fields of a charge request that select the payment method."""
+    if method is PaymentMethod.MANDIRI_VA:
+        bill = {"bill_info1": "Pesanan:", "bill_info2": reference[:30]}
+        return {"payment_type": "echannel", "echannel": bill}
+    if method.bank:
+        return {"payment_type": "bank_transfer", "bank_transfer": {"bank": method.bank.lower()}}
+    return {"payment_type": "qris", "qris": {"acquirer": "gopay"}}
+
+
+def read_code(charge: dict[str, Any]) -> PaymentCode | None:
+    """Read the code from a charge's response. Each bank has it in a different field."""
+    accounts = charge.get("va_numbers")
+    account = accounts[0] if isinstance(accounts, list) and accounts else None
+    value = (
+        read_text(charge, "qr_string")
+        or read_text(charge, "permata_va_number")
+        or read_text(charge, "bill_key")
+        or (read_text(account, "va_number") if isinstance(account, dict) else "")
+    )
+    return PaymentCode(value, read_text(charge, "biller_code")) if value else None

@@ -6,13 +6,13 @@ from urllib.parse import urlsplit
 
 from commerce_agent.application.ports.payments.accounts import AccountKeys, webhook_path
 from commerce_agent.application.ports.payments.gateway import PaymentGateway
-from commerce_agent.application.ports.payments.sandbox import SandboxPayments
+from commerce_agent.application.ports.payments.stores import SandboxPayments
 from commerce_agent.application.services.payments.payment_account_service import (
     PaymentAccountService,
 )
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.payment.default_gateway import PaymentClient, with_defaults
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp

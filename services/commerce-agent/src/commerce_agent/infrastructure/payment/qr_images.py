@@ -7,8 +7,8 @@ from io import BytesIO
 import segno
 from PIL import Image
 
-from commerce_agent.application.ports.payments.qr_images import qr_image_path
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from commerce_agent.application.ports.payments.stores import qr_image_path
+from commerce_agent.domain.value_objects.payments import PaymentCode
 from shared.kernel.ids import TenantId
 from shared.media.folder import MediaStore
 from shared.media.shop import ShopMedia

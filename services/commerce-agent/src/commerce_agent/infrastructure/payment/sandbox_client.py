@@ -18,15 +18,15 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.application.ports.payments.sandbox import (
+from commerce_agent.application.ports.payments.stores import (
     SandboxPayment,
     SandboxPaymentEnded,
     SandboxPayments,
     SandboxState,
 )
-from commerce_agent.domain.value_objects.currency import minor_digits
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
+from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.value_objects.payments import PaymentCode
 from commerce_agent.infrastructure.payment.midtrans_wire import (
     JAKARTA,
     TIME,

@@ -11,17 +11,15 @@ from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payments.gateway import PaymentItem, PaymentPage
-from commerce_agent.application.ports.payments.sandbox import (
+from commerce_agent.application.ports.payments.stores import (
     NoSandboxPayment,
     SandboxPayment,
     SandboxPaymentEnded,
     SandboxState,
 )
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.infrastructure.persistence.payments.sandbox_tables import (
-    sandbox_payments as pages,
-)
 from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
+from commerce_agent.infrastructure.persistence.payments.tables import sandbox_payments as pages
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 from shared.persistence.database import Database, SystemRole, database_now, system_transaction

@@ -12,8 +12,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
     Transaction,
 )
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentCode, PaymentMethod
 from commerce_agent.infrastructure.payment.wire import (
     read_id,
     read_nested,

@@ -10,19 +10,22 @@ from uuid import UUID
 from sqlalchemy import Row, TextClause, text
 
 from commerce_agent.application.ports.imports.import_store import LIFETIME as IMPORT_LIFETIME
-from commerce_agent.application.tasks.alerts import dispatch_alerts_task
-from commerce_agent.application.tasks.backfill import repair_task
-from commerce_agent.application.tasks.broadcasts import broadcast_task
-from commerce_agent.application.tasks.conversations import timer_task
-from commerce_agent.application.tasks.follow_ups import due_follow_up_task
-from commerce_agent.application.tasks.number_checks import number_check_task
-from commerce_agent.application.tasks.orders import expiry_task
-from commerce_agent.application.tasks.payments import check_task, reconcile_task
-from commerce_agent.application.tasks.tickets import clock_task
-from commerce_agent.application.tasks.turns import turn_task
-from commerce_agent.application.tasks.whatsapp_templates import template_sync_task
+from commerce_agent.application.tasks import (
+    broadcast_task,
+    check_task,
+    clock_task,
+    dispatch_alerts_task,
+    due_follow_up_task,
+    expiry_task,
+    number_check_task,
+    reconcile_task,
+    repair_task,
+    template_sync_task,
+    timer_task,
+    turn_task,
+)
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import send_task
-from commerce_agent.infrastructure.persistence.imports.store import SqlImportStore
+from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.inbound.events import inbox_task
 from commerce_agent.infrastructure.persistence.reports.totals import (
     CHANGES_PER_BATCH,

@@ -7,20 +7,20 @@ from typing import Any, Self, cast
 from sqlalchemy import delete
 
 from commerce_agent.application.ports.alerts import AlertPhones
-from commerce_agent.application.ports.broadcasts.recipients import BroadcastRecipients
-from commerce_agent.application.ports.channels.history import ChannelHistory
+from commerce_agent.application.ports.broadcasts import BroadcastRecipients
+from commerce_agent.application.ports.catalogue import Stock
+from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.send_store import SendStore
-from commerce_agent.application.ports.inbound.inbox import Inbox
-from commerce_agent.application.ports.inbound.intake import Intake
-from commerce_agent.application.ports.inbound.out_of_order_events import OutOfOrderEventStore
-from commerce_agent.application.ports.knowledge.unanswered_questions import UnansweredQuestions
-from commerce_agent.application.ports.notice_templates import NotificationTemplateStore
-from commerce_agent.application.ports.payments.proofs import PaymentProofStore
-from commerce_agent.application.ports.payments.reconciliations import ReconciliationStore
-from commerce_agent.application.ports.payments.record import PaymentAuditLog
-from commerce_agent.application.ports.stock import Stock
+from commerce_agent.application.ports.inbound import Inbox, Intake, OutOfOrderEventStore
+from commerce_agent.application.ports.knowledge import UnansweredQuestions
+from commerce_agent.application.ports.notifications import NotificationTemplateStore
+from commerce_agent.application.ports.payments.stores import (
+    PaymentAuditLog,
+    PaymentProofStore,
+    ReconciliationStore,
+)
 from commerce_agent.application.ports.turns.shop_agent import (
     Effect,
     EffectAlreadyApplied,
@@ -28,12 +28,14 @@ from commerce_agent.application.ports.turns.shop_agent import (
     Fenced,
     ToolResultStep,
 )
-from commerce_agent.application.ports.turns.snapshot import TurnSnapshotReader
-from commerce_agent.application.ports.turns.store import JournalEntry, TurnStore
+from commerce_agent.application.ports.turns.store import JournalEntry, TurnSnapshotReader, TurnStore
 from commerce_agent.application.services.follow_ups.planning import plan_follow_ups
-from commerce_agent.application.tasks.attachments import removal_task
-from commerce_agent.application.tasks.orders import follow_up_task, notification_tasks_for
-from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.application.tasks import (
+    follow_up_task,
+    notification_tasks_for,
+    removal_task,
+    turn_task,
+)
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, CustomerBusy
 from commerce_agent.domain.events.conversation_events import ConversationsMerged
@@ -52,21 +54,22 @@ from commerce_agent.domain.events.order_events import (
 from commerce_agent.domain.events.payment_events import PaymentRefunded
 from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
-from commerce_agent.domain.repositories.conversation_repository import ConversationRepository
+from commerce_agent.domain.repositories.conversation_repository import (
+    ConversationRepository,
+    NoteRepository,
+)
 from commerce_agent.domain.repositories.customer_repository import CustomerRepository
 from commerce_agent.domain.repositories.follow_up_repository import FollowUpRepository
 from commerce_agent.domain.repositories.knowledge_repository import KnowledgeRepository
 from commerce_agent.domain.repositories.label_repository import LabelRepository
-from commerce_agent.domain.repositories.member_repository import MemberRepository
-from commerce_agent.domain.repositories.note_repository import NoteRepository
 from commerce_agent.domain.repositories.order_repository import OrderRepository
-from commerce_agent.domain.repositories.payment_account_repository import (
+from commerce_agent.domain.repositories.payment_repository import (
     PaymentAccountRepository,
+    PaymentRepository,
 )
-from commerce_agent.domain.repositories.payment_repository import PaymentRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
-from commerce_agent.domain.repositories.tenant_repository import TenantRepository
+from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
     TicketRepository,
@@ -104,7 +107,6 @@ from commerce_agent.infrastructure.persistence.conversations.repository import (
 )
 from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
-from commerce_agent.infrastructure.persistence.discounts.repository import SqlVoucherRepository
 from commerce_agent.infrastructure.persistence.follow_ups.repository import SqlFollowUpRepository
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import (
@@ -117,9 +119,7 @@ from commerce_agent.infrastructure.persistence.inbound.out_of_order_events impor
 )
 from commerce_agent.infrastructure.persistence.knowledge.questions import SqlUnansweredQuestions
 from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
-from commerce_agent.infrastructure.persistence.notifications.templates import (
-    SqlNotificationTemplateStore,
-)
+from commerce_agent.infrastructure.persistence.notifications import SqlNotificationTemplateStore
 from commerce_agent.infrastructure.persistence.orders.repository import SqlOrderRepository
 from commerce_agent.infrastructure.persistence.payments.account_repository import (
     SqlPaymentAccountRepository,
@@ -140,7 +140,8 @@ from commerce_agent.infrastructure.persistence.tickets.boards import (
 from commerce_agent.infrastructure.persistence.tickets.repository import SqlTicketRepository
 from commerce_agent.infrastructure.persistence.turns.repository import SqlTurnStore
 from commerce_agent.infrastructure.persistence.turns.snapshot import SqlTurnSnapshotReader
-from commerce_agent.infrastructure.persistence.whatsapp_templates.repository import (
+from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherRepository
+from commerce_agent.infrastructure.persistence.whatsapp_templates import (
     SqlWhatsAppTemplateRepository,
 )
 from shared.kernel.ids import TenantId

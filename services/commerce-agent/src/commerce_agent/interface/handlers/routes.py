@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Final, TypeAlias
 
 from commerce_agent.application.handlers.wa_message_handler import WAMessageHandler
-from commerce_agent.application.ports.webhooks.endpoints import EventFanOut
+from commerce_agent.application.ports.webhooks import EventFanOut
 from commerce_agent.application.services.broadcasts.runner import BroadcastRunner
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
@@ -25,25 +25,31 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.turn_service import TurnService
-from commerce_agent.application.services.webhooks.callback_service import CallbackService
-from commerce_agent.application.tasks.alerts import DISPATCH_ALERTS_TASK, SEND_ALERT_TASK
-from commerce_agent.application.tasks.attachments import (
+from commerce_agent.application.services.webhooks import CallbackService
+from commerce_agent.application.tasks import (
+    BROADCAST_TASK,
+    CHECK_TASK,
+    CLOCK_TASK,
+    DISPATCH_ALERTS_TASK,
+    DUE_FOLLOW_UP_TASK,
+    EMAIL_TASK,
+    EMBED_TASK,
+    EXPIRE_TASK,
+    FOLLOW_UP_TASK,
+    INSTRUCTIONS_TASK,
     MEDIA_TASK,
+    NOTIFICATION_TASK,
+    READ_TASK,
+    RECONCILE_TASK,
     REMOVAL_TASK,
+    REPAIR_TASK,
+    SEND_ALERT_TASK,
+    TICKET_TASK,
     TRANSCRIPTION_TASK,
+    TURN_TASK,
 )
-from commerce_agent.application.tasks.backfill import REPAIR_TASK
-from commerce_agent.application.tasks.broadcasts import BROADCAST_TASK
-from commerce_agent.application.tasks.conversations import CLOCK_TASK
-from commerce_agent.application.tasks.email import EMAIL_TASK
-from commerce_agent.application.tasks.follow_ups import DUE_FOLLOW_UP_TASK
-from commerce_agent.application.tasks.knowledge import EMBED_TASK, READ_TASK
-from commerce_agent.application.tasks.orders import EXPIRE_TASK, FOLLOW_UP_TASK, NOTIFICATION_TASK
-from commerce_agent.application.tasks.payments import CHECK_TASK, INSTRUCTIONS_TASK, RECONCILE_TASK
-from commerce_agent.application.tasks.tickets import TICKET_TASK
-from commerce_agent.application.tasks.turns import TURN_TASK
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from shared.jobs import CALLBACK, DISPATCH_EVENTS
 from shared.messaging.port import Claim, GiveUp, Handle, Route
 from shared.persistence.unit_of_work import Transaction

@@ -3,7 +3,7 @@
 import hashlib
 from dataclasses import dataclass
 
-from commerce_agent.application.services.catalogue.product_service import ProductService
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId
 from shared.kernel.errors import Invalid, NotFound

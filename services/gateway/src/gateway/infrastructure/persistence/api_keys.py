@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import insert, or_, select, text, update
 
-from gateway.application.ports.api_keys import KeyRow, NewApiKey, StoredKey
+from gateway.application.ports.auth import KeyRow, NewApiKey, StoredKey
 from gateway.infrastructure.persistence.tables import api_keys
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import TenantId

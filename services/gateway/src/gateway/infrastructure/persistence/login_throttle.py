@@ -11,7 +11,7 @@ from sqlalchemy import ColumnElement, Table, func, select, text, update
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from gateway.application.ports.staff import LoginAttempt
+from gateway.application.ports.auth import LoginAttempt
 from gateway.domain.entities.staff import TooManyLogins
 from gateway.domain.value_objects.login_failures import LoginFailures
 from gateway.infrastructure.persistence.tables import login_failures, users

@@ -20,7 +20,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import insert
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.ports.second_factors import SecondFactor
+from gateway.application.ports.auth import SecondFactor
 from gateway.infrastructure.persistence.tables import login_sessions
 from gateway.infrastructure.persistence.tables import second_factors as factors
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers

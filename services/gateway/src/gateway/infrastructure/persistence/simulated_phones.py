@@ -1,8 +1,4 @@
-"""The simulator's storage in PostgreSQL.
-
-Besides its own two tables it reads, but never writes, the shop's tables to report a message's
-state. It uses plain SQL to avoid depending on their code.
-"""
+"""SQL storage for the simulator's phones and their messages."""
 
 import base64
 from collections.abc import AsyncIterator, Mapping, Sequence
@@ -10,7 +6,8 @@ from contextlib import asynccontextmanager
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Row
+from sqlalchemy import Row, bindparam, text
+from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from gateway.application.ports.simulated_phone import (
@@ -22,10 +19,133 @@ from gateway.application.ports.simulated_phone import (
     SimulatedCustomer,
     SimulatedShop,
 )
-from gateway.infrastructure.persistence import simulated_phones_sql as sql
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
+
+_SHOPS = """
+    SELECT DISTINCT ON (t.id) t.id AS tenant_id, t.slug, t.name, c.id AS channel_id, c.session
+    FROM tenants t JOIN channels c ON c.tenant_id = t.id AND c.kind = 'simulator' AND c.active
+    WHERE t.status = 'active' {which} ORDER BY t.id, c.session = 'playground', c.id
+"""
+ALL_SHOPS = text(_SHOPS.format(which=""))
+SHOP_BY_ID = text(_SHOPS.format(which="AND t.id = :tenant"))
+SHOP_BY_SLUG = text(_SHOPS.format(which="AND t.slug = :tenant"))
+LANGUAGE_AND_MODEL = text(
+    """
+    SELECT t.language, m.model, m.provider,
+           EXISTS (SELECT FROM channels c WHERE c.tenant_id = t.id AND c.id = :channel
+                                            AND c.is_test) AS is_test
+    FROM tenants t LEFT JOIN LATERAL (
+        SELECT model, provider FROM llm_configs l
+        WHERE l.name = t.llm_config_name AND l.active
+        ORDER BY l.tenant_id NULLS LAST, l.version DESC LIMIT 1
+    ) m ON true WHERE t.id = :tenant
+    """
+)
+CUSTOMERS = text(
+    """
+    SELECT p.address, p.name, m.body, m.created_at, m.content->>'type' AS type,
+           (SELECT count(*) FROM simulator_messages u
+            WHERE u.tenant_id = p.tenant_id AND u.channel_id = p.channel_id
+              AND u.address = p.address AND NOT u.from_customer AND u.seen_at IS NULL) AS unseen
+    FROM simulator_customers p LEFT JOIN LATERAL (
+        SELECT body, created_at, content - 'data' AS content FROM simulator_messages l
+        WHERE l.tenant_id = p.tenant_id AND l.channel_id = p.channel_id AND l.address = p.address
+        ORDER BY l.created_at DESC, l.native_id DESC LIMIT 1
+    ) m ON true
+    WHERE p.tenant_id = :tenant AND p.channel_id = :channel
+    ORDER BY coalesce(m.created_at, p.created_at) DESC LIMIT 200
+    """
+)
+ADD_CUSTOMER = text(
+    """
+    INSERT INTO simulator_customers (tenant_id, channel_id, address, name)
+    VALUES (:tenant, :channel, :address, :name)
+    ON CONFLICT (tenant_id, channel_id, address) DO UPDATE SET name = excluded.name
+    """
+)
+NAME = text(
+    "SELECT name FROM simulator_customers"
+    " WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address"
+)
+MESSAGES = text(
+    """
+    SELECT * FROM (
+        SELECT s.native_id, s.from_customer, s.body, s.content - 'data' AS content, s.created_at,
+               s.seen_at IS NOT NULL AS seen,
+               EXISTS (SELECT FROM messages m WHERE m.tenant_id = s.tenant_id
+                       AND m.channel_id = s.channel_id AND m.direction = 'in'
+                       AND m.kind = 'message' AND m.native_id = s.native_id) AS stored
+        FROM simulator_messages s
+        WHERE s.tenant_id = :tenant AND s.channel_id = :channel AND s.address = :address
+          AND (cast(:after AS text) IS NULL OR (s.created_at, s.native_id) > (
+                SELECT a.created_at, a.native_id FROM simulator_messages a
+                WHERE a.tenant_id = :tenant AND a.channel_id = :channel AND a.native_id = :after))
+        ORDER BY s.created_at DESC, s.native_id DESC LIMIT :limit
+    ) latest ORDER BY created_at, native_id
+    """
+)
+OWNER = text(
+    "SELECT owner FROM conversations"
+    " WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address"
+)
+INSERT_MESSAGE = text(
+    """
+    INSERT INTO simulator_messages
+        (tenant_id, channel_id, native_id, address, from_customer, body, content)
+    VALUES (:tenant, :channel, :native_id, :address, true, :body, :content)
+    """
+).bindparams(bindparam("content", type_=JSONB))
+DELETE_MESSAGE = text(
+    "DELETE FROM simulator_messages"
+    " WHERE tenant_id = :tenant AND channel_id = :channel AND native_id = :native_id"
+)
+MARK_READ = text(
+    """
+    UPDATE simulator_messages SET seen_at = platform_now()
+    WHERE tenant_id = :tenant AND channel_id = :channel AND address = :address
+      AND NOT from_customer AND seen_at IS NULL RETURNING native_id, created_at
+    """
+)
+FILE = text(
+    """
+    SELECT content->>'filename' AS filename, content->>'path' AS path, content->>'data' AS data
+    FROM simulator_messages
+    WHERE tenant_id = :tenant AND channel_id = :channel AND native_id = :native_id
+      AND content ?| ARRAY['data', 'path']
+    """
+)
+CUSTOMER_MESSAGE_STATE = text(
+    """
+    SELECT m.answered_how, m.answered_by FROM simulator_messages s
+    LEFT JOIN messages m ON m.tenant_id = s.tenant_id AND m.channel_id = s.channel_id
+         AND m.direction = 'in' AND m.kind = 'message' AND m.native_id = s.native_id
+    WHERE s.tenant_id = :tenant AND s.channel_id = :channel AND s.native_id = :native_id
+      AND s.address = :address AND s.from_customer
+    """
+)
+REPLY_PARTS = text(
+    "SELECT id, body, state, kind FROM sends"
+    " WHERE tenant_id = :tenant AND reply_id = :reply ORDER BY seq"
+)
+CHAT_VERSION = text(
+    """
+    SELECT concat_ws('.', count(*), count(s.seen_at), count(m.id), max(s.created_at),
+           (SELECT owner FROM conversations WHERE tenant_id = :tenant
+            AND channel_id = :channel AND address = :address))
+    FROM simulator_messages s
+    LEFT JOIN messages m ON m.tenant_id = s.tenant_id AND m.channel_id = s.channel_id
+         AND m.direction = 'in' AND m.kind = 'message' AND m.native_id = s.native_id
+    WHERE s.tenant_id = :tenant AND s.channel_id = :channel AND s.address = :address
+    """
+)
+
+
+# The simulator's storage in PostgreSQL.
+#
+# Besides its own two tables it reads, but never writes, the shop's tables to report a message's
+# state. It uses plain SQL to avoid depending on their code.
 
 _ANSWERED = frozenset({"ai", "person"})
 
@@ -36,13 +156,13 @@ class SqlSimulatedPhones:
 
     async def shops(self) -> Sequence[SimulatedShop]:
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
-            rows = (await connection.execute(sql.ALL_SHOPS)).all()
+            rows = (await connection.execute(ALL_SHOPS)).all()
         return [await self._shop(row) for row in rows]
 
     async def find_shop(self, tenant: str) -> SimulatedShop | None:
         # A UUID is always treated as an id, because a slug could imitate another tenant's id.
         tenant_id = _uuid(tenant)
-        statement = sql.SHOP_BY_SLUG if tenant_id is None else sql.SHOP_BY_ID
+        statement = SHOP_BY_SLUG if tenant_id is None else SHOP_BY_ID
         async with system_transaction(self._database, SystemRole.INGEST) as connection:
             found = await connection.execute(statement, {"tenant": tenant_id or tenant})
             row = found.one_or_none()
@@ -50,7 +170,7 @@ class SqlSimulatedPhones:
 
     async def customers(self, shop: SimulatedShop) -> Sequence[SimulatedCustomer]:
         async with self._connection(shop) as connection:
-            rows = (await connection.execute(sql.CUSTOMERS, _parameters(shop))).all()
+            rows = (await connection.execute(CUSTOMERS, _parameters(shop))).all()
         return [
             SimulatedCustomer(
                 address=row.address,
@@ -64,13 +184,11 @@ class SqlSimulatedPhones:
 
     async def add_customer(self, shop: SimulatedShop, address: str, name: str) -> None:
         async with self._connection(shop) as connection:
-            await connection.execute(
-                sql.ADD_CUSTOMER, _parameters(shop, address=address, name=name)
-            )
+            await connection.execute(ADD_CUSTOMER, _parameters(shop, address=address, name=name))
 
     async def name_of(self, shop: SimulatedShop, address: str) -> str | None:
         async with self._connection(shop) as connection:
-            name: str | None = await connection.scalar(sql.NAME, _parameters(shop, address=address))
+            name: str | None = await connection.scalar(NAME, _parameters(shop, address=address))
         return name
 
     async def chat(
@@ -78,7 +196,7 @@ class SqlSimulatedPhones:
     ) -> Chat:
         async with self._connection(shop) as connection:
             rows = await connection.execute(
-                sql.MESSAGES, _parameters(shop, address=address, after=after, limit=limit)
+                MESSAGES, _parameters(shop, address=address, after=after, limit=limit)
             )
             messages = [
                 PhoneMessage(
@@ -92,9 +210,7 @@ class SqlSimulatedPhones:
                 )
                 for row in rows
             ]
-            owner: str | None = await connection.scalar(
-                sql.OWNER, _parameters(shop, address=address)
-            )
+            owner: str | None = await connection.scalar(OWNER, _parameters(shop, address=address))
         return Chat(messages=messages, owner=owner)
 
     async def put(
@@ -109,23 +225,21 @@ class SqlSimulatedPhones:
             shop, address=address, native_id=native_id, body=text, content=dict(content)
         )
         async with self._connection(shop) as connection:
-            await connection.execute(sql.INSERT_MESSAGE, values)
+            await connection.execute(INSERT_MESSAGE, values)
 
     async def take_back(self, shop: SimulatedShop, native_id: str) -> None:
         async with self._connection(shop) as connection:
-            await connection.execute(sql.DELETE_MESSAGE, _parameters(shop, native_id=native_id))
+            await connection.execute(DELETE_MESSAGE, _parameters(shop, native_id=native_id))
 
     async def see(self, shop: SimulatedShop, address: str) -> Sequence[str]:
         async with self._connection(shop) as connection:
-            rows = (
-                await connection.execute(sql.MARK_READ, _parameters(shop, address=address))
-            ).all()
+            rows = (await connection.execute(MARK_READ, _parameters(shop, address=address))).all()
         return [row.native_id for row in sorted(rows, key=lambda row: row.created_at)]
 
     async def file(self, shop: SimulatedShop, native_id: str) -> SentFile | None:
         async with self._connection(shop) as connection:
             row = (
-                await connection.execute(sql.FILE, _parameters(shop, native_id=native_id))
+                await connection.execute(FILE, _parameters(shop, native_id=native_id))
             ).one_or_none()
         if row is None:
             return None
@@ -136,7 +250,7 @@ class SqlSimulatedPhones:
         async with self._connection(shop) as connection:
             sent = (
                 await connection.execute(
-                    sql.CUSTOMER_MESSAGE_STATE,
+                    CUSTOMER_MESSAGE_STATE,
                     _parameters(shop, address=address, native_id=native_id),
                 )
             ).one_or_none()
@@ -146,7 +260,7 @@ class SqlSimulatedPhones:
                 return ReplyState(state="waiting")
             parts = (
                 await connection.execute(
-                    sql.REPLY_PARTS, {"tenant": shop.tenant_id, "reply": sent.answered_by}
+                    REPLY_PARTS, {"tenant": shop.tenant_id, "reply": sent.answered_by}
                 )
             ).all()
         return ReplyState(
@@ -156,15 +270,13 @@ class SqlSimulatedPhones:
 
     async def stamp(self, shop: SimulatedShop, address: str) -> str:
         async with self._connection(shop) as connection:
-            return str(
-                await connection.scalar(sql.CHAT_VERSION, _parameters(shop, address=address))
-            )
+            return str(await connection.scalar(CHAT_VERSION, _parameters(shop, address=address)))
 
     async def _shop(self, row: Row[Any]) -> SimulatedShop:
         async with Transaction(self._database, TenantId(row.tenant_id)) as tx:
             settings = (
                 await tx.connection.execute(
-                    sql.LANGUAGE_AND_MODEL, {"tenant": row.tenant_id, "channel": row.channel_id}
+                    LANGUAGE_AND_MODEL, {"tenant": row.tenant_id, "channel": row.channel_id}
                 )
             ).one()
         return SimulatedShop(

@@ -16,7 +16,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.customer_controller import timeline_kinds
 from gateway.interface.http.audit_actor import audit_export
-from gateway.interface.http.downloads import sheet_download
+from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
 
 router = console_router("/console/customers", Scope.CUSTOMERS_READ)

@@ -5,9 +5,8 @@ from typing import Any, Final
 
 from fastapi import Response
 
-from commerce_agent.application.queries.inbox_queries import MAX_COUNT
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.application.queries.conversation_queries import MAX_COUNT
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shop_status import is_disconnected

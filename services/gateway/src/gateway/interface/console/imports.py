@@ -16,7 +16,7 @@ from gateway.interface.console import import_texts
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.http.downloads import sheet_download
+from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
 
 _EXAMPLES: Final[dict[ListKind, Sequence[Sequence[Value]]]] = {

@@ -11,7 +11,7 @@ from commerce_agent.domain.services.knowledge.personal_details import (
     find_personal_details,
 )
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
-from commerce_agent.domain.value_objects.read_failure import (
+from commerce_agent.domain.value_objects.knowledge import (
     MAX_FILE_BYTES,
     ReadFailure,
     UnreadableDocument,

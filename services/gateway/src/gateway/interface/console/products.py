@@ -16,8 +16,7 @@ from commerce_agent.domain.entities.product import (
     SkuTaken,
     VariantDraft,
 )
-from commerce_agent.domain.services.imports.skus import make_sku
-from commerce_agent.domain.services.imports.weights import read_grams
+from commerce_agent.domain.services.imports.cells import make_sku, read_grams
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import InvalidProductImage
 from gateway.domain.entities.api_key import Right, Scope
@@ -26,7 +25,7 @@ from gateway.interface.console.forms import FieldError, FormModel, done, errors_
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
-from gateway.interface.http.downloads import sheet_download
+from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
 
 router = console_router("/console/products", Scope.PRODUCTS_READ)

@@ -2,7 +2,7 @@
 
 from fastapi import APIRouter, BackgroundTasks, Request, Response
 
-from gateway.application.ports.staff import Session
+from gateway.application.ports.auth import Session
 from gateway.crm.dependencies import CurrentCaller, get_container
 from gateway.domain.entities.staff import MembersOnly, TlsRequired
 from gateway.interface.errors import errors

@@ -7,7 +7,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
 
-from gateway.application.ports.staff import Session
+from gateway.application.ports.auth import Session
 from gateway.crm.dependencies import CurrentCaller, get_container
 from gateway.domain.entities.staff import TlsRequired
 from gateway.interface.controllers.session_controller import get_session

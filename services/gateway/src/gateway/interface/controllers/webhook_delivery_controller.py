@@ -5,7 +5,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.ports.webhooks.secrets import WebhookSecrets, WebhookSecretStatus
+from commerce_agent.application.ports.webhooks import WebhookSecrets, WebhookSecretStatus
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from gateway.crm.dependencies import CallerTenant, Service

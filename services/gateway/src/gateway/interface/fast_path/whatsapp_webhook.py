@@ -5,7 +5,7 @@ from functools import partial
 from time import perf_counter
 
 from gateway.application.public_urls import WAHA_WEBHOOK_PREFIX
-from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
+from gateway.application.services.webhooks import UnknownEndpoint
 from gateway.crm.publishers import CRMTaskPublisher
 from gateway.interface.controllers.crm.webhook_controller import (
     SIGNATURE_HEADER,

@@ -1,7 +1,7 @@
 """Template filters that show a ticket in the reader's language, if the platform wrote it."""
 
 from commerce_agent.domain.entities.ticket import Ticket
-from commerce_agent.domain.value_objects.system_text import TEXTS, SystemText
+from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
 from gateway.interface.i18n.translations import gettext
 
 

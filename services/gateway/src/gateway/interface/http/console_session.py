@@ -11,7 +11,7 @@ from urllib.parse import quote, unquote, urlsplit
 from fastapi import Depends, Request
 from starlette.responses import RedirectResponse, Response
 
-from gateway.application.ports.staff import Session
+from gateway.application.ports.auth import Session
 from gateway.application.services.auth.login import caller_of
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope

@@ -7,7 +7,7 @@ from datetime import timedelta
 from starlette.exceptions import HTTPException
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from commerce_agent.domain.value_objects.read_failure import MAX_FILE_BYTES
+from commerce_agent.domain.value_objects.knowledge import MAX_FILE_BYTES
 from gateway.interface import errors
 
 MAX_BODY_BYTES = 1_000_000

@@ -8,15 +8,11 @@ from gateway.interface.console import (
     imports,
     inbox,
     installable,
-    login,
-    password,
-    password_links,
     product_options,
     products,
     reports,
     shell,
-    tickets,
-    two_factor,
+    vouchers,
 )
 from gateway.interface.console import jobs as console_jobs
 from gateway.interface.console import knowledge as console_knowledge
@@ -24,10 +20,12 @@ from gateway.interface.console import stream as console_stream
 from gateway.interface.console.audit_log import page as audit_log_page
 from gateway.interface.console.broadcasts import consent, editor
 from gateway.interface.console.broadcasts import pages as broadcast_pages
-from gateway.interface.console.discounts import order_adjustments, refund_items, tax, vouchers
+from gateway.interface.console.delivery import orders as order_shipping
+from gateway.interface.console.delivery import settings as delivery_settings
 from gateway.interface.console.follow_ups import chat as chat_follow_ups
 from gateway.interface.console.follow_ups import settings as follow_up_settings
 from gateway.interface.console.orders import routers as order_routers
+from gateway.interface.console.pricing import order_adjustments, refund_items, tax
 from gateway.interface.console.settings import (
     alerts,
     api_keys,
@@ -39,9 +37,9 @@ from gateway.interface.console.settings import (
     webhooks,
 )
 from gateway.interface.console.setup.routers import SETUP_ROUTERS
-from gateway.interface.console.shipping import orders as order_shipping
-from gateway.interface.console.shipping import settings as delivery_settings
-from gateway.interface.console.ticketing import boards, templates, ticket
+from gateway.interface.console.sign_in import login, password, password_links, two_factor
+from gateway.interface.console.tickets import boards, templates, ticket
+from gateway.interface.console.tickets import pages as tickets
 from gateway.interface.console.whatsapp_templates import composer as template_composer
 from gateway.interface.console.whatsapp_templates import settings as template_settings
 from gateway.interface.controllers import (

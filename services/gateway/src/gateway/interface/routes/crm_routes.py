@@ -1,48 +1,54 @@
 """The routers of the authenticated ``/v1/crm`` routes."""
 
 from gateway.interface.controllers.crm import (
-    alert_controller,
-    api_key_controller,
-    assistant_controller,
-    audit_log_controller,
     breaker_controller,
     broadcast_controller,
     channel_controller,
-    conversation_controller,
     custom_tool_controller,
     customer_controller,
     dead_letter_controller,
     follow_up_controller,
-    inbox_controller,
+    import_controller,
     knowledge_controller,
     label_controller,
-    manual_payment_controller,
-    member_controller,
-    notice_controller,
+    notification_controller,
     order_controller,
-    participant_controller,
-    payment_account_controller,
-    payment_controller,
     product_controller,
     quick_reply_controller,
     reply_check_controller,
     report_controller,
     setup_controller,
-    sheet_controller,
-    team_controller,
     tenant_controller,
-    ticket_board_controller,
-    ticket_controller,
+    voucher_controller,
     webhook_endpoint_controller,
     whatsapp_template_controller,
 )
-from gateway.interface.controllers.crm.discounts import (
-    adjustment_controller,
-    tax_controller,
-    voucher_controller,
+from gateway.interface.controllers.crm.conversations import (
+    assistant_controller,
+    conversation_controller,
+    inbox_controller,
+    participant_controller,
 )
-from gateway.interface.controllers.crm.paying import collection_controller, method_controller
-from gateway.interface.controllers.crm.shipping import rates_controller, rules_controller
+from gateway.interface.controllers.crm.delivery import rates_controller, rules_controller
+from gateway.interface.controllers.crm.payments import (
+    account_controller as payment_account_controller,
+)
+from gateway.interface.controllers.crm.payments import (
+    collection_controller,
+    manual_payment_controller,
+    method_controller,
+    payment_controller,
+)
+from gateway.interface.controllers.crm.pricing import adjustment_controller, tax_controller
+from gateway.interface.controllers.crm.team import (
+    alert_controller,
+    api_key_controller,
+    audit_log_controller,
+    member_controller,
+    team_controller,
+)
+from gateway.interface.controllers.crm.tickets import board_controller as ticket_board_controller
+from gateway.interface.controllers.crm.tickets import ticket_controller
 
 CRM_ROUTERS = tuple(
     controller.router
@@ -50,7 +56,7 @@ CRM_ROUTERS = tuple(
         tenant_controller,
         channel_controller,
         setup_controller,
-        sheet_controller,  # before the routes that would match "export" as an id
+        import_controller,  # before the routes that would match "export" as an id
         product_controller,
         order_controller,
         adjustment_controller,
@@ -62,7 +68,7 @@ CRM_ROUTERS = tuple(
         manual_payment_controller,
         method_controller,
         collection_controller,
-        notice_controller,
+        notification_controller,
         whatsapp_template_controller,
         report_controller,
         customer_controller,

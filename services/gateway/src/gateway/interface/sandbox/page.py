@@ -9,11 +9,11 @@ from babel.dates import format_datetime
 from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
-from commerce_agent.application.ports.payments.sandbox import SandboxPayment, SandboxPaymentEnded
+from commerce_agent.application.ports.payments.stores import SandboxPayment, SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction, SandboxPage
 from commerce_agent.domain.services.text.money_format import format_money
 from gateway.crm.dependencies import Service
-from gateway.interface.controllers.crm.payment_webhook_controller import PREFIX
+from gateway.interface.controllers.crm.payments.webhook_controller import PREFIX
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.pages import page
 from gateway.interface.sandbox.texts import OUTCOMES, TEXTS, language_of

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Final
 
-from commerce_agent.application.ports.payments.sandbox import SandboxState
+from commerce_agent.application.ports.payments.stores import SandboxState
 
 TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
     "id": {

@@ -7,9 +7,8 @@ from uuid import UUID
 import orjson
 from pydantic import BaseModel, Field
 
-from commerce_agent.application.ports.turns.tool_endpoints import ToolFailure, ToolResponse
-from commerce_agent.domain.services.custom_tools.results import read_result
-from commerce_agent.domain.services.custom_tools.schema import parse_schema
+from commerce_agent.application.ports.custom_tools import ToolFailure, ToolResponse
+from commerce_agent.domain.services.custom_tools import parse_schema, read_result
 from commerce_agent.domain.value_objects.custom_tool import (
     DEFAULT_TIMEOUT_SECONDS,
     MAX_TIMEOUT_SECONDS,

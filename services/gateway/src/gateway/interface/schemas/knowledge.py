@@ -12,7 +12,7 @@ from commerce_agent.domain.entities.knowledge import (
     EntryKind,
     EntryStatus,
 )
-from commerce_agent.domain.value_objects.read_failure import ReadFailure
+from commerce_agent.domain.value_objects.knowledge import ReadFailure
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 
 

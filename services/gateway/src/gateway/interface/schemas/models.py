@@ -15,11 +15,10 @@ from llm_worker.domain.entities.prompt_template import MAX_BODY_LENGTH, PromptTe
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigVersion
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.model_options import ReasoningEffort, StructuredOutput
 from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.prices import Prices
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.price_list import prices_of, retires_on
 from shared.kernel.ids import TenantId

@@ -1,18 +1,20 @@
-"""Request and response schemas for orders and selling rules."""
+"""Request and response schemas for orders, their filters and selling rules."""
 
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from operator import not_
-from typing import Annotated
+from typing import Annotated, Any
 
+from fastapi import Depends, Query
 from pydantic import AwareDatetime, Field
 
+from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
+from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     LineId,
@@ -20,13 +22,12 @@ from commerce_agent.domain.value_objects.ids import (
     ProductId,
     VariantId,
 )
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.recap import Recap
-from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.selling import Recap, SellingRules
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
-from gateway.interface.schemas.discounts.adjustments import AdjustmentsResponse, RefundsResponse
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
+from gateway.interface.schemas.pricing import AdjustmentsResponse, RefundsResponse
 
 Fee = Annotated[int, Field(strict=True, ge=0, le=10**9)]
 ClockTime = Annotated[str, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")]
@@ -369,3 +370,63 @@ class OrderRecapResponse(ResponseBody):
                 for change in shown.repriced
             ],
         )
+
+
+async def order_filter(
+    status: OrderStatus | None = None,
+    customer_id: CustomerId | None = None,
+    first_day: Annotated[
+        date | None,
+        Query(alias="from", description="Placed on or after this day, in the shop's time zone."),
+    ] = None,
+    last_day: Annotated[
+        date | None, Query(alias="to", description="Placed on or before this day.")
+    ] = None,
+    search: Annotated[
+        str,
+        Query(max_length=100, description="Part of the order number, customer name or phone."),
+    ] = "",
+    fulfilment_status: FulfilmentStatus | None = None,
+    payment_method: PaymentMethod | None = None,
+) -> OrderFilter:
+    return OrderFilter(
+        statuses=[status] if status else [],
+        customer_id=customer_id,
+        first_day=first_day,
+        last_day=last_day,
+        search=search,
+        fulfilment_status=fulfilment_status,
+        payment_method=payment_method,
+    )
+
+
+OrderFilterQuery = Annotated[OrderFilter, Depends(order_filter)]
+
+
+class OrderPlacement(RequestBody):
+    """A whole order. Prices and fees come from the catalogue and the selling rules."""
+
+    customer_id: CustomerId
+    items: list[ItemAdd] = Field(min_length=1, max_length=50)
+    delivery: DeliveryBody
+    shipping_service: str | None = Field(
+        default=None, max_length=100, description="For an address that couriers serve: `jne:reg`."
+    )
+    voucher_code: str | None = Field(default=None, max_length=64)
+    payment_method: PaymentMethod | None = None
+
+    def new_order(self) -> NewOrder:
+        return NewOrder(
+            customer_id=self.customer_id,
+            items=[each.item() for each in self.items],
+            delivery=self.delivery.delivery(),
+            note=self.delivery.note or "",
+            voucher_code=self.voucher_code,
+            payment_method=self.payment_method,
+        )
+
+
+class TimelineEntryResponse(ResponseBody):
+    name: str = Field(description="The event's name, as in webhooks.")
+    body: dict[str, Any]
+    occurred_at: datetime

@@ -7,11 +7,10 @@ from pydantic import Field, model_validator
 
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
-from commerce_agent.domain.value_objects.payment_method import ManualMethod, PaymentMethod
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from commerce_agent.domain.value_objects.refunds import RefundItems
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod, PaymentStatus
+from commerce_agent.domain.value_objects.pricing import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields
-from gateway.interface.schemas.discounts.adjustments import RefundLine
+from gateway.interface.schemas.pricing import RefundLine
 from shared.kernel.money import Money
 
 

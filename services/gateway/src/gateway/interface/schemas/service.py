@@ -5,8 +5,7 @@ from typing import Annotated
 
 from pydantic import Field
 
-from commerce_agent.domain.value_objects.business_hours import Shift
-from commerce_agent.domain.value_objects.service_rules import ServiceRules, SlaTarget
+from commerce_agent.domain.value_objects.service_rules import ServiceRules, Shift, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.interface.schemas.common import RequestBody
 

@@ -5,9 +5,9 @@ from datetime import datetime
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.role import Role, Visibility
-from gateway.application.ports.staff import Session
+from gateway.application.ports.auth import Session
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.members import Password
 from shared.kernel.ids import TenantId

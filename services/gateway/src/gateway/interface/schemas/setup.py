@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 
 from pydantic import Field, SecretStr
 
-from commerce_agent.application.services.tenants.tenant_service import AiBehaviour
+from commerce_agent.application.services.tenants import AiBehaviour
 from commerce_agent.domain.entities.tenant import Tenant, Tone
 from gateway.application.services.setup.public_address import AddressState
 from gateway.interface.schemas.common import RequestBody, ResponseBody

@@ -7,8 +7,7 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, Field
 
-from commerce_agent.application.ports.webhooks.endpoints import EndpointRow
-from commerce_agent.application.ports.webhooks.secrets import WebhookSecretStatus
+from commerce_agent.application.ports.webhooks import EndpointRow, WebhookSecretStatus
 from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryAttemptRow,
     DeliveryRow,

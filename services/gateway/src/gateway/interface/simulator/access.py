@@ -4,8 +4,8 @@ from typing import Annotated
 
 from fastapi import Depends, Request
 
+from gateway.application.ports.auth import Session
 from gateway.application.ports.simulated_phone import SimulatedShop
-from gateway.application.ports.staff import Session
 from gateway.application.services.whatsapp.simulator import NoSimulator, SimulatorService
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Scope

@@ -10,12 +10,11 @@ from urllib.parse import urlsplit
 
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.model_options import ReasoningEffort, StructuredOutput
 from llm_worker.domain.value_objects.name import InvalidName, checked_name
 from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.prices import Prices, TokenUsage
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from shared.kernel.errors import Detail, Forbidden, Invalid
 from shared.kernel.ids import TenantId

@@ -23,7 +23,7 @@ from llm_worker.application.services.processing_service import (
     TextStream,
 )
 from llm_worker.domain.entities.agent_config import AgentType
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
+from llm_worker.domain.value_objects.model_options import StructuredOutput
 from llm_worker.infrastructure.llm.agent_state import AgentState
 from llm_worker.infrastructure.llm.errors import ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply

@@ -20,7 +20,7 @@ from llm_worker.infrastructure.llm.errors import (
     ModelUnavailable,
     as_platform_error,
 )
-from llm_worker.infrastructure.llm.metrics import CIRCUIT_STATE
+from llm_worker.infrastructure.llm.telemetry import CIRCUIT_STATE
 from shared.kernel.errors import DomainError, Unavailable
 
 T = TypeVar("T")

@@ -39,14 +39,13 @@ from llm_worker.infrastructure.llm.completions import Completion
 from llm_worker.infrastructure.llm.concurrency_limit import ConcurrencyLimiter
 from llm_worker.infrastructure.llm.errors import MalformedToolCall, ModelRefused, as_platform_error
 from llm_worker.infrastructure.llm.fallback import Failure, chain_error, max_retry_after
-from llm_worker.infrastructure.llm.images import messages_for_model
 from llm_worker.infrastructure.llm.llm_factory import LLMFactory
-from llm_worker.infrastructure.llm.metrics import meters_of
 from llm_worker.infrastructure.llm.prepared import (
     PreparedModel,
     ToolSet,
     ToolSets,
 )
+from llm_worker.infrastructure.llm.prompts import messages_for_model
 from llm_worker.infrastructure.llm.provider_data import carrying, provider_data_of
 from llm_worker.infrastructure.llm.response_validator import (
     AnswerTooLarge,
@@ -54,7 +53,7 @@ from llm_worker.infrastructure.llm.response_validator import (
     ResponseQuality,
     validate_response,
 )
-from llm_worker.infrastructure.llm.spans import trace_model_call
+from llm_worker.infrastructure.llm.telemetry import meters_of, trace_model_call
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError, with_timeout
 from llm_worker.infrastructure.llm.token_usage import usage_of
 from llm_worker.infrastructure.price_list import load_price_list, prices_of

@@ -12,8 +12,12 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 
 from llm_worker.application.services.processing_service import TextStream
-from llm_worker.infrastructure.llm.completions import Completion, read_completion, read_text
-from llm_worker.infrastructure.llm.streamed_completion import StreamedCompletion
+from llm_worker.infrastructure.llm.completions import (
+    Completion,
+    StreamedCompletion,
+    read_completion,
+    read_text,
+)
 
 _MAX_SETS = 64
 

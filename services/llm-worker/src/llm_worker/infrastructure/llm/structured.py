@@ -9,8 +9,8 @@ from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import BaseModel, ValidationError
 
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.model_options import StructuredOutput
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.infrastructure.llm.completions import Completion, embedded_objects
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 

@@ -24,10 +24,9 @@ from llm_worker.domain.repositories.llm_config_repository import (
 )
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName
+from llm_worker.domain.value_objects.model_options import ReasoningEffort, StructuredOutput
 from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
-from llm_worker.domain.value_objects.structured_output import StructuredOutput
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.tables import llm_configs

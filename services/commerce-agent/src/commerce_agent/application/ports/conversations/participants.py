@@ -1,10 +1,10 @@
-"""Port for a conversation's participants and their draft replies."""
+"""Ports for a conversation's participants and drafts, and for telling open consoles of a change."""
 
 from collections.abc import Collection, Sequence
 from typing import Protocol
 
 from commerce_agent.domain.value_objects.ids import UserId
-from shared.kernel.ids import ConversationId
+from shared.kernel.ids import ConversationId, TenantId
 
 
 class Participants(Protocol):
@@ -31,3 +31,16 @@ class Participants(Protocol):
     ) -> None:
         """Save a member's draft, replacing the previous one. An empty text deletes it."""
         ...
+
+
+class ChangeNotifier(Protocol):
+    """Publishes wake-up messages after a commit. Never raises: a lost one only costs a poll."""
+
+    async def conversation_changed(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> None: ...
+
+
+def shop_topic(tenant_id: TenantId) -> str:
+    """Return the pub/sub topic for changes in a shop."""
+    return f"shop:{tenant_id}"

@@ -11,8 +11,7 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Final, Protocol, runtime_checkable
 
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentCode, PaymentMethod
 from shared.kernel.errors import Conflict, Invalid, Unavailable
 from shared.kernel.money import Money
 

@@ -11,18 +11,12 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
 
+from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
-from commerce_agent.domain.services.shipping.rules import DeliveryRules
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
-from commerce_agent.domain.value_objects.block import Block as Block
-from commerce_agent.domain.value_objects.block import Question as Question
-from commerce_agent.domain.value_objects.business_hours import BusinessHours
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.facts import NO_FACTS, TurnFacts
-from commerce_agent.domain.value_objects.facts import Fact as Fact
-from commerce_agent.domain.value_objects.facts import FactKind as FactKind
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     MessageId,
@@ -32,8 +26,13 @@ from commerce_agent.domain.value_objects.ids import (
     TurnId,
     VariantId,
 )
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
+from commerce_agent.domain.value_objects.replies import NO_FACTS, TurnFacts
+from commerce_agent.domain.value_objects.replies import Block as Block
+from commerce_agent.domain.value_objects.replies import Fact as Fact
+from commerce_agent.domain.value_objects.replies import FactKind as FactKind
+from commerce_agent.domain.value_objects.replies import Question as Question
+from commerce_agent.domain.value_objects.service_rules import BusinessHours
 from shared.kernel.cart import Cart
 from shared.kernel.errors import Unavailable
 from shared.kernel.ids import ChannelId, ConversationId, TenantId

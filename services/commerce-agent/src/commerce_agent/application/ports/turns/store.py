@@ -1,14 +1,25 @@
-"""Port for turns and their journals."""
+"""Ports that store turns and their journals, and load what a turn needs."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from enum import StrEnum
 from typing import Protocol
 
-from commerce_agent.application.ports.turns.shop_agent import AnyHandle, JournalStep, ToolResultStep
+from commerce_agent.application.ports.conversations.message_store import PendingMessage
+from commerce_agent.application.ports.turns.shop_agent import (
+    AnyHandle,
+    CustomerInfo,
+    HistoryMessage,
+    JournalStep,
+    PendingRecap,
+    ToolResultStep,
+)
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.value_objects.ids import ReplyId, TurnId
-from shared.kernel.ids import ConversationId
+from shared.kernel.ids import ConversationId, TenantId
 
 
 class TurnOutcome(StrEnum):
@@ -90,3 +101,72 @@ class TurnStore(Protocol):
     async def show(self, conversation_id: ConversationId, handles: Sequence[AnyHandle]) -> None:
         """Store handles that were shown. An existing code keeps its meaning."""
         ...
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TurnSnapshot:
+    """A conversation's state when a turn loads it."""
+
+    now: datetime
+    """The current time by the database's clock."""
+    tenant: Tenant
+    customer: CustomerInfo
+    open_turn: OpenTurn | None
+    waiting: tuple[PendingMessage, ...]
+    """The unanswered messages, ordered by (WhatsApp time, inbox sequence)."""
+    stamp: str
+    """A version stamp that changes whenever the history does."""
+    history: tuple[HistoryMessage, ...] | None
+    """The latest messages, oldest first, without pending, revoked and unsent ones.
+
+    ``None`` if the caller's stamp is still current.
+    """
+    handles: tuple[AnyHandle, ...]
+    """The handles shown in this conversation, oldest first."""
+    asked: PendingRecap | None
+    """The recap awaiting confirmation, once all parts of its reply are sent."""
+    recent_replies: int
+    """The number of AI replies committed within the rate limit's window."""
+    recent_turns: int
+    """The number of this customer's turns in the last hour, across all channels."""
+    is_over_budget: bool
+    """True if the shop has spent today's model budget."""
+    inbox_is_behind: bool = False
+    """The shop has accepted events that are not stored yet."""
+
+
+class TurnSnapshotReader(Protocol):
+    """Reads turn snapshots of one tenant. Callers hold the conversation's lock."""
+
+    async def read(
+        self, conversation: Conversation, *, known_stamp: str | None, history: int
+    ) -> TurnSnapshot:
+        """Read a snapshot with up to ``history`` past messages. Raises `ConversationNotFound`."""
+        ...
+
+    async def sees_pictures(self, llm_config_name: str) -> bool:
+        """Check whether this model configuration accepts images."""
+        ...
+
+
+# Port for caching a conversation's history between turns. Losing an entry is harmless.
+
+
+@dataclass(frozen=True, slots=True)
+class CachedHistory:
+    """A cached history. It is valid only while the conversation's stamp equals ``stamp``."""
+
+    stamp: str
+    history: tuple[HistoryMessage, ...]
+
+
+class PromptCache(Protocol):
+    """Caches the history that a turn loaded, for the next turn. Never raises."""
+
+    async def get(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> CachedHistory | None: ...
+
+    async def put(
+        self, tenant_id: TenantId, conversation_id: ConversationId, remembered: CachedHistory
+    ) -> None: ...

@@ -3,13 +3,12 @@
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from commerce_agent.application.ports.broadcasts.recipients import AudienceCount
+from commerce_agent.application.ports.broadcasts import AudienceCount
 from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.broadcasts.message import BroadcastMessage
-from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
-from commerce_agent.application.services.notifications.proactive import service_window
-from commerce_agent.application.services.notifications.send import respect_opt_out
-from commerce_agent.application.tasks.broadcasts import broadcast_task
+from commerce_agent.application.services.customers.addresses import find_or_create_customer
+from commerce_agent.application.services.notifications.send import respect_opt_out, service_window
+from commerce_agent.application.tasks import broadcast_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.broadcast import (
     Broadcast,
@@ -27,7 +26,7 @@ from commerce_agent.domain.services.broadcasts.texts import validate_text
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId
 from commerce_agent.domain.value_objects.phone import Phone, parse_phone
-from commerce_agent.domain.value_objects.service_window import WindowClosed
+from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from shared.kernel.ids import ChannelId, SendId, TenantId, new_id
 
 

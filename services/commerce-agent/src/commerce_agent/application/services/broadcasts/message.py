@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.application.ports.conversations.send_store import MessagePart
-from commerce_agent.application.services.notifications.proactive import template_part
+from commerce_agent.application.services.notifications.send import template_part
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.broadcast import BadBroadcastMessage, BroadcastDraft
 from commerce_agent.domain.entities.customer import Customer

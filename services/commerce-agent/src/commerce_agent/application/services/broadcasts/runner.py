@@ -11,7 +11,7 @@ from typing import Final
 from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.broadcasts.recipients import WaitingRecipient
+from commerce_agent.application.ports.broadcasts import WaitingRecipient
 from commerce_agent.application.ports.conversations.send_store import SendKind
 from commerce_agent.application.services.broadcasts.broadcast_service import (
     allowance_of,
@@ -19,9 +19,9 @@ from commerce_agent.application.services.broadcasts.broadcast_service import (
     reach_of,
 )
 from commerce_agent.application.services.broadcasts.message import BroadcastMessage
-from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
-from commerce_agent.application.services.notifications.proactive import service_window
-from commerce_agent.application.tasks.broadcasts import broadcast_task
+from commerce_agent.application.services.customers.addresses import find_or_create_customer
+from commerce_agent.application.services.notifications.send import service_window
+from commerce_agent.application.tasks import broadcast_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.broadcast import (
     Broadcast,
@@ -43,7 +43,7 @@ from commerce_agent.domain.services.broadcasts.limits import sending_limits
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours, quiet_from
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId
-from commerce_agent.domain.value_objects.service_window import WindowClosed
+from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from shared.kernel.ids import new_id
 from shared.messaging.port import Claim
 

@@ -6,8 +6,8 @@ already in progress are stopped by a change of owner, exactly as by a takeover.
 
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
-from commerce_agent.application.services.conversations.return_to_ai import return_conversation
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.services.conversations.hand_over import return_conversation
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from shared.kernel.ids import TenantId
 

@@ -6,18 +6,18 @@ from typing import Any, Final
 
 import orjson
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.shop_agent import EffectKey, ToolResultStep
 from commerce_agent.application.ports.turns.store import TurnOutcome
-from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.conversations.return_to_ai import (
+from commerce_agent.application.services.conversations.hand_over import (
+    hand_over_to_staff,
     return_conversation,
     schedule_return_to_ai,
 )
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
-from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
+from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.notifications.send import (
     notify,
     respect_opt_out,

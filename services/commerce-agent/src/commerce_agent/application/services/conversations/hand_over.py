@@ -1,4 +1,4 @@
-"""Hand-over of a conversation to staff, shared by all of its triggers."""
+"""Hand-over of a conversation to staff, and its return to the AI, shared by all triggers."""
 
 from datetime import datetime
 from zoneinfo import ZoneInfo
@@ -6,8 +6,8 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.store import TurnOutcome
-from commerce_agent.application.services.conversations.return_to_ai import schedule_return_to_ai
-from commerce_agent.application.services.notifications.order_placed import announce_placed
+from commerce_agent.application.services.notifications.orders import announce_placed
+from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
 from commerce_agent.domain.entities.ticket import PLATFORM
@@ -18,6 +18,41 @@ from commerce_agent.domain.services.customer_texts.system import (
 )
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import new_id
+
+
+async def return_conversation(
+    uow: UnitOfWork, conversation: Conversation, *, actor: str, at: datetime
+) -> None:
+    """Return a conversation to the AI, with a note on the period that staff handled.
+
+    Pending messages get a turn at once.
+
+    Raises:
+        NotOwnedByPerson: the AI has it already.
+    """
+    tenant = await uow.tenants.get(conversation.tenant_id)
+    note = _return_note(conversation, actor=actor, at=at, zone=ZoneInfo(tenant.timezone))
+    conversation.return_to_ai(actor=actor, at=at, note=note)
+    if await uow.messages.first_waiting_since(conversation.id) is not None:
+        await uow.tx.enqueue(turn_task(conversation.id))
+
+
+async def schedule_return_to_ai(
+    uow: UnitOfWork, conversation: Conversation, *, at: datetime
+) -> None:
+    """Restart the timer for the return to the AI, after staff activity."""
+    pause = (await uow.tenants.get(conversation.tenant_id)).service.ai_returns_after
+    conversation.ai_returns_at = None if pause is None else at + pause
+
+
+def _return_note(conversation: Conversation, *, actor: str, at: datetime, zone: ZoneInfo) -> str:
+    since = conversation.owner_since
+    span = f"from {since.astimezone(zone):%d %b %H:%M} to " if since else "until "
+    return (
+        f"The shop's staff had this conversation {span}{at.astimezone(zone):%d %b %H:%M}"
+        f" ({conversation.owner_reason}), then {actor} gave it back to you. What they agreed with"
+        " the customer holds."
+    )
 
 
 async def hand_over_to_staff(

@@ -5,14 +5,14 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.turns.store import TurnOutcome
-from commerce_agent.application.services.conversations.participants import ensure_participant
-from commerce_agent.application.services.conversations.return_to_ai import (
+from commerce_agent.application.services.conversations.hand_over import (
     return_conversation,
     schedule_return_to_ai,
 )
+from commerce_agent.application.services.conversations.participants import ensure_participant
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.member import MemberNotFound

@@ -5,10 +5,10 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.order_placed import announce_placed
-from commerce_agent.application.tasks.orders import FOLLOW_UP_DELAY
+from commerce_agent.application.services.notifications.orders import announce_placed
+from commerce_agent.application.tasks import FOLLOW_UP_DELAY
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from shared.kernel.ids import ConversationId

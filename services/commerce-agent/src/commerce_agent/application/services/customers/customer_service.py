@@ -5,13 +5,12 @@ from dataclasses import dataclass
 import orjson
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
-from commerce_agent.application.services.customers.number_changes import apply_edited_phone
+from commerce_agent.application.services.customers.addresses import apply_edited_phone
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer, SameCustomer
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.contact import ConsentSource, StopScope
 from commerce_agent.domain.value_objects.ids import CustomerId
-from commerce_agent.domain.value_objects.marketing_consent import ConsentSource
-from commerce_agent.domain.value_objects.stop_request import StopScope
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 

@@ -1,27 +1,38 @@
-"""Staff actions on follow-ups: schedule a message, cancel one, or send it now."""
+"""Staff actions on follow-ups: their settings, and scheduling, cancelling or sending one."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from functools import partial
 from typing import Final
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
-from commerce_agent.application.services.follow_ups.sending import fill_template, queue_follow_up
-from commerce_agent.application.services.notifications.proactive import (
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.services.follow_ups.dispatcher import fill_template, queue_follow_up
+from commerce_agent.application.services.notifications.send import (
+    NothingToSend,
     customer_values,
+    respect_opt_out,
     service_window,
 )
-from commerce_agent.application.services.notifications.send import NothingToSend, respect_opt_out
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpClosed, FollowUpNotFound
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.entities.whatsapp_template import MarketingNotAccepted
+from commerce_agent.domain.services.customer_texts.follow_ups import (
+    DEFAULT_TEXTS,
+    PLACEHOLDERS,
+    validate_follow_up_text,
+)
 from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
-from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
+from commerce_agent.domain.value_objects.contact import QuietHours
+from commerce_agent.domain.value_objects.follow_up_rules import (
+    FollowUpKind,
+    FollowUpRule,
+    FollowUpRules,
+)
 from commerce_agent.domain.value_objects.ids import FollowUpId
 from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.ids import ConversationId, TenantId, new_id
@@ -154,3 +165,54 @@ async def _require_sendable(uow: UnitOfWork, conversation: Conversation, message
         window = await service_window(uow, conversation)
         if not window.is_open or (window.closes_at and window.closes_at <= message.due_at):
             raise TemplateNeeded
+
+
+@dataclass(frozen=True, slots=True)
+class FollowUpSettings:
+    uow: UnitOfWorkFactory
+
+    async def rules(self, tenant_id: TenantId) -> FollowUpRules:
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).follow_ups
+
+    async def set_rule(
+        self, tenant_id: TenantId, kind: FollowUpKind, rule: FollowUpRule
+    ) -> FollowUpRule:
+        """Replace the rule of an automatic kind. Planned follow-ups keep their times.
+
+        Raises:
+            BadText, InvalidTemplate, UnknownPlaceholder, UnusableTemplate: nothing is changed.
+        """
+        texts = {code: validate_follow_up_text(kind, text) for code, text in rule.texts.items()}
+        own = {
+            code: text for code, text in texts.items() if text and text != DEFAULT_TEXTS[kind][code]
+        }
+        rule = replace(rule, texts=own)
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            is_new_template = rule.template not in ("", tenant.follow_ups[kind].template)
+            if is_new_template and rule.template not in await _template_names(uow, kind):
+                raise UnusableTemplate
+            tenant.set_follow_up_rules({**tenant.follow_ups, kind: rule}, at=await uow.now())
+            await uow.commit()
+        return rule
+
+    async def template_names(self, tenant_id: TenantId, kind: FollowUpKind) -> list[str]:
+        """List the approved WhatsApp templates whose variables this kind can fill."""
+        async with self.uow(tenant_id) as uow:
+            return await _template_names(uow, kind)
+
+    async def set_quiet_hours(self, tenant_id: TenantId, hours: QuietHours) -> None:
+        """Set the quiet hours and leave the other selling rules as they are."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_selling_rules(replace(tenant.selling, quiet_hours=hours), at=await uow.now())
+            await uow.commit()
+
+
+async def _template_names(uow: UnitOfWork, kind: FollowUpKind) -> list[str]:
+    known = {"name", "shop", "phone", "message", *PLACEHOLDERS.get(kind, ())}
+    templates = await uow.whatsapp_templates.list()
+    return sorted(
+        {each.name for each in templates if each.is_sendable and known >= {*each.variables}}
+    )

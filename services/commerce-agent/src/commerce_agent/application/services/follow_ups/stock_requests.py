@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.notifications.send import respect_opt_out
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory

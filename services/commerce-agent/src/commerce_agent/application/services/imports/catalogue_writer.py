@@ -24,13 +24,13 @@ from commerce_agent.domain.entities.product import Product, ProductDraft, Varian
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
+    make_sku,
     read_boolean,
     read_code,
     read_count,
     read_money,
     read_text,
 )
-from commerce_agent.domain.services.imports.skus import make_sku
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict, Detail, DomainError

@@ -9,7 +9,7 @@ from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import Row, Rows
 from commerce_agent.domain.services.imports.cells import Cell, read_boolean, read_keyword, read_text
 from commerce_agent.domain.services.imports.phones import is_mobile, read_phone, split_phones
-from commerce_agent.domain.value_objects.language import Language, UnknownLanguage
+from commerce_agent.domain.value_objects.locale import Language, UnknownLanguage
 from commerce_agent.domain.value_objects.phone import Phone
 from shared.kernel.errors import Detail, DomainError
 

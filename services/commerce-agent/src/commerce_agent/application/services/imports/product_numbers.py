@@ -12,6 +12,7 @@ from commerce_agent.domain.services.imports.cells import (
     bare_number,
     possible_values,
     read_count,
+    read_grams,
     read_money,
 )
 from commerce_agent.domain.services.imports.number_format import (
@@ -19,7 +20,6 @@ from commerce_agent.domain.services.imports.number_format import (
     AmbiguousNumber,
     NumberColumn,
 )
-from commerce_agent.domain.services.imports.weights import read_grams
 from commerce_agent.domain.services.text.money_format import in_major_units
 from shared.kernel.errors import Detail
 

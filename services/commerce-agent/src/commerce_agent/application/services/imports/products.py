@@ -18,12 +18,12 @@ from commerce_agent.application.services.imports.table import DateText
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
+    html_to_text,
+    make_sku,
     read_boolean,
     read_code,
     read_keyword,
 )
-from commerce_agent.domain.services.imports.html_text import html_to_text
-from commerce_agent.domain.services.imports.skus import make_sku
 from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, tidy_line
 from shared.kernel.errors import Detail
 

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from commerce_agent.application.services.customers.number_changes import move_customer, wrote_after
+from commerce_agent.application.services.customers.addresses import move_customer, wrote_after
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel

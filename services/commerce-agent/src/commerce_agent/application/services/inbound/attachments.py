@@ -5,10 +5,10 @@ from datetime import timedelta
 from typing import Any, Final
 from uuid import UUID
 
-from commerce_agent.application.ports.channels.files import ChannelFiles, FileGone
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.channels import ChannelFiles, FileGone
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.payments.proofs import take_proof
-from commerce_agent.application.tasks.attachments import removal_task, schedule_transcription
+from commerce_agent.application.tasks import removal_task, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF

@@ -6,7 +6,7 @@ The caller holds the conversation's lock and commits.
 from collections.abc import Sequence
 from datetime import datetime
 
-from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.ticket import PLATFORM

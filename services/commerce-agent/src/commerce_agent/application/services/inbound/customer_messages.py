@@ -10,10 +10,10 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
     StoredMessage,
 )
-from commerce_agent.application.ports.inbound.inbox import ReceivedEvent
+from commerce_agent.application.ports.inbound import ReceivedEvent
 from commerce_agent.application.services.conversations.out_of_hours import send_out_of_hours_reply
 from commerce_agent.application.services.conversations.ticket_replies import reopen_resolved_tickets
-from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
+from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import correct_early_auto_replies
 from commerce_agent.application.services.inbound.keywords import (
     Keywords,
@@ -26,8 +26,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
 from commerce_agent.application.services.inbound.references import resolve_references
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.unreadable_messages import ask_to_resend
-from commerce_agent.application.tasks.attachments import schedule_download
-from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.application.tasks import schedule_download, turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation

@@ -9,14 +9,14 @@ import orjson
 import structlog
 
 from commerce_agent.application.handlers.wa_message_handler import read_phone
-from commerce_agent.application.ports.channels.history import GapRepair
-from commerce_agent.application.ports.channels.server import (
+from commerce_agent.application.ports.channels import (
     ChannelServer,
     ChannelServers,
+    GapRepair,
     NoHistory,
     SessionState,
 )
-from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
+from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.customer_messages import open_conversation
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelState

@@ -2,13 +2,13 @@
 
 from dataclasses import dataclass
 from datetime import datetime
+from uuid import uuid5
 
 from commerce_agent.application.ports.conversations.message_store import (
     MessageResolution,
     NewMessage,
 )
-from commerce_agent.application.services.inbound.marketing_consent import apply_marketing_keyword
-from commerce_agent.application.services.inbound.opt_out import apply_opt_out_keyword
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.services.inbound.ratings import (
     RatingAnswer,
     find_rating_answer,
@@ -21,10 +21,73 @@ from commerce_agent.application.services.inbound.stop_requests import (
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
-from commerce_agent.domain.services.intents.marketing_consent import is_subscribe_keyword
-from commerce_agent.domain.services.intents.opt_out import is_opt_in_keyword
-from commerce_agent.domain.value_objects.stop_request import StopRequest
+from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.intents.keywords import (
+    SUBSCRIBED,
+    UNSUBSCRIBED,
+    is_opt_in_keyword,
+    is_subscribe_keyword,
+    opt_confirmation_text,
+)
+from commerce_agent.domain.value_objects.contact import ConsentSource, StopRequest
+from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.events import MessageEvent
+
+
+async def apply_opt_out_keyword(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    customer: Customer,
+    message_id: MessageId,
+    *,
+    wanted: bool,
+    answered: bool,
+) -> None:
+    """Record the customer's opt-in (``wanted``) or opt-out, and confirm it if ``answered``."""
+    at = await uow.now()
+    customer.opt_in(at=at) if wanted else customer.opt_out(at=at)
+    if answered:
+        shop = await uow.tenants.get(customer.tenant_id)
+        line = opt_confirmation_text(language_of(customer.language, shop.language), wanted=wanted)
+        await uow.sends.add(
+            conversation,
+            [MessagePart(body=line)],
+            kind=SendKind.NOTICE,
+            reply_id=ReplyId(uuid5(message_id, "wish")),
+        )
+
+
+async def apply_marketing_keyword(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    customer: Customer,
+    message_id: MessageId,
+    *,
+    wanted: bool,
+    sent_at: datetime,
+    answered: bool,
+) -> None:
+    """Give (``wanted``) or withdraw consent, and confirm it if the message is ``answered``.
+
+    A withdrawal always counts. Consent counts only if it can be confirmed and was not written
+    before a withdrawal that arrived first.
+    """
+    if not wanted:
+        customer.withdraw_marketing_consent(at=sent_at)
+    elif answered and not customer.refused_marketing_after(sent_at):
+        customer.opt_in(at=await uow.now())
+        customer.give_marketing_consent(ConsentSource.CHAT, at=sent_at)
+    else:
+        return
+    if answered:
+        shop = await uow.tenants.get(customer.tenant_id)
+        texts = SUBSCRIBED if wanted else UNSUBSCRIBED
+        await uow.sends.add(
+            conversation,
+            [MessagePart(body=texts[language_of(customer.language, shop.language)])],
+            kind=SendKind.NOTICE,
+            reply_id=ReplyId(uuid5(message_id, "marketing")),
+        )
 
 
 @dataclass(frozen=True, slots=True)

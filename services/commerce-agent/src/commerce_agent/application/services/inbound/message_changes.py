@@ -8,10 +8,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     MessageResolution,
     StoredMessage,
 )
-from commerce_agent.application.ports.inbound.out_of_order_events import (
-    OutOfOrderEvent,
-    OutOfOrderKind,
-)
+from commerce_agent.application.ports.inbound import OutOfOrderEvent, OutOfOrderKind
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.inbound.customer_messages import schedule_turn
 from commerce_agent.application.services.inbound.out_of_order_events import (

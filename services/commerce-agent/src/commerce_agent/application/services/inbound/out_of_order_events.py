@@ -8,7 +8,7 @@ from commerce_agent.application.ports.conversations.message_store import (
     MessageResolution,
     NewMessage,
 )
-from commerce_agent.application.ports.inbound.out_of_order_events import OutOfOrderEvent
+from commerce_agent.application.ports.inbound import OutOfOrderEvent
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation

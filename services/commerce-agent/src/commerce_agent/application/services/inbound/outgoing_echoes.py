@@ -10,11 +10,11 @@ from commerce_agent.application.ports.conversations.message_store import (
     NewMessage,
 )
 from commerce_agent.application.ports.conversations.send_store import EchoedSend
-from commerce_agent.application.ports.inbound.inbox import ReceivedEvent
+from commerce_agent.application.ports.inbound import ReceivedEvent
 from commerce_agent.application.ports.turns.store import TurnOutcome
-from commerce_agent.application.services.conversations.return_to_ai import schedule_return_to_ai
+from commerce_agent.application.services.conversations.hand_over import schedule_return_to_ai
 from commerce_agent.application.services.conversations.ticket_replies import record_first_reply
-from commerce_agent.application.services.customers.sender_lookup import find_or_create_customer
+from commerce_agent.application.services.customers.addresses import find_or_create_customer
 from commerce_agent.application.services.inbound.auto_replies import recognise_auto_reply
 from commerce_agent.application.services.inbound.customer_messages import (
     chat_line,
@@ -26,7 +26,7 @@ from commerce_agent.application.services.inbound.out_of_order_events import (
 )
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.services.inbound.send_statuses import apply_receipt
-from commerce_agent.application.tasks.attachments import schedule_download
+from commerce_agent.application.tasks import schedule_download
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.conversation import Conversation

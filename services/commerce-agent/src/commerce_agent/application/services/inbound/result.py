@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from commerce_agent.application.ports.inbound.inbox import InboxState
+from commerce_agent.application.ports.inbound import InboxState
 from shared.kernel.ids import ConversationId
 
 

@@ -1,4 +1,4 @@
-"""Requests to stop messages: typed, tapped or spoken. They apply whoever owns the chat."""
+"""Requests to stop messages: typed, tapped, spoken or made in WhatsApp's own settings."""
 
 from datetime import datetime
 from uuid import uuid5
@@ -9,15 +9,18 @@ from commerce_agent.application.ports.conversations.message_store import (
 )
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.services.intents.keywords import stop_confirmation_text
 from commerce_agent.domain.services.intents.language import choose_language
-from commerce_agent.domain.services.intents.opt_out import stop_confirmation_text
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
+from commerce_agent.domain.value_objects.contact import StopRequest
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
-from commerce_agent.domain.value_objects.stop_request import StopRequest
-from shared.channels.events import MessageEvent
+from shared.channels.events import MarketingPreferenceEvent, MessageEvent
+
+# Requests to stop messages: typed, tapped or spoken. They apply whoever owns the chat.
 
 
 def read_stop_request(event: MessageEvent) -> StopRequest | None:
@@ -77,3 +80,16 @@ async def apply_spoken_stop_request(
         conversation.settle(oldest_waiting=oldest)
         if oldest is None:
             await uow.turns.end_open(conversation.id, TurnOutcome.NOTHING_LEFT)
+
+
+async def apply_marketing_preference(
+    uow: UnitOfWork, event: MarketingPreferenceEvent, addresses: tuple[str, ...]
+) -> IngestResult:
+    """Withdraw consent on a stop. Resuming only lifts Meta's block, and is no consent."""
+    if event.allowed:
+        return ignored("not_used")
+    now = await uow.now()
+    customers = await uow.customers.find_by_addresses(addresses)
+    for customer in customers:
+        customer.withdraw_marketing_consent(at=min(event.sent_at or now, now))
+    return stored_result() if customers else ignored("unknown_address")

@@ -13,9 +13,9 @@ from uuid import UUID
 
 import structlog
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
 from commerce_agent.application.ports.conversations.message_store import PendingVoiceNote
-from commerce_agent.application.ports.inbound.transcriber import (
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.ports.inbound import (
     TRANSCRIPTION_TIMEOUT,
     Transcriber,
     TranscriberUnavailable,

@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from urllib.parse import urlsplit
 from uuid import UUID
 
-from commerce_agent.application.ports.knowledge.documents import Document, DocumentReader
+from commerce_agent.application.ports.documents import Document, DocumentReader
 from commerce_agent.application.services.knowledge.knowledge_service import index_entry
-from commerce_agent.application.tasks.knowledge import read_task
+from commerce_agent.application.tasks import read_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.knowledge import (
     MAX_TITLE_LENGTH,
@@ -17,7 +17,7 @@ from commerce_agent.domain.entities.knowledge import (
 )
 from commerce_agent.domain.services.knowledge.formats import format_of
 from commerce_agent.domain.value_objects.ids import KnowledgeId
-from commerce_agent.domain.value_objects.read_failure import (
+from commerce_agent.domain.value_objects.knowledge import (
     MAX_FILE_BYTES,
     ReadFailure,
     UnreadableDocument,

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from commerce_agent.application.tasks.knowledge import embed_task
+from commerce_agent.application.tasks import embed_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.knowledge import (
     EntryKind,

@@ -4,7 +4,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
 from commerce_agent.application.services.conversations.participants import ensure_participant
 from commerce_agent.application.services.knowledge.knowledge_service import add_entry

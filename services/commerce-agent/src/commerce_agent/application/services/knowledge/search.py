@@ -3,8 +3,7 @@
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.application.ports.knowledge.embeddings import Corpus
-from commerce_agent.application.ports.knowledge.index import KnowledgeIndex, PassageKey
+from commerce_agent.application.ports.knowledge import Corpus, KnowledgeIndex, PassageKey
 from commerce_agent.application.services.knowledge.semantic import SemanticSearch
 from commerce_agent.domain.services.knowledge import ranking
 from commerce_agent.domain.services.knowledge.terms import query_words

@@ -8,13 +8,13 @@ from typing import Final
 
 import structlog
 
-from commerce_agent.application.ports.knowledge.embeddings import (
+from commerce_agent.application.ports.knowledge import (
     Corpus,
     Embedder,
     EmbeddingFailed,
+    PassageKey,
     VectorStore,
 )
-from commerce_agent.application.ports.knowledge.index import PassageKey
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, Postpone

@@ -2,12 +2,11 @@
 
 from datetime import datetime
 
-from commerce_agent.application.ports.payments.qr_images import qr_image_path
+from commerce_agent.application.ports.payments.stores import qr_image_path
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
-from commerce_agent.domain.services.customer_texts.payment_codes import code_text
-from commerce_agent.domain.services.customer_texts.payment_instructions import PaymentInstructions
+from commerce_agent.domain.services.customer_texts.payments import PaymentInstructions, code_text
 
 
 def how_to_pay(

@@ -7,34 +7,62 @@ from typing import Final
 from uuid import UUID, uuid5
 from zoneinfo import ZoneInfo
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.restore_gap import RestoreGap
-from commerce_agent.application.services.notifications.fallback import find_fallback
-from commerce_agent.application.services.notifications.proactive import customer_values
-from commerce_agent.application.services.notifications.send import notify
-from commerce_agent.application.tasks.orders import notification_task
+from commerce_agent.application.ports.channels import RestoreGap
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
+from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
+from commerce_agent.application.services.notifications.send import (
+    customer_values,
+    notify,
+    template_part,
+)
+from commerce_agent.application.tasks import notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.whatsapp_template import TemplateValues, fill_best
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
     render_notification,
 )
-from commerce_agent.domain.services.customer_texts.orders import clock_text
-from commerce_agent.domain.services.customer_texts.payments import is_being_confirmed
-from commerce_agent.domain.services.customer_texts.receipts import receipt_of
+from commerce_agent.domain.services.customer_texts.orders import clock_text, placed_text
+from commerce_agent.domain.services.customer_texts.payments import (
+    is_being_confirmed,
+    payment_instructions,
+    receipt_of,
+)
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from shared.kernel.ids import new_id
 from shared.kernel.money import Money
 from shared.messaging.port import Claim
+
+
+async def find_fallback(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    occasion: NotificationKind,
+    language: str,
+    values: TemplateValues,
+) -> MessagePart | None:
+    """Fill the notification's template, in the customer's language if there is one in it.
+
+    Without a fallback, the messenger fails a notification whose window has closed.
+    """
+    customer = await uow.customers.get(conversation.customer_id)
+    templates = await uow.whatsapp_templates.list(conversation.channel_id)
+    chosen = (each for each in templates if each.notification is occasion)
+    filled = fill_best(chosen, values, language, allows_marketing=customer.accepts_marketing)
+    return template_part(filled) if filled else None
+
 
 AUTHOR: Final = "platform"
 
@@ -196,3 +224,43 @@ def order_values(
         "receipt": receipt_of(order, payments, language, timezone=tenant.timezone),
         "cash_due": format_money(order.total, language) if order.awaits_cash else None,
     }
+
+
+async def announce_placed(uow: UnitOfWork, conversation: Conversation, language: str) -> None:
+    """Send number, total and way to pay of each order placed in this chat and not yet announced.
+
+    The notification answers the customer's own confirmation, so it ignores quiet hours and
+    opt-outs. The caller holds the conversation's lock and commits.
+    """
+    for each in await uow.sends.unannounced_orders(conversation):
+        if each.is_queued and conversation.owner is Owner.AI:
+            continue  # a queued reply is dropped only when the owner changes
+        order = await uow.orders.get(each.order_id)
+        tenant, now = await uow.tenants.get(order.tenant_id), await uow.now()
+        timezone, settings = tenant.timezone, tenant.payment_settings
+        parts = [placed_text(order, language, timezone=timezone, now=now)]
+        images = []
+        if direct := payment_instructions(order, settings, language, timezone=timezone, now=now):
+            parts.append(direct.text)
+            images = [direct.image] if direct.image else []
+        for payment in await uow.payments.of_order(order.id):
+            if payment.status.is_open and payment.is_issued:
+                instructions = how_to_pay(order, payment, language, timezone=timezone, now=now)
+                parts.append(instructions.text)
+                images += [instructions.image] if instructions.image else []
+        await send_notice(uow, conversation, "\n\n".join(parts), images)
+
+
+async def send_notice(
+    uow: UnitOfWork, conversation: Conversation, text: str, images: list[str]
+) -> None:
+    """Queue a text and the images at these media store paths."""
+    await uow.sends.add(
+        conversation,
+        [
+            MessagePart(body=text),
+            *(MessagePart(media={"type": "image", "path": path}) for path in images),
+        ],
+        kind=SendKind.NOTICE,
+        reply_id=ReplyId(new_id()),
+    )

@@ -1,17 +1,23 @@
-"""Sends notifications to customers without changing the conversation's owner."""
+"""Sends messages that the shop starts, without changing the conversation's owner."""
 
 from dataclasses import replace
+from datetime import datetime
 
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.whatsapp_template import FilledTemplate
+from commerce_agent.domain.services.customer_texts.order_notifications import name_or_default
+from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.ids import ReplyId
-from shared.channels.choices import Choices
+from commerce_agent.domain.value_objects.whatsapp_templates import ServiceWindow, WindowClosed
+from shared.channels.choices import MAX_BODY_LENGTH, Choices
 from shared.kernel.errors import Invalid
-from shared.kernel.ids import SendId, new_id
+from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
 
 
 class NothingToSend(Invalid):
@@ -64,3 +70,74 @@ def split_into_parts(text: str) -> list[MessagePart]:
     if not parts:
         raise NothingToSend
     return parts
+
+
+async def service_window(uow: UnitOfWork, conversation: Conversation) -> ServiceWindow:
+    """Return the conversation's window as it is now. The messenger checks it again at the claim."""
+    return await window_of(uow, conversation.channel_id, conversation.id)
+
+
+async def window_of(
+    uow: UnitOfWork, channel_id: ChannelId, conversation_id: ConversationId
+) -> ServiceWindow:
+    """Do as `service_window`, without locking the conversation."""
+    capabilities = (await uow.channels.get(channel_id)).capabilities
+    length, has_templates = capabilities.service_window, capabilities.manages_templates
+    if length is None:
+        return ServiceWindow(is_open=True, has_templates=has_templates)
+    last = await uow.messages.last_customer_message_at(conversation_id, within=length)
+    closes_at = last + length if last else None
+    return ServiceWindow(is_open=last is not None, closes_at=closes_at, has_templates=has_templates)
+
+
+async def queue_proactive(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    *,
+    text: str | None,
+    template: FilledTemplate | None,
+    reply_id: ReplyId,
+    author: str | None,
+    kind: SendKind = SendKind.NOTICE,
+    choices: Choices | None = None,
+    quiet_from: datetime | None = None,
+) -> tuple[SendId, ...]:
+    """Queue ``text`` if the window is open, and ``template`` if it is closed or there is no text.
+
+    If the window closes before the text is sent, the messenger sends the template in its place.
+    ``choices`` go with the text only. The caller holds the conversation's lock, checks consent
+    and commits.
+
+    Raises:
+        WindowClosed: the window is closed and there is no template.
+        NothingToSend: the text is empty and there is no template.
+    """
+    is_open = (await service_window(uow, conversation)).is_open
+    if template is not None and not (is_open and text):
+        parts = [template_part(template)]
+    elif is_open:
+        parts = split_into_parts(text or "")
+        if len(parts[-1].body) <= MAX_BODY_LENGTH:
+            parts[-1] = replace(parts[-1], choices=choices)
+        if template is not None:
+            parts[0] = replace(parts[0], fallback=template_part(template))
+    else:
+        raise WindowClosed
+    sent = await uow.sends.add(
+        conversation, parts, kind=kind, reply_id=reply_id, author=author, quiet_from=quiet_from
+    )
+    return tuple(sent)
+
+
+def template_part(template: FilledTemplate) -> MessagePart:
+    return MessagePart(body=template.text, media=template.payload)
+
+
+def customer_values(tenant: Tenant, customer: Customer) -> dict[str, str | None]:
+    """Return the template variables that need no order."""
+    language = language_of(customer.language, tenant.language)
+    return {
+        "name": name_or_default(customer.name, language),
+        "phone": customer.phone,
+        "shop": tenant.name,
+    }

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from commerce_agent.application.ports.notice_templates import NotificationTemplate
+from commerce_agent.application.ports.notifications import NotificationTemplate
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
@@ -12,7 +12,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     render_notification,
     validate_notification_template,
 )
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from shared.kernel.ids import TenantId
 
 

@@ -9,8 +9,8 @@ from commerce_agent.application.services.payments.manual_payments import (
 )
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, IllegalOrderTransition, Order
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.ids import TenantId
 
 

@@ -6,7 +6,7 @@ from typing import Final
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
 from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.application.tasks.payments import check_task
+from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
@@ -18,7 +18,7 @@ from commerce_agent.domain.services.order_changes import (
     start_change,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 

@@ -12,7 +12,7 @@ from commerce_agent.application.ports.imports.sheets import (
     SheetFormat,
     Value,
 )
-from commerce_agent.application.queries.order_overview import (
+from commerce_agent.application.queries.order_queries import (
     OrderFilter,
     OrderOverview,
     OrderOverviews,

@@ -7,17 +7,20 @@ from functools import partial
 from typing import Final
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, journal_step_for
+from commerce_agent.application.services.delivery import require_current_delivery
 from commerce_agent.application.services.orders.changes import (
     OrderChanges,
     PaymentStillOpen,
     find_basket,
 )
-from commerce_agent.application.services.orders.filling import (
+from commerce_agent.application.services.orders.items import (
     FilledBasket,
+    OrderItem,
+    add_to,
     fill_from_cart,
     fill_from_order,
+    reprice,
 )
-from commerce_agent.application.services.orders.items import OrderItem, add_to, reprice
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.orders.transitions import (
     cancel_order,
@@ -25,17 +28,14 @@ from commerce_agent.application.services.orders.transitions import (
     open_payment,
     ship_order,
 )
-from commerce_agent.application.services.payments.method_choice import (
-    payment_offer,
-)
+from commerce_agent.application.services.payments.methods import payment_offer
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.application.services.shipping.order_terms import require_current_delivery
-from commerce_agent.application.tasks.orders import expiry_task, follow_up_task
+from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, Order, PriceChange
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.option_choice import OptionRequest, requests_for
-from commerce_agent.domain.services.payment_choice import PaymentOffer, switched_off
+from commerce_agent.domain.services.payments import PaymentOffer, switched_off
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
@@ -46,8 +46,8 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.selling import Recap
 from shared.kernel.cart import Cart
 from shared.kernel.ids import TenantId
 

@@ -2,13 +2,13 @@
 
 from datetime import datetime
 
-from commerce_agent.application.services.discounts.voucher_uses import refresh_voucher
-from commerce_agent.application.services.payments.method_choice import with_payment_terms
-from commerce_agent.application.services.shipping.order_terms import add_shipping_terms
+from commerce_agent.application.services.delivery import add_shipping_terms
+from commerce_agent.application.services.payments.methods import with_payment_terms
+from commerce_agent.application.services.vouchers import refresh_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.pricing import PriceTerms
-from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.domain.value_objects.selling import Recap
 
 
 async def show_order(

@@ -13,10 +13,10 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_failed_expiry,
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.application.tasks.orders import expiry_task, notification_task
+from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.services.payment_rules import PaymentIssue
+from commerce_agent.domain.services.payments import PaymentIssue
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from shared.messaging.port import Claim
 

@@ -4,20 +4,20 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from commerce_agent.application.services.discounts.voucher_uses import apply_voucher
 from commerce_agent.application.services.orders.items import OrderItem, add_to
 from commerce_agent.application.services.orders.recaps import show_order
 from commerce_agent.application.services.orders.transitions import confirm_order
-from commerce_agent.application.services.payments.method_choice import require_method
+from commerce_agent.application.services.payments.methods import require_method
+from commerce_agent.application.services.vouchers import apply_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.order_errors import OrderNotFound
 from commerce_agent.domain.services.order_changes import link_change, require_changeable
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
-from commerce_agent.domain.value_objects.adjustments import StaffDiscount, StaffShippingFee
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
 from shared.kernel.ids import TenantId
 
 __all__ = ["NewOrder", "OrderItem", "StaffOrderService"]

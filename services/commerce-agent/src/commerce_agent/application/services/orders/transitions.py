@@ -6,22 +6,20 @@ Each runs in the caller's transaction.
 from dataclasses import replace
 from datetime import datetime
 
-from commerce_agent.application.services.discounts.voucher_uses import take_voucher_use
 from commerce_agent.application.services.orders.changes import (
     PLATFORM,
     find_replaced,
 )
-from commerce_agent.application.services.payments.method_choice import (
-    require_current_payment_terms,
-)
+from commerce_agent.application.services.payments.methods import require_current_payment_terms
 from commerce_agent.application.services.payments.outcomes import complete_sale
-from commerce_agent.application.tasks.orders import expiry_task, notification_task
+from commerce_agent.application.services.vouchers import take_voucher_use
+from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
-from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.domain.value_objects.selling import Recap
 from shared.kernel.errors import Conflict
 
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     ProviderRefused,
@@ -13,7 +13,7 @@ from commerce_agent.application.ports.payments.gateway import (
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
-from commerce_agent.application.services.notifications.order_placed import send_notice
+from commerce_agent.application.services.notifications.orders import send_notice
 from commerce_agent.application.services.payments.escalations import (
     escalate_no_way_to_pay,
     resolve_missing_account,
@@ -29,7 +29,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.order_changes import is_changeable
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.channels.attention import Attention
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, Postpone

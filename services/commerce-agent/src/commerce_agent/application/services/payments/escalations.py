@@ -10,11 +10,11 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLinks
-from commerce_agent.domain.services.payment_rules import PaymentIssue
+from commerce_agent.domain.services.payments import PaymentIssue
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.channels.attention import Attention
 from shared.kernel.ids import ConversationId
 from shared.kernel.money import Money

@@ -6,8 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
-from commerce_agent.application.ports.payments.record import ProviderOperation
-from commerce_agent.application.services.discounts.voucher_uses import retake_voucher_use
+from commerce_agent.application.ports.payments.stores import ProviderOperation
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     resolve_missing_account,
@@ -19,17 +18,17 @@ from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
 )
-from commerce_agent.application.tasks.orders import expiry_task
+from commerce_agent.application.services.vouchers import retake_voucher_use
+from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.payment_proof import ProofStatus
-from commerce_agent.domain.services.payment_rules import PaymentIssue
+from commerce_agent.domain.services.payments import PaymentIssue
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import ManualMethod
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.ids import TenantId

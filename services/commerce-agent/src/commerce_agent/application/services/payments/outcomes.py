@@ -8,22 +8,22 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
-from commerce_agent.application.services.discounts.voucher_uses import retake_voucher_use
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     resolve_sold_out_proof,
     resolve_ticket,
 )
-from commerce_agent.application.tasks.payments import check_task
+from commerce_agent.application.services.vouchers import retake_voucher_use
+from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.entities.voucher import VoucherRefused
-from commerce_agent.domain.services.payment_rules import PaymentIssue, find_payment_issue
+from commerce_agent.domain.services.payments import PaymentIssue, find_payment_issue
 from commerce_agent.domain.services.refund_shares import record_refund
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from shared.kernel.money import Money
 
 

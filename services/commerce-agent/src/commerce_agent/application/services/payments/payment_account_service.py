@@ -1,11 +1,16 @@
-"""Management of a shop's payment provider accounts, including the sandbox."""
+"""A shop's payment provider accounts: connecting, checking and managing them."""
 
 import secrets
 from collections.abc import Iterable
 from dataclasses import dataclass
 from itertools import chain, count
 
-from commerce_agent.application.ports.payments.accounts import AccountKeys
+from commerce_agent.application.ports.payments.accounts import AccountKeys, PaymentGateways
+from commerce_agent.application.ports.payments.gateway import (
+    AccountRefused,
+    ProviderRefused,
+    ProviderUnavailable,
+)
 from commerce_agent.application.services.payments.account_secrets import (
     SECRET_KEY,
     WEBHOOK_SECRET,
@@ -19,10 +24,10 @@ from commerce_agent.domain.entities.payment_account import (
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.clock import Clock
-from shared.kernel.errors import Detail
+from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
 from shared.security.crypto import KeyRing
 
@@ -246,3 +251,86 @@ def _encrypt(
             Detail("%(field)s must be 1 to 500 printable characters", field=field), field=field
         )
     return cipher.seal(secret, column=column, account_id=account_id)
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentAccountProbe:
+    gateways: PaymentGateways
+
+    async def ask(self, tenant_id: TenantId, account_id: PaymentAccountId) -> DomainError | None:
+        """Test the key and return the provider's error, or ``None`` if the key works.
+
+        The test requests the status of a nonexistent payment, which requires authentication.
+
+        Raises:
+            PaymentAccountNotFound: there is no such account.
+        """
+        gateway = await self.gateways.open(tenant_id, account_id)
+        try:
+            await gateway.check_transaction_status(f"test-{secrets.token_hex(8)}")
+        except (AccountRefused, ProviderRefused, ProviderUnavailable) as problem:
+            return problem
+        return None
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentAccountConnection:
+    """Each method returns the error that kept the provider from confirming the keys, if any.
+
+    They raise `AccountRefused` if it rejects them, and the errors of `PaymentAccountService`.
+    """
+
+    accounts: PaymentAccountService
+    probe: PaymentAccountProbe
+
+    async def connect(
+        self,
+        tenant_id: TenantId,
+        provider: PaymentProvider,
+        *,
+        is_production: bool,
+        secret_key: str,
+        webhook_secret: str | None,
+    ) -> DomainError | None:
+        """Add an account. It becomes the default unless that one takes real money."""
+        others = await self.accounts.list(tenant_id)
+        title = provider.value.title()
+        names = chain([title], (f"{title} {number}" for number in count(2)))
+        account = await self.accounts.create(
+            tenant_id,
+            provider=provider,
+            name=next(name for name in names if all(each.name != name for each in others)),
+            is_production=is_production,
+            secret_key=secret_key,
+            webhook_secret=webhook_secret,
+            is_default=False,
+            uses_invoices=False,  # the console lists the webhooks that sessions need
+        )
+        problem = await self.probe.ask(tenant_id, account.id)
+        if isinstance(problem, AccountRefused):
+            await self.accounts.delete(tenant_id, account.id)
+            raise problem
+        if not any(each.is_default and each.is_production for each in others):
+            await self.accounts.update(tenant_id, account.id, is_default=True)
+        return problem
+
+    async def replace_keys(
+        self,
+        tenant_id: TenantId,
+        account_id: PaymentAccountId,
+        *,
+        secret_key: str | None,
+        webhook_secret: str | None,
+    ) -> DomainError | None:
+        """Replace the given keys, and restore the old ones if the provider rejects them."""
+        old = await self.accounts.keys_of(tenant_id, account_id)
+        await self.accounts.update(
+            tenant_id, account_id, secret_key=secret_key, webhook_secret=webhook_secret
+        )
+        problem = await self.probe.ask(tenant_id, account_id)
+        if isinstance(problem, AccountRefused):
+            await self.accounts.update(
+                tenant_id, account_id, secret_key=old.secret_key, webhook_secret=old.webhook_secret
+            )
+            raise problem
+        return problem

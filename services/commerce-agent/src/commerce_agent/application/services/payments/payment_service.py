@@ -18,14 +18,13 @@ from commerce_agent.application.services.payments.escalations import (
     escalate_no_way_to_pay,
     resolve_refunded,
 )
-from commerce_agent.application.services.payments.method_choice import direct_methods
+from commerce_agent.application.services.payments.methods import direct_methods
 from commerce_agent.application.services.payments.outcomes import refund
 from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
 )
-from commerce_agent.application.tasks.orders import expiry_task
-from commerce_agent.application.tasks.payments import check_task, instructions_task
+from commerce_agent.application.tasks import check_task, expiry_task, instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order
@@ -35,10 +34,12 @@ from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.refund_shares import ask_refund
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
-from commerce_agent.domain.value_objects.refunds import BadRefundItems, RefundItems, SurplusFirst
+from commerce_agent.domain.value_objects.payments import (
+    PaymentMethod,
+    PaymentProvider,
+    PaymentStatus,
+)
+from commerce_agent.domain.value_objects.pricing import BadRefundItems, RefundItems, SurplusFirst
 from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId

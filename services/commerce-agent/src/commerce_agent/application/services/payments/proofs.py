@@ -11,7 +11,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_sold_out_proof,
 )
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
-from commerce_agent.application.tasks.orders import expiry_task
+from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment_proof import NoProofWaiting, PaymentProof, ProofStatus

@@ -13,9 +13,9 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionState,
     TransactionStatus,
 )
-from commerce_agent.application.ports.payments.reconciliations import Difference, PaymentSnapshot
+from commerce_agent.application.ports.payments.stores import Difference, PaymentSnapshot
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.application.tasks.payments import reconcile_task
+from commerce_agent.application.tasks import reconcile_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import PaymentId

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
-from commerce_agent.application.ports.payments.sandbox import (
+from commerce_agent.application.ports.payments.stores import (
     SandboxPayment,
     SandboxPayments,
     SandboxState,

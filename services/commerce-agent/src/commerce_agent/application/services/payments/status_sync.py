@@ -11,6 +11,7 @@ from uuid import UUID
 
 import structlog
 
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.payments.accounts import PaymentGateways
 from commerce_agent.application.ports.payments.gateway import (
     MIN_PAGE_LIFETIME,
@@ -24,9 +25,7 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionStatus,
     VirtualAccountRefund,
 )
-from commerce_agent.application.ports.payments.qr_images import QrImages
-from commerce_agent.application.ports.payments.record import ProviderOperation
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.payments.stores import ProviderOperation, QrImages
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
 from commerce_agent.application.services.payments.checkout_page import payment_page
 from commerce_agent.application.services.payments.escalations import (
@@ -39,16 +38,15 @@ from commerce_agent.application.services.payments.lookup import (
     with_payment_reference,
 )
 from commerce_agent.application.services.payments.outcomes import PaymentOutcome
-from commerce_agent.application.tasks.payments import check_task
+from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payment_rules import PaymentIssue
+from commerce_agent.domain.services.payments import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
 from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, ClaimLost, Finish, Postpone

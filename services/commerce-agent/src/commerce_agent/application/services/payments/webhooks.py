@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 from uuid import UUID
 
-from commerce_agent.application.ports.inbound.inbox import InboxState, ReceivedEvent
+from commerce_agent.application.ports.inbound import InboxState, ReceivedEvent
 from commerce_agent.application.ports.payments.accounts import PaymentGateways
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
@@ -18,10 +18,10 @@ from commerce_agent.application.services.payments.escalations import (
     escalate_unknown_payment,
     escalate_unknown_report,
 )
-from commerce_agent.application.tasks.payments import check_task
+from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.payment_rules import PaymentIssue
+from commerce_agent.domain.services.payments import PaymentIssue
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from shared.kernel.ids import InboxId
 from shared.messaging.port import Claim

@@ -16,22 +16,19 @@ from commerce_agent.application.ports.imports.sheets import (
     SheetFormat,
     Value,
 )
-from commerce_agent.application.ports.report_totals import Metric, ReportTotals
+from commerce_agent.application.ports.reports import Metric, ReportTotals
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
-from commerce_agent.application.services.reports.bill_figures import (
-    ChargesRow,
-    PaymentMethodRow,
-    VoucherRow,
-)
 from commerce_agent.application.services.reports.figures import (
     AiCostRow,
     AiShareRow,
     Amount,
+    ChargesRow,
     Dollars,
     FunnelRow,
     HandOverRow,
     MissedSearchRow,
+    PaymentMethodRow,
     Ranking,
     RatingRow,
     RecoveryRow,
@@ -40,6 +37,7 @@ from commerce_agent.application.services.reports.figures import (
     Series,
     Sums,
     TopProductRow,
+    VoucherRow,
 )
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.ids import ProductId

@@ -10,7 +10,7 @@ from commerce_agent.application.services.conversations.hand_over import language
 from commerce_agent.application.services.conversations.participants import ensure_participant
 from commerce_agent.application.services.notifications.send import notify
 from commerce_agent.application.services.tickets.opening import complete_links, open_ticket
-from commerce_agent.application.tasks.tickets import clock_task
+from commerce_agent.application.tasks import clock_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.ticket import (
@@ -21,8 +21,8 @@ from commerce_agent.domain.entities.ticket import (
     TicketLinks,
 )
 from commerce_agent.domain.services.customer_texts.system import resolved_line
-from commerce_agent.domain.services.guardrails.claims import find_claims
 from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
+from commerce_agent.domain.services.reply_check.claims import find_claims
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId, UserId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from shared.kernel.errors import Conflict

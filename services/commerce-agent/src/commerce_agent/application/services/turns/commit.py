@@ -8,7 +8,7 @@ from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
-from commerce_agent.application.tasks.turns import turn_task
+from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.repositories.conversation_repository import Lease, ReplyCommitContext
@@ -16,8 +16,8 @@ from commerce_agent.domain.services.text.blocks import insert_blocks
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.services.turn_rules import FAILED_TURNS_BEFORE_HAND_OVER
-from commerce_agent.domain.value_objects.block import Block
 from commerce_agent.domain.value_objects.ids import ReplyId
+from commerce_agent.domain.value_objects.replies import Block
 from shared.channels.choices import MAX_BODY_LENGTH
 from shared.kernel.ids import new_id
 from shared.messaging.port import Claim

@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from commerce_agent.application.ports.conversations.message_store import PendingMessage
-from commerce_agent.application.ports.turns.prompt_cache import CachedHistory
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
     Draft,
@@ -16,16 +15,15 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ShopInfo,
     Turn,
 )
-from commerce_agent.application.ports.turns.snapshot import TurnSnapshot
-from commerce_agent.application.ports.turns.store import JournalEntry
+from commerce_agent.application.ports.turns.store import CachedHistory, JournalEntry, TurnSnapshot
 from commerce_agent.application.services.turns.journal import step_after
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
+from commerce_agent.domain.services.customer_texts.delivery import delivery_terms
 from commerce_agent.domain.services.customer_texts.payment_methods import payment_terms
-from commerce_agent.domain.services.customer_texts.shipping import delivery_terms
-from commerce_agent.domain.services.shipping.schedule import opening_hours
+from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
     is_payment_proof,

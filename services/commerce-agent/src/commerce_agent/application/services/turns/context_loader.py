@@ -5,10 +5,13 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.turns.prompt_cache import CachedHistory, PromptCache
 from commerce_agent.application.ports.turns.shop_agent import Draft
-from commerce_agent.application.ports.turns.snapshot import TurnSnapshot
-from commerce_agent.application.ports.turns.store import TurnOutcome
+from commerce_agent.application.ports.turns.store import (
+    CachedHistory,
+    PromptCache,
+    TurnOutcome,
+    TurnSnapshot,
+)
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import (

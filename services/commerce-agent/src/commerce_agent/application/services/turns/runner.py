@@ -6,7 +6,7 @@ from dataclasses import dataclass
 import structlog
 from structlog.contextvars import bound_contextvars
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentMisconfigured,
@@ -17,13 +17,13 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ShopAgent,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.order_placed import announce_placed
+from commerce_agent.application.services.notifications.orders import announce_placed
 from commerce_agent.application.services.turns.commit import commit_reply
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.services.turns.context_loader import TurnContextLoader
 from commerce_agent.application.services.turns.journal import TurnJournal, lock_and_check_lease
 from commerce_agent.application.services.turns.lease import HeldLease, TurnDeadlineExceeded
-from commerce_agent.application.services.turns.model_hand_over import hand_over_for_model
+from commerce_agent.application.services.turns.limits import hand_over_for_model
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.system import please_wait_line

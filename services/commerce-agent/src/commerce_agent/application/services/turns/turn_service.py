@@ -12,9 +12,9 @@ from datetime import timedelta
 from typing import Final
 from uuid import UUID
 
-from commerce_agent.application.ports.conversations.change_notifier import ChangeNotifier
-from commerce_agent.application.ports.turns.prompt_cache import PromptCache
+from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.turns.shop_agent import Fenced, ShopAgent
+from commerce_agent.application.ports.turns.store import PromptCache
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.services.turns.context_loader import (

@@ -1,17 +1,20 @@
-"""Localized texts about delivery: its details, shipping rates, questions and tracking."""
+"""Localized texts about delivery: its details, fees and rates, questions and tracking."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from babel.dates import format_datetime
+from babel.dates import format_datetime, format_timedelta
 from babel.numbers import format_decimal
 
-from commerce_agent.domain.services.shipping.couriers import COURIERS, Rate, Tracking
-from commerce_agent.domain.services.shipping.offer import ShippingOffer
+from commerce_agent.domain.services.delivery.couriers import COURIERS, Rate, Tracking
+from commerce_agent.domain.services.delivery.offer import ShippingOffer
+from commerce_agent.domain.services.delivery.rules import DeliveryRules
+from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from shared.kernel.money import Money
 
 _MAX_EVENTS: Final = 3
 _TEXTS: Final = {
@@ -175,3 +178,76 @@ def _duration(rate: Rate, language: str) -> str:
 
 def _words(language: str) -> dict[str, str]:
     return _TEXTS.get(language, _TEXTS["id"])
+
+
+# Localized description of a shop's shipping fees, for customers who ask before ordering.
+#
+# An order's actual fee is calculated only by `pricing`.
+
+_FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
+    "id": {
+        "flat": "Ongkir {fee} per pesanan",
+        "tier": "sampai {reach:g} km {fee}",
+        "tiers": "Ongkir menurut jarak dari toko: {tiers}",
+        "free_from": "tanpa ongkir mulai belanja {amount}",
+        "no_pick_up": "Pesanan hanya dikirim, tidak bisa diambil sendiri.",
+        "by_place": "Ongkir tergantung tujuan dan berat pesanan",
+        "area": "Pengiriman hanya ke: {places}.",
+        "couriers": "Kurir yang tersedia: {names}.",
+        "times": "Pelanggan bisa memilih jam ambil atau antar.",
+        "lead_time": "Pesan setidaknya {lead} sebelumnya.",
+    },
+    "en": {
+        "flat": "Shipping costs {fee} per order",
+        "tier": "up to {reach:g} km {fee}",
+        "tiers": "Shipping costs depend on the distance from the shop: {tiers}",
+        "free_from": "nothing for orders from {amount}",
+        "no_pick_up": "Orders are only delivered and cannot be picked up.",
+        "by_place": "Shipping costs depend on the destination and the weight",
+        "area": "Delivery only to: {places}.",
+        "couriers": "Available couriers: {names}.",
+        "times": "Customers can choose a pick-up or delivery time.",
+        "lead_time": "Orders need {lead} of notice.",
+    },
+}
+
+
+def delivery_terms(
+    rule: ShippingRule, currency: str, language: str, rules: DeliveryRules | None = None
+) -> Iterator[str]:
+    """Yield sentences on the fees, places and times, and on pick-up if it is not offered."""
+    words = _FEE_TEXTS["en" if language == "en" else "id"]
+
+    def money(amount: int) -> str:
+        return format_money(Money(amount, currency), language)
+
+    phrases: list[str] = []
+    if rules and rules.has_fees:
+        phrases.append(words["by_place"])
+    elif rule.tiers:
+        tiers = [words["tier"].format(reach=t.kilometres, fee=money(t.fee)) for t in rule.tiers]
+        phrases.append(words["tiers"].format(tiers=", ".join(tiers)))
+    elif rule.flat_fee:
+        phrases.append(words["flat"].format(fee=money(rule.flat_fee)))
+    if phrases and rule.free_from is not None:
+        phrases.append(words["free_from"].format(amount=money(rule.free_from)))
+    if phrases:
+        yield f"{'; '.join(phrases)}."
+    if not rule.pick_up:
+        yield words["no_pick_up"]
+    if rules:
+        yield from _places_and_times(rules, words, language)
+
+
+def _places_and_times(
+    rules: DeliveryRules, words: Mapping[str, str], language: str
+) -> Iterator[str]:
+    if rules.area:
+        yield words["area"].format(places="; ".join(rules.area.entries))
+    if rules.account:
+        yield words["couriers"].format(names=", ".join(COURIERS[e] for e in rules.account.couriers))
+    if rules.takes_times:
+        yield words["times"]
+    if rules.takes_times and rules.lead_time:
+        lead = format_timedelta(rules.lead_time, threshold=3, locale=language)
+        yield words["lead_time"].format(lead=lead)

@@ -1,9 +1,9 @@
-"""Localized order texts: basket, recap, confirmation and status.
+"""Localized order texts: basket, recap with its buttons, confirmation and status.
 
 Only this code words them, so an amount in a chat always matches the order.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import Final
 from zoneinfo import ZoneInfo
@@ -11,14 +11,17 @@ from zoneinfo import ZoneInfo
 from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
 from commerce_agent.domain.services.customer_texts.payment_methods import method_line, offer_text
+from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
-from commerce_agent.domain.services.payment_choice import PaymentOffer
+from commerce_agent.domain.services.payments import PaymentOffer
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.options import options_text
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.replies import Question
+from shared.channels.choices import Choice, Choices
 from shared.kernel.money import Money
 
 _MAX_RECEIPT_LINES_LENGTH: Final = 2500
@@ -326,3 +329,72 @@ def _delivery(delivery: Delivery, language: str) -> str:
 
 def _words(language: str) -> dict[str, str]:
     return _TEXTS.get(language, _TEXTS["id"])
+
+
+_LEFT_OUT: Final = {
+    "id": {
+        "unknown": "⚠️ {name} tidak ada di katalog kami.",
+        "unavailable": "⚠️ {name} sedang tidak tersedia.",
+        "fewer": "⚠️ Jumlah {name} kami kurangi sesuai yang tersedia.",
+        "needs_choice": "⚠️ {name} belum masuk keranjang: varian atau opsinya perlu dipilih dulu.",
+    },
+    "en": {
+        "unknown": "⚠️ {name} is not in our catalogue.",
+        "unavailable": "⚠️ {name} is not available at the moment.",
+        "fewer": "⚠️ We reduced {name} to the quantity that is available.",
+        "needs_choice": "⚠️ {name} is not in the basket yet: please choose its variant or options.",
+    },
+}
+
+
+def left_out_text(items: Iterable[tuple[str, str]], language: str) -> str:
+    """Format pairs of a name and the reason why it is missing, one per line."""
+    words = _LEFT_OUT.get(language, _LEFT_OUT["id"])
+    return "\n".join(words[reason].format(name=name) for name, reason in items)
+
+
+_CONFIRM: Final = "recap:confirm:"
+_CHANGE: Final = "recap:change:"
+_WORDS: Final = {
+    "id": {
+        "confirm": "Konfirmasi",
+        "change": "Ubah",
+        "what": "Baik, Kak. Apa yang mau diubah?",
+        "outdated": "Tombol itu dari ringkasan yang sudah tidak berlaku, jadi tidak ada pesanan"
+        " baru yang dibuat.",
+        "newest": "Silakan cek ringkasan terbaru, lalu tekan Konfirmasi di sana.",
+    },
+    "en": {
+        "confirm": "Confirm",
+        "change": "Change",
+        "what": "Sure. What would you like to change?",
+        "outdated": "That button belongs to a summary that is no longer open, so no new order was"
+        " placed.",
+        "newest": "Please check the latest summary and tap Confirm there.",
+    },
+}
+
+
+def confirm_button_id(question: Question) -> str:
+    """Return the id that confirms this order with exactly this content, and nothing else."""
+    return f"{_CONFIRM}{question.order_id}:{question.recap.digest}"
+
+
+def recap_buttons(question: Question, language: str) -> Choices:
+    """Build the buttons. A channel without buttons omits them: the recap asks for yes or a code."""
+    words = _WORDS[language_of(language, None)]
+    confirm = Choice(confirm_button_id(question), words["confirm"])
+    change = Choice(f"{_CHANGE}{question.order_id}:{question.recap.digest}", words["change"])
+    return Choices((confirm, change), numbered=False)
+
+
+def is_recap_button(choice_id: str | None) -> bool:
+    return choice_id is not None and choice_id.startswith((_CONFIRM, _CHANGE))
+
+
+def reply_to_tap(choice_id: str, current: Question | None, language: str) -> str:
+    """Answer a tap on Change, or on the Confirm of a recap other than the ``current`` one."""
+    words = _WORDS[language_of(language, None)]
+    if choice_id.startswith(_CHANGE):
+        return words["what"]
+    return f"{words['outdated']} {words['newest']}" if current else words["outdated"]

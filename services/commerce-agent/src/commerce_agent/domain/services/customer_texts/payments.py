@@ -1,12 +1,18 @@
-"""Localized payment status texts, including unapplied money and refunds."""
+"""Localized texts about payments: how to pay, statuses, refunds and the receipt."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
 from typing import Final
+from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.customer_texts.orders import clock_text, receipt_text
+from commerce_agent.domain.services.customer_texts.payment_methods import instructions_text
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
 from shared.kernel.money import Money
 
 _TEXTS: Final = {
@@ -103,3 +109,88 @@ def _state(order: Order) -> str:
     if order.status.is_paid:
         return "paid"
     return "reversed" if order.is_reversed else order.status.value
+
+
+_CODE_TEXTS: Final = {
+    "id": {
+        "head": "💳 Pembayaran pesanan *{number}*: *{amount}*",
+        "qris": "Simpan gambar QRIS-nya, lalu pindai dari galeri di aplikasi bank atau e-wallet.",
+        "account": "Transfer ke virtual account {bank}:\n*{code}*",
+        "bill": "Di aplikasi {bank}, pilih Bayar.\nKode perusahaan: *{biller}*\n"
+        "Kode bayar: *{code}*",
+        "until": "Bayar sebelum {until}. Pembayaran dicek otomatis, tidak perlu kirim bukti.",
+        "sandbox": "Ini uji coba, tanpa uang sungguhan. Bayar di sini: {url}",
+    },
+    "en": {
+        "head": "💳 Payment of order *{number}*: *{amount}*",
+        "qris": "Save the QRIS image, then scan it from the gallery in your bank or e-wallet app.",
+        "account": "Transfer to this {bank} virtual account:\n*{code}*",
+        "bill": "In the {bank} app, choose Pay.\nCompany code: *{biller}*\nPayment code: *{code}*",
+        "until": "Please pay before {until}. We see it automatically, so no receipt is needed.",
+        "sandbox": "This is a test, without real money. Pay here: {url}",
+    },
+}
+
+
+def code_text(order: Order, payment: Payment, language: str, *, until: str) -> str:
+    """Format how to pay with the payment's code. A QRIS code is sent beside it, as an image."""
+    code, method = payment.code, payment.code_method
+    assert code is not None
+    assert method is not None
+    words = _CODE_TEXTS.get(language, _CODE_TEXTS["id"])
+    code_kind = "bill" if code.biller else "account" if method.bank else "qris"
+    keys = ["head", code_kind, "until", *(["sandbox"] if payment.url else [])]
+    return "\n".join(words[key] for key in keys).format(
+        number=order.number,
+        amount=format_money(payment.amount, language),
+        bank=method.bank,
+        code=code.value,
+        biller=code.biller,
+        until=until,
+        url=payment.url,
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentInstructions:
+    text: str
+    image: str | None = None
+    """The media store path of the QRIS code, static or from a provider."""
+
+
+def payment_instructions(
+    order: Order, settings: PaymentSettings, language: str, *, timezone: str, now: datetime
+) -> PaymentInstructions | None:
+    """Return what to send for an unpaid transfer, QRIS, cash or COD order, or else ``None``.
+
+    It is ``None`` too if the shop has since removed its bank accounts.
+    """
+    method = order.payment_method
+    is_owed = order.status is OrderStatus.CONFIRMED and order.called_off is None
+    if method is None or method.needs_provider or not is_owed:
+        return None
+    if method is PaymentMethod.BANK_TRANSFER and not settings.bank_accounts:
+        return None
+    until = clock_text(order.expires_at, timezone=timezone, now=now) if order.expires_at else ""
+    text = instructions_text(order, settings, language, until=until)
+    return PaymentInstructions(text, settings.qris_image if method is PaymentMethod.QRIS else None)
+
+
+_METHODS: Final = {
+    "id": {"cash": "Tunai", "bank_transfer": "Transfer bank", "credit_card": "Kartu"},
+    "en": {"cash": "Cash", "bank_transfer": "Bank transfer", "credit_card": "Card"},
+}
+
+
+def receipt_of(
+    order: Order, payments: Sequence[Payment], language: str, *, timezone: str
+) -> str | None:
+    """Return a paid order's receipt, with how and when it was paid; ``None`` if it is unpaid."""
+    if not order.status.is_paid:
+        return None
+    payment = next((each for each in payments if each.balance.allocated), None)
+    moment = payment.status_at if payment else order.confirmed_at  # a free order has no payment
+    paid_at = f"{moment.astimezone(ZoneInfo(timezone)):%d/%m/%Y %H.%M}" if moment else ""
+    method = payment.method if payment else ""
+    name = _METHODS.get(language, _METHODS["id"]).get(method) or method.replace("_", " ").upper()
+    return receipt_text(order, language, method=name, paid_at=paid_at)

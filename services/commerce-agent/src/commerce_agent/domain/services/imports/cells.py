@@ -1,11 +1,14 @@
-"""Parsers for spreadsheet cells, in the formats that people and Excel produce."""
+"""Parsers for spreadsheet cells, in the formats that people, Excel and web shops produce."""
 
+import hashlib
 import re
 import unicodedata
 from decimal import Context, Decimal
+from html.parser import HTMLParser
 from typing import Final, TypeAlias
 
-from commerce_agent.domain.value_objects.currency import minor_digits
+from commerce_agent.domain.entities.product import MAX_WEIGHT_GRAMS
+from commerce_agent.domain.value_objects.locale import minor_digits
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 
@@ -197,3 +200,96 @@ def _advice(bare: str, currency: str) -> str:
     if currency and re.search(r"[$€£¥₱฿₹]|\b(?:[A-Z]{3}\b|RM|Rp)", bare) and re.search(r"\d", bare):
         return f" in the shop's currency, {currency}"
     return ""
+
+
+_BLOCKS: Final = re.compile(r"p|div|br|hr|h[1-6]|ul|ol|li|tr|table|blockquote|section")
+_INVISIBLE: Final = frozenset({"script", "style", "head", "template"})
+_TAG: Final = re.compile(r"</?[a-zA-Z][^<>]*>")
+
+
+def html_to_text(html: str) -> str:
+    """Drop the markup, keeping one line for each paragraph and list item."""
+    parser = _TextParser()
+    # Word pastes marked sections such as <![endif]>, and HTMLParser raises on unknown ones
+    html = html.replace("<![", "<!")
+    # line breaks are only white space in HTML, but many descriptions are plain text already
+    parser.feed(" ".join(html.split()) if _TAG.search(html) else html.replace("<", "&lt;"))
+    parser.close()
+    lines = (" ".join(line.split()) for line in "".join(parser.parts).splitlines())
+    return "\n".join(line for line in lines if line not in ("", "-"))
+
+
+class _TextParser(HTMLParser):
+    def __init__(self) -> None:
+        super().__init__()
+        self.parts: list[str] = []
+        self._hidden = False
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        self._hidden |= tag in _INVISIBLE
+        if tag in ("td", "th"):
+            self.parts.append(" ")
+        elif _BLOCKS.fullmatch(tag):
+            self.parts.append("\n- " if tag == "li" else "\n")
+
+    def handle_endtag(self, tag: str) -> None:
+        self._hidden &= tag not in _INVISIBLE
+        if _BLOCKS.fullmatch(tag):
+            self.parts.append("\n")
+
+    def handle_data(self, data: str) -> None:
+        if not self._hidden:
+            self.parts.append(data)
+
+
+_MAX_LENGTH: Final = 64
+_HASH_LENGTH: Final = 6
+_SPACING: Final = re.compile(r"(?:\s+/\s+|[\s-])+")
+
+
+def make_sku(product: str, variant: str = "") -> str:
+    """Derive a stable SKU from names: ``ES-TEH``, or ``ES-TEH.JUMBO`` with a variant.
+
+    Case and spacing do not matter. If anything else is lost, a hash keeps different names apart.
+    """
+    parts = [
+        _SPACING.sub("-", unicodedata.normalize("NFKD", name).upper()).strip("-")
+        for name in (product, variant)
+        if name
+    ]
+    plain = [
+        re.sub(r"[^A-Z0-9]+", "-", part.encode("ascii", "ignore").decode()).strip("-")
+        for part in parts
+    ]
+    sku = ".".join(filter(None, plain))
+    if plain == parts and all(plain) and len(sku) <= _MAX_LENGTH:
+        return sku
+    digest = hashlib.sha256("\n".join(parts).encode()).hexdigest()[:_HASH_LENGTH].upper()
+    return f"{sku[: _MAX_LENGTH - _HASH_LENGTH - 1]}-{digest}".lstrip("-")
+
+
+_GRAMS_PER_UNIT: Final = {
+    **dict.fromkeys(("g", "gr", "gram", "grams"), Decimal(1)),
+    **dict.fromkeys(("kg", "kilo", "kilogram"), Decimal(1000)),
+    **dict.fromkeys(("lb", "lbs"), Decimal("453.592")),
+    "oz": Decimal("28.3495"),
+}
+_WEIGHT: Final = re.compile(r"([\d.,]{1,20}) ?([a-z]*)")
+
+
+def read_grams(cell: Cell, header: str = "") -> int | None:
+    """Read ``250``, ``250 g`` or ``1,5 kg`` as grams. ``None`` if it is no certain weight."""
+    match = _WEIGHT.fullmatch(str(cell).strip().lower())
+    values = possible_values(match[1]).values() if match else ()
+    if match is None or not values:
+        return None
+    named = [each for each in re.findall("[a-z]+", header.lower()) if each in _GRAMS_PER_UNIT]
+    unit = match[2] or (named[-1] if named else "")
+    if unit and unit not in _GRAMS_PER_UNIT:
+        return None
+    scale = _GRAMS_PER_UNIT.get(unit, Decimal(1))
+    value = max(values) if scale == 1 else min(values)  # 1.500 g, but 1.500 kg
+    if not unit and value % 1:
+        return None  # probably kilograms, but nothing says so
+    grams = round(value * scale)
+    return grams if grams <= MAX_WEIGHT_GRAMS else None

@@ -3,13 +3,13 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
 from commerce_agent.domain.services.intents.consent import Terms, find_objection, has_yes
 from commerce_agent.domain.services.intents.order_confirmation import (
     requests_cancellation,
     unknown_words,
 )
 from commerce_agent.domain.services.intents.shop_questions import RECAP_SIGN, questions
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
 _EMPTIES: Final = re.compile(
     r"\b(?:(?:di)?kosong(?:kan|in)|hapus(?:kan|in)? (?:aja |saja )?(?:semua|keranjang|pesanan)\w*"

@@ -13,13 +13,13 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
 from commerce_agent.domain.services.intents.order_confirmation import (
     agrees,
     unknown_words,
     without_restated,
 )
 from commerce_agent.domain.services.intents.thanks import is_courtesy
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
 from commerce_agent.domain.services.text.number_words import find_numbers
 
 MAX_LENGTH: Final = 400

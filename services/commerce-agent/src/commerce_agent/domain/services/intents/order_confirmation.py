@@ -8,7 +8,7 @@ import re
 from collections.abc import Sequence
 from itertools import takewhile
 
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
 
 def _words(text: str) -> frozenset[str]:

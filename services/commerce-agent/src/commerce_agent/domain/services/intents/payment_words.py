@@ -3,9 +3,12 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.payment_choice import switched_off
-from commerce_agent.domain.value_objects.payment_method import VIRTUAL_ACCOUNTS, PaymentMethod
-from commerce_agent.domain.value_objects.payment_settings import PaymentSettings
+from commerce_agent.domain.services.payments import switched_off
+from commerce_agent.domain.value_objects.payments import (
+    VIRTUAL_ACCOUNTS,
+    PaymentMethod,
+    PaymentSettings,
+)
 
 _VA: Final = r"(?:va|virtual[ _]?(?:account|akun)|rekening virtual)"
 _ANY_VA: Final = "virtual_account"

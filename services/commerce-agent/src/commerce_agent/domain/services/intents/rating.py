@@ -4,8 +4,8 @@ import re
 from dataclasses import dataclass
 from typing import Final
 
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
 from commerce_agent.domain.services.intents.thanks import is_courtesy
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
 _WORDS: Final = {
     word: score

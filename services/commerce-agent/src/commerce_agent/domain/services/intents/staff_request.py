@@ -1,13 +1,14 @@
-"""Detection of explicit requests for staff, such as the "minta staf" that templates suggest.
-
-Only wordings that can mean nothing else are matched. Everything vaguer is left to the model.
-"""
+"""Detection of requests for staff, and of the words at which a shop wants a person to take over."""
 
 import re
 from collections.abc import Sequence
 from typing import Final
 
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
+
+# Detection of explicit requests for staff, such as the "minta staf" that templates suggest.
+#
+# Only wordings that can mean nothing else are matched. Everything vaguer is left to the model.
 
 _STAFF: Final = (
     r"(?:staff?|admin|cs|operator|manusia|orang asli|customer (?:service|support)|human(?: being)?"
@@ -50,3 +51,18 @@ def asks_for_staff(messages: Sequence[str]) -> bool:
 
 def _words(text: str) -> str:
     return " ".join(_WORD.findall(text))
+
+
+_REASONS: Final = {"id": "Pelanggan menyebut “{word}”", "en": "The customer mentioned “{word}”"}
+
+
+def hand_over_reason(texts: Sequence[str], words: Sequence[str], language: str) -> str | None:
+    """Return the reason to hand over if a text has one of the words, in any case.
+
+    Only whole words count, and their forms with "-nya": "retur" is in "returnya", not in "return".
+    """
+    text = " ".join(" ".join(texts).casefold().split())
+    for word in words:
+        if re.search(rf"(?<!\w){re.escape(word.casefold())}(?:nya)?(?!\w)", text):
+            return _REASONS[language].format(word=word)
+    return None

@@ -9,8 +9,8 @@ import re
 import unicodedata
 from typing import Final
 
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
-from commerce_agent.domain.value_objects.stop_request import StopRequest, StopScope
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
+from commerce_agent.domain.value_objects.contact import StopRequest, StopScope
 
 _CLASSES: Final = {
     "stop": "stop setop stp berhenti brenti brhenti berenti henti quit",

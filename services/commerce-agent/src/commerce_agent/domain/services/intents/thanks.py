@@ -2,7 +2,7 @@
 
 import re
 
-from commerce_agent.domain.services.guardrails.visible_text import visible_text
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
 
 def _words(text: str) -> frozenset[str]:

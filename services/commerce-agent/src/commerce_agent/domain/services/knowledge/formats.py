@@ -4,7 +4,7 @@ import re
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.value_objects.read_failure import ReadFailure, UnreadableDocument
+from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
 
 _SAMPLE_BYTES: Final = 1024
 _OLD_OFFICE: Final = b"\xd0\xcf\x11\xe0"

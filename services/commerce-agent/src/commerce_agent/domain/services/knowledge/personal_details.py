@@ -4,8 +4,8 @@ import re
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.services.guardrails.scan import scan
-from commerce_agent.domain.value_objects.facts import FactKind
+from commerce_agent.domain.services.reply_check.scan import scan
+from commerce_agent.domain.value_objects.replies import FactKind
 
 _ORDER_NUMBER: Final = re.compile(r"\b\d*[A-Z][A-Z0-9]*-\d{4}-\d{4,}\b", re.IGNORECASE)
 _PAYMENT_LINK: Final = re.compile(r"midtrans|xendit|xen\.to|\b(?:pay|payment|checkout|invoice)s?\b")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from commerce_agent.domain.value_objects.block import Block
+from commerce_agent.domain.value_objects.replies import Block
 
 _PLACEHOLDER = re.compile(r"[*_~`\"'“”]*\[\[[ \t]*([^\[\]\n]{1,60}?)[ \t]*\]\][*_~`\"'“”.,:;]*")
 _GAPS = re.compile(r"[ \t]*\n(?:[ \t]*\n)+[ \t]*")

@@ -12,12 +12,12 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.catalogue_tools import catalogue_tools
 from commerce_agent.infrastructure.llm.tools.customer_tools import customer_tools
+from commerce_agent.infrastructure.llm.tools.delivery_tools import shipping_tools
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import hand_over_tools
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_tools
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
 from commerce_agent.infrastructure.llm.tools.payment_tools import payment_tools
-from commerce_agent.infrastructure.llm.tools.shipping_tools import shipping_tools
 
 _CATALOGUE = ("search_products", "get_product_details", "check_stock", "send_product_image")
 _BASKET = ("add_to_order", "update_order_item", "remove_from_order", "quote_total")

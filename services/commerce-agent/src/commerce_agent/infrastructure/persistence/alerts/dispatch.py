@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import Row, select, text
 
-from commerce_agent.application.tasks.alerts import Alert, dispatch_alerts_task
+from commerce_agent.application.tasks import Alert, dispatch_alerts_task
 from commerce_agent.domain.entities.broadcast import PauseReason
 from commerce_agent.domain.entities.channel import ChannelState
 from commerce_agent.domain.entities.conversation import SHOP_PAUSE
@@ -23,7 +23,7 @@ from commerce_agent.domain.events.conversation_events import (
 from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
 from commerce_agent.domain.events.tenant_events import ChannelStateChanged
 from commerce_agent.domain.value_objects.alert import AlertKind
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.infrastructure.persistence.alerts.recipients import Recipient, recipients
 from commerce_agent.infrastructure.persistence.alerts.tables import alert_senders

@@ -14,7 +14,7 @@ from commerce_agent.application.ports.alerts import (
     DeviceNotFound,
     NowhereToAlert,
 )
-from commerce_agent.application.tasks.alerts import Alert
+from commerce_agent.application.tasks import Alert
 from commerce_agent.domain.value_objects.alert import (
     AlertKind,
     AlertPreferences,
@@ -22,7 +22,7 @@ from commerce_agent.domain.value_objects.alert import (
     PushSubscription,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, UserId
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.phone import parse_phone
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.domain.value_objects.text import tidy_line

@@ -7,7 +7,7 @@ from uuid import UUID
 
 from sqlalchemy import Executable, RowMapping, select, text
 
-from commerce_agent.application.queries.broadcasts.queries import (
+from commerce_agent.application.queries.broadcast_queries import (
     ATTRIBUTION_WINDOW,
     BroadcastProgress,
     BroadcastReport,
@@ -23,8 +23,9 @@ from commerce_agent.application.queries.page import (
 )
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastNotFound
 from commerce_agent.domain.value_objects.ids import BroadcastId
-from commerce_agent.infrastructure.persistence.broadcasts.audience import HAS_CONSENT, IS_PAID
-from commerce_agent.infrastructure.persistence.broadcasts.outcomes import (
+from commerce_agent.infrastructure.persistence.broadcasts.recipients import (
+    HAS_CONSENT,
+    IS_PAID,
     OPTED_OUT,
     REASON,
     STATUS,

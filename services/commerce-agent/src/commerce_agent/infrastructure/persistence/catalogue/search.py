@@ -14,8 +14,8 @@ from uuid import UUID
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.catalogue_search import SearchResult
-from commerce_agent.application.ports.knowledge.embeddings import Corpus
+from commerce_agent.application.ports.catalogue import SearchResult
+from commerce_agent.application.ports.knowledge import Corpus
 from commerce_agent.application.queries.product_queries import VariantRow
 from commerce_agent.application.services.knowledge.semantic import SemanticSearch
 from commerce_agent.domain.services.knowledge.ranking import fuse

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import bindparam, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many

@@ -6,8 +6,11 @@ from typing import Any
 
 from sqlalchemy import select, text
 
-from commerce_agent.application.queries.conversation_queries import ConversationFilter
-from commerce_agent.application.queries.inbox_queries import MAX_COUNT, InboxView
+from commerce_agent.application.queries.conversation_queries import (
+    MAX_COUNT,
+    ConversationFilter,
+    InboxView,
+)
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import (

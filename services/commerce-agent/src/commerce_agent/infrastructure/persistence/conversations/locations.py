@@ -4,7 +4,7 @@ from typing import Any, Final
 
 from sqlalchemy import text
 
-from commerce_agent.application.ports.inbound.locations import SharedLocation
+from commerce_agent.application.ports.inbound import SharedLocation
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import BadLocation, Location
 from shared.kernel.ids import ConversationId, TenantId

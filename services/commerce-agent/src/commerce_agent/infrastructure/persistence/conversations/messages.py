@@ -8,7 +8,7 @@ from sqlalchemy import Row, and_, case, exists, func, literal, or_, select, text
 from sqlalchemy.dialects.postgresql import JSONB, insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.channels.files import FileReference
+from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import (
     AUTOMATIC,
     THROUGH_API,

@@ -1,9 +1,9 @@
-"""SQL repository for follow-ups."""
+"""SQL storage for follow-ups, and the JSON form of a shop's rules for them."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import fields
-from datetime import datetime
-from typing import Final
+from datetime import datetime, timedelta
+from typing import Any, Final
 
 from sqlalchemy import RowMapping, func, select, text
 from sqlalchemy.dialects.postgresql import insert
@@ -15,7 +15,12 @@ from commerce_agent.domain.entities.follow_up import (
     FollowUpState,
     SkipReason,
 )
-from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
+from commerce_agent.domain.value_objects.follow_up_rules import (
+    DEFAULT_RULES,
+    FollowUpKind,
+    FollowUpRule,
+    FollowUpRules,
+)
 from commerce_agent.domain.value_objects.ids import CustomerId, FollowUpId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
@@ -137,3 +142,33 @@ def _from_row(row: RowMapping) -> FollowUp:
 _FOLLOW_UPS: Final = AggregateMapping(
     table=follow_ups, to_row=_to_row, from_row=_from_row, missing=FollowUpNotFound
 )
+
+
+def follow_up_rules_row(rules: FollowUpRules) -> Row:
+    """Serialize the rules that differ from the defaults. SQL reads ``enabled``."""
+    return {
+        kind.value: {
+            "enabled": rule.enabled,
+            "delay_seconds": rule.delay.total_seconds(),
+            "texts": dict(rule.texts),
+            "template": rule.template,
+        }
+        for kind, rule in rules.items()
+        if rule != DEFAULT_RULES[kind]
+    }
+
+
+def to_follow_up_rules(stored: Mapping[str, Any]) -> FollowUpRules:
+    return {
+        kind: _to_rule(stored[kind]) if kind in stored else default
+        for kind, default in DEFAULT_RULES.items()
+    }
+
+
+def _to_rule(stored: Mapping[str, Any]) -> FollowUpRule:
+    return FollowUpRule(
+        enabled=stored["enabled"],
+        delay=timedelta(seconds=stored["delay_seconds"]),
+        texts=stored["texts"],
+        template=stored["template"],
+    )

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.dialects.postgresql import insert
 
-from commerce_agent.application.ports.inbound.inbox import (
+from commerce_agent.application.ports.inbound import (
     GAP_REPAIR,
     ORIGIN_HEADER,
     InboxState,

@@ -6,8 +6,7 @@ from typing import Any, Final
 from sqlalchemy import Table
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.inbound.inbox import ReceivedEvent
-from commerce_agent.application.ports.inbound.intake import IncomingChat
+from commerce_agent.application.ports.inbound import IncomingChat, ReceivedEvent
 from commerce_agent.infrastructure.persistence.alerts.recipients import IS_ALERT_PHONE_SQL
 from commerce_agent.infrastructure.persistence.channels.repository import SqlChannelRepository
 from commerce_agent.infrastructure.persistence.conversations.repository import (

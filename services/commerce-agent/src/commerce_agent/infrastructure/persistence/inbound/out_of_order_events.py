@@ -6,7 +6,7 @@ from sqlalchemy import and_, func
 from sqlalchemy.dialects.postgresql import insert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.inbound.out_of_order_events import OutOfOrderEvent
+from commerce_agent.application.ports.inbound import OutOfOrderEvent
 from commerce_agent.infrastructure.persistence.tables import early_events
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.locks import lock_names

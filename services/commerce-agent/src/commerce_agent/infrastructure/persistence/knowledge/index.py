@@ -4,11 +4,7 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from commerce_agent.application.ports.knowledge.index import (
-    LexicalMatches,
-    PassageKey,
-    StoredPassage,
-)
+from commerce_agent.application.ports.knowledge import LexicalMatches, PassageKey, StoredPassage
 from commerce_agent.domain.services.knowledge.terms import QueryWord
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database

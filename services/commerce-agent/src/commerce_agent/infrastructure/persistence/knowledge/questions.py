@@ -6,10 +6,7 @@ from typing import Final
 from sqlalchemy import text as sql
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.knowledge.unanswered_questions import (
-    AskedQuestion,
-    QuestionNotFound,
-)
+from commerce_agent.application.ports.knowledge import AskedQuestion, QuestionNotFound
 from commerce_agent.domain.value_objects.ids import QuestionId
 from shared.kernel.ids import ConversationId, TenantId, new_id
 

@@ -12,9 +12,8 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Final
 
-from commerce_agent.application.ports.knowledge.embeddings import Corpus, PendingText, Vector
-from commerce_agent.application.ports.knowledge.index import PassageKey
-from commerce_agent.application.tasks.knowledge import embed_task
+from commerce_agent.application.ports.knowledge import Corpus, PassageKey, PendingText, Vector
+from commerce_agent.application.tasks import embed_task
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, connection
 from shared.persistence.driver.prepared import Prepared

@@ -7,16 +7,18 @@ from typing import Any
 from uuid import UUID
 
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
-from commerce_agent.domain.value_objects.adjustments import (
+from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
+from commerce_agent.domain.value_objects.pricing import (
     Adjustments,
     AppliedVoucher,
     Discount,
+    Percent,
+    Refund,
+    Refunds,
+    Share,
     StaffDiscount,
     StaffShippingFee,
 )
-from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
-from commerce_agent.domain.value_objects.percent import Percent
-from commerce_agent.domain.value_objects.refunds import Refund, Refunds, Share
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from shared.kernel.money import Money
 

@@ -1,11 +1,21 @@
 """SQL read queries for orders."""
 
-from collections.abc import Sequence
+import re
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime, time
 from uuid import UUID
+from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, select
+from sqlalchemy import ColumnElement, false, func, literal, or_, select, text, tuple_
+from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.queries.order_overview import OrderFilter
+from commerce_agent.application.queries.order_queries import (
+    MAX_COUNT,
+    OrderFilter,
+    OrderOverview,
+    TimelineEntry,
+)
 from commerce_agent.application.queries.page import (
     Page,
     decode_cursor,
@@ -14,14 +24,95 @@ from commerce_agent.application.queries.page import (
     validate_limit,
 )
 from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.infrastructure.persistence.orders.filters import order_conditions
-from commerce_agent.infrastructure.persistence.orders.repository import read_orders
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.phone import phone_search_digits
+from commerce_agent.infrastructure.persistence.orders.repository import (
+    read_orders,
+    select_replacement,
+)
 from commerce_agent.infrastructure.persistence.orders.tables import orders
-from shared.kernel.ids import TenantId
+from commerce_agent.infrastructure.persistence.payments.repository import to_payment
+from commerce_agent.infrastructure.persistence.payments.tables import UNSETTLED, payments
+from commerce_agent.infrastructure.persistence.tables import conversations, customers
+from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.tables import domain_events, tenants
 from shared.persistence.unit_of_work import Transaction
+
+ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
+ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
+"""Looking for a part reads all of the shop's orders, so names and phone numbers skip it."""
+AWAITS_CASH = (orders.c.status == OrderStatus.CONFIRMED.value) & orders.c.payment_method.in_(
+    [each.value for each in PaymentMethod if each.is_paid_at_hand_over]
+)
+_MAX_LISTED_CUSTOMERS = 200
+_FIRST_DAY, _LAST_DAY = date(2000, 1, 1), date(9000, 1, 1)
+"""Days are clamped to these, because the extremes overflow in a time zone conversion."""
+
+
+async def order_conditions(
+    connection: AsyncConnection, tenant_id: TenantId, which: OrderFilter
+) -> list[ColumnElement[bool]]:
+    """Translate the filter into conditions on `orders`."""
+    conditions: list[ColumnElement[bool]] = []
+    if which.statuses:
+        matches = [orders.c.status == each.value for each in which.statuses]
+        if which.cash_in_statuses:
+            matches.append(AWAITS_CASH & orders.c.fulfilment_status.in_(which.statuses))
+        conditions.append(or_(*matches))
+    if which.fulfilment_status is not None:
+        conditions.append(orders.c.fulfilment_status == which.fulfilment_status.value)
+    if which.payment_method is not None:
+        conditions.append(orders.c.payment_method == which.payment_method.value)
+    if which.awaits_cash:
+        conditions.append(AWAITS_CASH)
+    if which.customer_id is not None:
+        conditions.append(orders.c.customer_id == which.customer_id)
+    if not which.include_tests:
+        conditions.append(~orders.c.is_test)
+    if which.first_day or which.last_day:
+        timezone = select(tenants.c.timezone).where(tenants.c.id == tenant_id)
+        zone = ZoneInfo((await connection.execute(timezone)).scalar_one())
+        start = _moment(which.first_day or _FIRST_DAY, time.min, zone)
+        end = _moment(which.last_day or _LAST_DAY, time.max, zone)
+        conditions.append(orders.c.confirmed_at.between(start, end))
+    if search := which.search.replace("\0", "").strip().removeprefix("#"):
+        conditions.append(await _matches(connection, tenant_id, search))
+    return conditions
+
+
+def _moment(day: date, clock: time, zone: ZoneInfo) -> datetime:
+    return datetime.combine(min(max(day, _FIRST_DAY), _LAST_DAY), clock, zone)
+
+
+async def _matches(
+    connection: AsyncConnection, tenant_id: TenantId, search: str
+) -> ColumnElement[bool]:
+    number = search.upper()
+    if ORDER_NUMBER.fullmatch(number):
+        return orders.c.number == number
+    by_customer = await _of_customers(connection, tenant_id, search)
+    if ORDER_NUMBER_PART.fullmatch(number):
+        return by_customer | orders.c.number.contains(number)
+    return by_customer
+
+
+async def _of_customers(
+    connection: AsyncConnection, tenant_id: TenantId, search: str
+) -> ColumnElement[bool]:
+    """Match by name or phone number. A few customers are listed by id, for the index on it."""
+    matches = customers.c.name.icontains(search, autoescape=True)
+    digits = phone_search_digits(search) or ""
+    if len(digits) >= 3:  # "0042" is the end of an order number
+        matches |= customers.c.phone.contains(digits)
+    query = select(customers.c.id).where(customers.c.tenant_id == tenant_id, matches)
+    found = (await connection.scalars(query.limit(_MAX_LISTED_CUSTOMERS + 1))).all()
+    if len(found) > _MAX_LISTED_CUSTOMERS:
+        return orders.c.customer_id.in_(query)
+    return orders.c.customer_id.in_(found) if found else false()
 
 
 class SqlOrderQueries:
@@ -74,3 +165,165 @@ class SqlOrderQueries:
         )
         async with Transaction(self._database, tenant_id) as tx:
             return await read_orders(tx.connection, tenant_id, query)
+
+
+_IS_PLACED = orders.c.confirmed_at.is_not(None)
+_MINOR_EVENTS = ("order.started", "order.line_set", "order.repriced", "order.hold_extended")
+_LATEST_CONVERSATION = (
+    select(conversations.c.id)
+    .where(
+        conversations.c.tenant_id == customers.c.tenant_id,
+        conversations.c.customer_id == customers.c.id,
+    )
+    .order_by(conversations.c.last_message_at.desc().nulls_last(), conversations.c.id)
+    .limit(1)
+    .scalar_subquery()
+)
+
+
+class SqlOrderOverviews:
+    """SQL implementation of `OrderOverviews`. Each call is its own transaction."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def get(self, tenant_id: TenantId, order_id: OrderId) -> OrderOverview:
+        found = await self.get_many(tenant_id, [order_id])
+        if not found:
+            raise OrderNotFound
+        return found[order_id]
+
+    async def get_many(
+        self, tenant_id: TenantId, order_ids: Sequence[OrderId]
+    ) -> Mapping[OrderId, OrderOverview]:
+        query = select(orders).where(orders.c.tenant_id == tenant_id, orders.c.id.in_(order_ids))
+        async with Transaction(self._database, tenant_id) as tx:
+            found = await read_orders(tx.connection, tenant_id, query)
+            return {each.order.id: each for each in await _join(tx.connection, tenant_id, found)}
+
+    async def list(
+        self, tenant_id: TenantId, which: OrderFilter, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[OrderOverview]:
+        query = (
+            select(orders)
+            .where(orders.c.tenant_id == tenant_id, _IS_PLACED)
+            .order_by(orders.c.confirmed_at.desc(), orders.c.id.desc())
+            .limit(validate_limit(limit) + 1)
+        )
+        if cursor is not None:
+            after = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
+            position = tuple_(literal(after["at"], orders.c.confirmed_at.type), after["id"])
+            query = query.where(tuple_(orders.c.confirmed_at, orders.c.id) < position)
+        async with Transaction(self._database, tenant_id) as tx:
+            query = query.where(*await order_conditions(tx.connection, tenant_id, which))
+            found = await read_orders(tx.connection, tenant_id, query)
+            rows = await _join(tx.connection, tenant_id, found)
+        return page_of(
+            rows, limit, lambda row: encode_cursor(at=row.order.confirmed_at, id=row.order.id)
+        )
+
+    async def count(
+        self, tenant_id: TenantId, statuses: Sequence[OrderStatus]
+    ) -> Mapping[OrderStatus, int]:
+        def capped(status: OrderStatus) -> ColumnElement[int]:
+            rows = (
+                select(orders.c.id)
+                .where(orders.c.tenant_id == tenant_id, orders.c.status == status.value, _IS_PLACED)
+                .order_by(orders.c.confirmed_at.desc())
+                .limit(MAX_COUNT)
+            )
+            return select(func.count()).select_from(rows.subquery()).scalar_subquery()
+
+        async with Transaction(self._database, tenant_id) as tx:
+            counts = (await tx.connection.execute(select(*map(capped, statuses)))).one()
+        return dict(zip(statuses, counts, strict=True))
+
+    async def find_replacement(self, order: Order) -> Order | None:
+        async with Transaction(self._database, order.tenant_id) as tx:
+            found = await read_orders(tx.connection, order.tenant_id, select_replacement(order))
+        return next(iter(found), None)
+
+    async def latest_chat(
+        self, tenant_id: TenantId, customer_id: CustomerId
+    ) -> ConversationId | None:
+        query = (
+            select(_LATEST_CONVERSATION)
+            .select_from(customers)
+            .where(customers.c.tenant_id == tenant_id, customers.c.id == customer_id)
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            found = await tx.connection.scalar(query)
+        return None if found is None else ConversationId(found)
+
+    async def timeline(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[TimelineEntry]:
+        events = domain_events.c
+        query = (
+            select(events.name, events.body, events.occurred_at)
+            .where(
+                events.tenant_id == tenant_id,
+                events.order_key == str(order_id),
+                events.name.startswith("order.") | events.name.startswith("payment."),
+                events.name.not_in(_MINOR_EVENTS),
+            )
+            # Within one transaction the money moves first, and the order follows.
+            .order_by(events.occurred_at, events.name.startswith("order."), events.id)
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            return [TimelineEntry(**row) for row in (await tx.connection.execute(query)).mappings()]
+
+    async def unsettled_payments(
+        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[Payment]:
+        return await self._payments(tenant_id, UNSETTLED, limit, cursor, oldest_first=True)
+
+    async def latest_payments(
+        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
+    ) -> Page[Payment]:
+        brought_money = "captured > 0 or status = 'reversed'"
+        return await self._payments(tenant_id, brought_money, limit, cursor, oldest_first=False)
+
+    async def _payments(
+        self, tenant_id: TenantId, which: str, limit: int, cursor: str | None, *, oldest_first: bool
+    ) -> Page[Payment]:
+        query = (
+            select(payments)
+            .where(payments.c.tenant_id == tenant_id, text(f"({which})"))
+            .order_by(payments.c.id if oldest_first else payments.c.id.desc())
+            .limit(validate_limit(limit) + 1)
+        )
+        if cursor is not None:
+            last = decode_cursor(cursor, id=UUID)["id"]
+            query = query.where(payments.c.id > last if oldest_first else payments.c.id < last)
+        async with Transaction(self._database, tenant_id) as tx:
+            found = [to_payment(row) for row in (await tx.connection.execute(query)).mappings()]
+        return page_of(found, limit, lambda payment: encode_cursor(id=payment.id))
+
+
+async def _join(
+    connection: AsyncConnection, tenant_id: TenantId, found: Sequence[Order]
+) -> Sequence[OrderOverview]:
+    """Add customers and payments to the orders, with one statement for each."""
+    if not found:
+        return []
+    buyers_query = select(
+        customers.c.id, customers.c.name, customers.c.phone, _LATEST_CONVERSATION.label("chat")
+    ).where(customers.c.tenant_id == tenant_id, customers.c.id.in_({o.customer_id for o in found}))
+    buyers = {row.id: row for row in await connection.execute(buyers_query)}
+    payments_query = (
+        select(payments)
+        .where(payments.c.tenant_id == tenant_id, payments.c.order_id.in_([o.id for o in found]))
+        .order_by(payments.c.id)
+    )
+    attempts: dict[OrderId, list[Payment]] = defaultdict(list)
+    for row in (await connection.execute(payments_query)).mappings():
+        attempts[row["order_id"]].append(to_payment(row))
+    return [
+        OrderOverview(
+            order=order,
+            customer_name=buyers[order.customer_id].name,
+            customer_phone=buyers[order.customer_id].phone,
+            conversation_id=buyers[order.customer_id].chat,
+            payments=attempts[order.id],
+        )
+        for order in found
+    ]

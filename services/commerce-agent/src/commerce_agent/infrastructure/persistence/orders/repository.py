@@ -27,7 +27,6 @@ from commerce_agent.domain.entities.order import (
     OrderLine,
     OrderNotFound,
 )
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
@@ -35,9 +34,9 @@ from commerce_agent.domain.value_objects.ids import (
     ReplyId,
     VariantId,
 )
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -47,6 +46,7 @@ from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,
     to_chosen_options,
 )
+from commerce_agent.infrastructure.persistence.delivery import delivery_row, to_delivery
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
@@ -59,10 +59,6 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
     order_lines,
     order_numbers,
     orders,
-)
-from commerce_agent.infrastructure.persistence.shipping.delivery_rows import (
-    delivery_row,
-    to_delivery,
 )
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId

@@ -15,7 +15,7 @@ from commerce_agent.domain.entities.payment_account import (
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,

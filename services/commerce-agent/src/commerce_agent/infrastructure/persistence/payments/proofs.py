@@ -18,11 +18,11 @@ from commerce_agent.application.queries.page import (
 )
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnpaidCounts
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofNotFound, ProofStatus
-from commerce_agent.domain.value_objects.fulfilment_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
-from commerce_agent.infrastructure.persistence.orders.filters import AWAITS_CASH
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH
 from commerce_agent.infrastructure.persistence.orders.tables import orders
-from commerce_agent.infrastructure.persistence.payments.proof_tables import payment_proofs as proofs
+from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs as proofs
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction

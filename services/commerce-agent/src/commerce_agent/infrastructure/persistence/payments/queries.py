@@ -6,7 +6,7 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
 
-from commerce_agent.application.ports.payments.reconciliations import Reconciliation
+from commerce_agent.application.ports.payments.stores import Reconciliation
 from commerce_agent.application.queries.page import (
     Page,
     decode_cursor,
@@ -16,7 +16,7 @@ from commerce_agent.application.queries.page import (
 )
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.payments.reconciliations import to_reconciliation
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import payments, reconciliations

@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.payments.reconciliations import (
+from commerce_agent.application.ports.payments.stores import (
     Difference,
     PaymentSnapshot,
     Reconciliation,

@@ -9,13 +9,16 @@ from sqlalchemy import Select, func, insert, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payments.gateway import TransactionStatus
-from commerce_agent.application.ports.payments.record import ProviderOperation
+from commerce_agent.application.ports.payments.stores import ProviderOperation
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, ReportedSettlement
-from commerce_agent.domain.value_objects.balance import Balance, Posting
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
-from commerce_agent.domain.value_objects.payment_code import PaymentCode
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.payment_status import PaymentStatus
+from commerce_agent.domain.value_objects.payments import (
+    Balance,
+    PaymentCode,
+    PaymentMethod,
+    PaymentStatus,
+    Posting,
+)
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,

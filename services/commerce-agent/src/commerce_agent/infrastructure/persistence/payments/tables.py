@@ -1,4 +1,4 @@
-"""Tables for payment accounts, payments, the ledger and reconciliations."""
+"""Tables for payment accounts, payments, the ledger, reconciliations, proofs and the sandbox."""
 
 from sqlalchemy import (
     BigInteger,
@@ -204,3 +204,61 @@ reconciliations = Table(
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
 )
 """The comparison of one day's payments (in the shop's time zone) with the providers' records."""
+
+
+payment_proofs = Table(
+    "payment_proofs",
+    metadata,
+    tenant_id(),
+    Column("id", UUID, nullable=False),
+    Column("order_id", UUID, nullable=False),
+    Column("path", Text, nullable=False),
+    Column("mimetype", Text, nullable=False),
+    Column("digest", Text, nullable=False),
+    Column("status", Text, nullable=False, server_default="waiting"),
+    Column("decided_by", Text, nullable=False, server_default=""),
+    timestamp_column("decided_at"),
+    Column("reason", Text, nullable=False, server_default=""),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
+    CheckConstraint("status in ('waiting', 'approved', 'rejected', 'closed')", name="status"),
+    Index("ix_payment_proofs_order", "tenant_id", "order_id"),
+    Index("ix_payment_proofs_digest", "tenant_id", "digest"),
+    Index(
+        "ix_payment_proofs_waiting", "tenant_id", "id", postgresql_where=text("status = 'waiting'")
+    ),
+)
+"""Proofs of transfers and QRIS payments. ``id`` and ``path`` are those of the chat message."""
+
+
+sandbox_payments = Table(
+    "sandbox_payments",
+    metadata,
+    tenant_id(),
+    Column("id", UUID, nullable=False),
+    Column("account_id", UUID, nullable=False),
+    Column("reference", Text, nullable=False),
+    Column("code", Text, nullable=False, unique=True),
+    Column("amount", BigInteger, nullable=False),
+    Column("currency", Text, nullable=False),
+    Column("items", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("description", Text, nullable=False, server_default=""),
+    Column("return_url", Text),
+    timestamp_column("closes_at", required=True),
+    Column("state", Text, nullable=False, server_default="open"),
+    Column("paid", BigInteger),
+    Column("refunds", JSONB, nullable=False, server_default=text("'{}'")),
+    timestamp_column("changed_at", now=True),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(
+        ["tenant_id", "account_id"],
+        ["payment_accounts.tenant_id", "payment_accounts.id"],
+        ondelete="CASCADE",
+    ),
+    UniqueConstraint("tenant_id", "account_id", "reference"),
+    CheckConstraint("state in ('open', 'failed', 'paid', 'cancelled', 'expired')", name="state"),
+    CheckConstraint("(state = 'paid') = (paid is not null)", name="paid_has_amount"),
+)
+"""Simulated payment pages. ``refunds`` maps each idempotency key to the refunded amount."""

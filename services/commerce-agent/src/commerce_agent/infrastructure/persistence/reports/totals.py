@@ -10,7 +10,7 @@ from uuid import UUID
 from sqlalchemy import select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.report_totals import DayTotal, Metric
+from commerce_agent.application.ports.reports import DayTotal, Metric
 from commerce_agent.domain.value_objects.period import Period, next_month
 from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
 from commerce_agent.infrastructure.persistence.reports.tables import report_totals

@@ -19,34 +19,29 @@ from commerce_agent.domain.entities.tenant import (
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.domain.value_objects.language import Language
-from commerce_agent.domain.value_objects.percent import Percent
+from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules
-from commerce_agent.domain.value_objects.tax import TaxRule
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
     violated_constraint,
     write_changes,
 )
-from commerce_agent.infrastructure.persistence.follow_ups.rules import (
+from commerce_agent.infrastructure.persistence.delivery import delivery_rules_row, to_delivery_rules
+from commerce_agent.infrastructure.persistence.follow_ups.repository import (
     follow_up_rules_row,
     to_follow_up_rules,
 )
-from commerce_agent.infrastructure.persistence.shipping.rule_rows import (
-    delivery_rules_row,
-    to_delivery_rules,
-)
-from commerce_agent.infrastructure.persistence.tenants.custom_tools import (
+from commerce_agent.infrastructure.persistence.tenants.settings import (
     custom_tools_row,
-    to_custom_tools,
-)
-from commerce_agent.infrastructure.persistence.tenants.payment_settings import (
     payment_settings_row,
+    service_row,
+    to_custom_tools,
     to_payment_settings,
+    to_service,
 )
-from commerce_agent.infrastructure.persistence.tenants.service_rules import service_row, to_service
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole

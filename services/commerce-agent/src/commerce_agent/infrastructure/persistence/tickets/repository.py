@@ -7,7 +7,7 @@ from sqlalchemy import RowMapping, bindparam, func, insert, select, text, update
 from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.types import Text
 
-from commerce_agent.application.tasks.tickets import clock_task
+from commerce_agent.application.tasks import clock_task
 from commerce_agent.domain.entities.ticket import (
     ChecklistItem,
     Comment,
@@ -18,12 +18,12 @@ from commerce_agent.domain.entities.ticket import (
 from commerce_agent.domain.events.ticket_events import TicketEvent
 from commerce_agent.domain.services.sla import SlaClock
 from commerce_agent.domain.value_objects.ids import BoardId, CustomerId, OrderId, TicketId
-from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.ticket_status import (
     UNSOLVED,
     TicketPriority,
     TicketStatus,
 )
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,

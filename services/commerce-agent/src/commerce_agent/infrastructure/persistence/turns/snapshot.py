@@ -15,8 +15,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     PendingRecap,
     Question,
 )
-from commerce_agent.application.ports.turns.snapshot import TurnSnapshot
-from commerce_agent.application.ports.turns.store import OpenTurn
+from commerce_agent.application.ports.turns.store import OpenTurn, TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
 from commerce_agent.domain.services.broadcasts.texts import broadcast_note
 from commerce_agent.domain.services.intents.shop_questions import (
@@ -27,10 +26,10 @@ from commerce_agent.domain.services.intents.shop_questions import (
 from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
-from commerce_agent.domain.value_objects.recap import Recap
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.selling import Recap
+from commerce_agent.infrastructure.persistence.delivery import to_delivery
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
-from commerce_agent.infrastructure.persistence.shipping.delivery_rows import to_delivery
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
 from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL

@@ -12,7 +12,7 @@ import structlog
 from sqlalchemy import Integer, Row, Text, bindparam, text
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 
-from commerce_agent.application.ports.webhooks.callbacks import (
+from commerce_agent.application.ports.webhooks import (
     GONE,
     Callback,
     CallbackResult,
@@ -20,12 +20,12 @@ from commerce_agent.application.ports.webhooks.callbacks import (
     UnreadableCallbackTask,
 )
 from commerce_agent.application.services.tickets.opening import open_ticket
-from commerce_agent.application.services.webhooks.payloads import callback_body, event_body
+from commerce_agent.application.services.webhooks import callback_body, event_body
 from commerce_agent.domain.entities.ticket import PLATFORM, TicketDraft
 from commerce_agent.domain.events.webhook_events import WebhookEndpointStopped
 from commerce_agent.domain.services.callback_rules import DISABLE_AFTER, cooldown_after
-from commerce_agent.domain.value_objects.system_text import SystemText
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.webhooks.endpoints import endpoint_secrets
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of, signing_secrets

@@ -10,14 +10,14 @@ from sqlalchemy import Row, delete, func, insert, select, text, update
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.sql.expression import bindparam
 
-from commerce_agent.application.ports.webhooks.endpoints import (
+from commerce_agent.application.ports.webhooks import (
+    ROTATION_OVERLAP,
     BadWebhookUrl,
     EndpointChanges,
     EndpointRow,
     TooManyEndpoints,
     WebhookEndpointNotFound,
 )
-from commerce_agent.application.ports.webhooks.secrets import ROTATION_OVERLAP
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.event_names import parse_event_filter

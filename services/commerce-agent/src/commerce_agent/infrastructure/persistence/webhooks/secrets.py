@@ -7,7 +7,7 @@ from sqlalchemy import bindparam, text
 from sqlalchemy.dialects.postgresql import UUID as PG_UUID
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.webhooks.secrets import ROTATION_OVERLAP, WebhookSecretStatus
+from commerce_agent.application.ports.webhooks import ROTATION_OVERLAP, WebhookSecretStatus
 from commerce_agent.domain.entities.tenant import TenantNotFound
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database

@@ -8,7 +8,7 @@ from uuid import UUID
 from pydantic import SecretStr
 
 from commerce_agent.domain.value_objects.text import line
-from gateway.application.ports.api_keys import ApiKeyStore, KeyRow, NewApiKey
+from gateway.application.ports.auth import ApiKeyStore, KeyRow, NewApiKey
 from gateway.domain.entities.api_key import (
     Caller,
     ExpiryInPast,

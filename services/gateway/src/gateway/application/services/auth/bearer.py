@@ -8,7 +8,7 @@ from time import monotonic
 
 from pydantic import SecretStr
 
-from gateway.application.ports.api_keys import ApiKeyStore, StoredKey
+from gateway.application.ports.auth import ApiKeyStore, StoredKey
 from gateway.application.services.auth.api_keys import ApiKeyService
 from gateway.application.services.auth.login import StaffLogin, caller_of
 from gateway.application.ttl_cache import TtlCache

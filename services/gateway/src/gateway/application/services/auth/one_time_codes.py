@@ -10,7 +10,7 @@ import pyotp
 from pydantic import SecretStr
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.ports.second_factors import SecondFactor, SecondFactors
+from gateway.application.ports.auth import SecondFactor, SecondFactors
 from shared.kernel.ids import TenantId
 from shared.security.crypto import read_secret_key
 

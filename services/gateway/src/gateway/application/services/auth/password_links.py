@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Final
 
-from commerce_agent.application.tasks.email import Email, email_task
+from commerce_agent.application.tasks import Email, email_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.member import (
     BadEmail,
@@ -17,10 +17,9 @@ from commerce_agent.domain.entities.member import (
 )
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.ids import UserId
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.role import Role, Visibility
-from gateway.application.ports.password_links import PasswordLinkStore
-from gateway.application.ports.staff import Sessions
+from gateway.application.ports.auth import PasswordLinkStore, Sessions
 from gateway.application.services.auth.staff import (
     StaffService,
     check_may_grant,

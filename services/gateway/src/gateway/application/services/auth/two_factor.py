@@ -6,8 +6,7 @@ import pyotp
 import segno
 
 from commerce_agent.domain.value_objects.ids import UserId
-from gateway.application.ports.second_factors import SecondFactor, SecondFactors
-from gateway.application.ports.staff import Session
+from gateway.application.ports.auth import SecondFactor, SecondFactors, Session
 from gateway.application.services.auth.login import StaffLogin
 from gateway.application.services.auth.one_time_codes import OneTimeCodes, matching_step
 from gateway.domain.entities.api_key import Caller

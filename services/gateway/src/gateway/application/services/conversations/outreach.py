@@ -17,15 +17,15 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.services.notifications.send import split_into_parts
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_service import PaymentService
-from commerce_agent.application.services.payments.settings_service import PaymentSettingsService
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.customer_texts.payment_instructions import payment_instructions
+from commerce_agent.domain.services.customer_texts.payments import payment_instructions
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from gateway.application.services.whatsapp.sending import only_active_channel
 from gateway.domain.entities.api_key import Caller
 from shared.kernel.clock import Clock

@@ -13,7 +13,7 @@ from uuid import UUID
 
 import orjson
 
-from commerce_agent.application.ports.conversations.change_notifier import shop_topic
+from commerce_agent.application.ports.conversations.participants import shop_topic
 from commerce_agent.domain.value_objects.ids import UserId
 from shared.cache.port import Cache
 from shared.kernel.clock import Clock

@@ -1,6 +1,6 @@
 """The choice of the second model that checks a shop's AI replies."""
 
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from gateway.application.services.llm.configs import LLMConfigs
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from shared.kernel.errors import Detail, Invalid

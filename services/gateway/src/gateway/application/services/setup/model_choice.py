@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Final
 
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from gateway.application.services.llm.configs import LLMConfigs
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import KeyNotAllowed, LLMConfig

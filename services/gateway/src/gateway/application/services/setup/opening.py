@@ -1,9 +1,14 @@
-"""Creation of a shop and its owner from a set-up link."""
+"""The one-time set-up link, and the opening of the first shop through it."""
 
+import hashlib
 import re
+import secrets
+import string
 import unicodedata
 from dataclasses import dataclass, field
+from datetime import timedelta
 from itertools import chain, count
+from typing import Final
 
 from commerce_agent.application.services.channels.channel_service import new_webhook_secret
 from commerce_agent.application.services.channels.secrets import WEBHOOK_SECRET, ChannelSecrets
@@ -12,15 +17,42 @@ from commerce_agent.domain.entities.member import Member, normalize_email
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.domain.value_objects.text import line
+from gateway.application.ports.auth import Accounts
 from gateway.application.ports.setup import SetupStore
-from gateway.application.ports.staff import Accounts
 from gateway.application.services.auth.passwords import Passwords
-from gateway.application.services.setup.link import digest_of
 from gateway.domain.entities.staff import check_password
 from shared.kernel.clock import Clock
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security.crypto import KeyRing
+
+SETUP_PATH: Final = "/console/setup"
+LINK_LIFETIME: Final = timedelta(days=7)
+_TOKEN_LENGTH: Final = 32
+"""Letters only, which chat apps and the log's redaction leave whole. 182 bits."""
+
+
+@dataclass(frozen=True, slots=True)
+class SetupLinks:
+    """Issues set-up links. Only the newest one is valid."""
+
+    store: SetupStore
+    base_url: str
+
+    async def issue(self) -> str:
+        """Return the URL of a new link."""
+        token = "".join(secrets.choice(string.ascii_letters) for _ in range(_TOKEN_LENGTH))
+        await self.store.replace_link(digest_of(token), LINK_LIFETIME)
+        return f"{self.base_url.rstrip('/')}{SETUP_PATH}?token={token}"
+
+    async def issue_first(self, *, demo_slug: str | None = None) -> str | None:
+        """Return a new link if the installation has no shop other than the demo."""
+        return None if await self.store.has_shop(besides=demo_slug) else await self.issue()
+
+
+def digest_of(token: str) -> bytes:
+    return hashlib.sha256(token.encode(errors="replace")).digest()
+
 
 _MAX_SLUG_LENGTH = 30
 """Shorter than a UUID, which a URL would take for a shop's id."""

@@ -8,7 +8,7 @@ from typing import Any, Final
 from pydantic import SecretStr
 
 from commerce_agent.application.services.channels.secrets import ChannelSecrets
-from commerce_agent.application.tasks.backfill import repair_task
+from commerce_agent.application.tasks import repair_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.channel import Channel, ChannelState
 from commerce_agent.domain.value_objects.phone import parse_phone

@@ -3,7 +3,7 @@
 from fastapi import Response
 
 from commerce_agent.domain.services.customer_texts.system import language_of
-from commerce_agent.domain.services.intents.marketing_consent import invitation_text
+from commerce_agent.domain.services.intents.keywords import invitation_text
 from commerce_agent.domain.value_objects.ids import CustomerId
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import done

@@ -6,12 +6,12 @@ from urllib.parse import quote
 
 from fastapi import Form, Response
 
-from commerce_agent.application.queries.broadcasts.queries import RecipientStatus
+from commerce_agent.application.queries.broadcast_queries import RecipientStatus
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.domain.entities.broadcast import BadStartTime, Broadcast, NoMarketingConsent
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.services.broadcasts.limits import sending_limits
-from commerce_agent.domain.services.intents.marketing_consent import SUBSCRIBE_KEYWORD
+from commerce_agent.domain.services.intents.keywords import SUBSCRIBE_KEYWORD
 from commerce_agent.domain.value_objects.ids import BroadcastId
 from commerce_agent.domain.value_objects.phone import BadPhone
 from gateway.domain.entities.api_key import Scope

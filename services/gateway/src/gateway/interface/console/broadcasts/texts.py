@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from commerce_agent.application.queries.broadcasts.queries import RecipientStatus
+from commerce_agent.application.queries.broadcast_queries import RecipientStatus
 from commerce_agent.domain.entities.broadcast import BroadcastStatus, PauseReason, WaitReason
 from gateway.interface.i18n.translations import N_
 

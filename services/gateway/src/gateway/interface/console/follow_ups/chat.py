@@ -6,7 +6,7 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field, NaiveDatetime
 
-from commerce_agent.application.ports.catalogue_search import CatalogueSearch
+from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     BadSendTime,
     TemplateNeeded,

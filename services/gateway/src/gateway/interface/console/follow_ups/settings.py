@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
     FollowUpKind,
     FollowUpRule,
 )
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on

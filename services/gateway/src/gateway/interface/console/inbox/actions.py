@@ -24,8 +24,8 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.inbox.page import CurrentInboxPage
-from gateway.interface.console.login import read_form
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from shared.kernel.clock import utc_now

@@ -6,7 +6,7 @@ from fastapi import Form, Response
 from fastapi.responses import PlainTextResponse
 from pydantic import Field
 
-from gateway.application.services.assistant.staff_assistant import StaffAssistant
+from gateway.application.services.assistant import StaffAssistant
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel

@@ -11,15 +11,15 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete
-from commerce_agent.domain.value_objects.service_window import WindowClosed
+from commerce_agent.domain.value_objects.whatsapp_templates import WindowClosed
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.presence import Presence
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.inbox.page import CurrentInboxPage
-from gateway.interface.console.login import read_form
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.i18n.translations import N_, _
 from shared.kernel.ids import ConversationId

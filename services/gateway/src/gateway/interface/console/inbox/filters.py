@@ -6,8 +6,7 @@ from urllib.parse import urlencode
 
 from fastapi import Depends, Query
 
-from commerce_agent.application.queries.conversation_queries import ConversationFilter
-from commerce_agent.application.queries.inbox_queries import InboxView
+from commerce_agent.application.queries.conversation_queries import ConversationFilter, InboxView
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import LabelId
 

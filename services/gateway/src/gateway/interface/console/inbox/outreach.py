@@ -5,7 +5,7 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.catalogue_search import CatalogueSearch
+from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.order_queries import OrderQueries

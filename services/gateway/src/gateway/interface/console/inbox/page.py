@@ -17,7 +17,7 @@ from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.ticket_queries import TicketFilter
-from commerce_agent.domain.value_objects.service_window import ServiceWindow
+from commerce_agent.domain.value_objects.whatsapp_templates import ServiceWindow
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from gateway.application.services.auth.staff import StaffService

@@ -20,8 +20,8 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.inbox.page import CurrentInboxPage
-from gateway.interface.console.login import read_form
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.i18n.translations import _
 from shared.kernel.ids import ConversationId
 

@@ -6,11 +6,11 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import Response
 
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.payments.manual_payments import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.payment_method import ManualMethod
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import get_outreach
 from gateway.domain.entities.api_key import Scope

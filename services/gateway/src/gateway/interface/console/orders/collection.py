@@ -6,7 +6,7 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import Response
 
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.domain.entities.api_key import Scope
@@ -14,7 +14,7 @@ from gateway.interface.console.forms import FieldError, FormModel, done, errors_
 from gateway.interface.console.orders.actions import CancelForm, order_dialog
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
-from gateway.interface.controllers.crm.paying.collection_controller import proof_file
+from gateway.interface.controllers.crm.payments.collection_controller import proof_file
 from gateway.interface.i18n.translations import _
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)

@@ -10,7 +10,7 @@ from fastapi import Form, Query
 from pydantic import Field, Json
 from starlette.responses import Response
 
-from commerce_agent.application.ports.stock import OutOfStock
+from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order, RecapOutdated
@@ -27,14 +27,14 @@ from commerce_agent.domain.value_objects.delivery import (
 )
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payment_method import PaymentMethod
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.discounts.fields import AdjustmentForm
+from gateway.interface.console.delivery.orders import DeliveryDetailsForm, details_of
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import send_payment_link
+from gateway.interface.console.pricing.fields import AdjustmentForm
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.shipping.orders import DeliveryDetailsForm, details_of
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _

@@ -7,7 +7,7 @@ from fastapi import Depends, Query
 from starlette.responses import Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.queries.order_overview import OrderFilter
+from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.payments.manual_payments import can_reverse
 from commerce_agent.domain.services.order_changes import is_changeable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
@@ -18,7 +18,7 @@ from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.http.audit_actor import audit_export
-from gateway.interface.http.downloads import sheet_download
+from gateway.interface.http.files import sheet_download
 from shared.kernel.clock import utc_now
 
 router = console_router("/console/orders", Scope.ORDERS_READ)

@@ -9,10 +9,9 @@ import orjson
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.turns.tool_endpoints import ToolFailure
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
-from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
-from commerce_agent.domain.services.custom_tools.schema import BadToolArguments, BadToolSchema
+from commerce_agent.application.ports.custom_tools import ToolFailure
+from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
+from commerce_agent.domain.services.custom_tools import BadToolArguments, BadToolSchema
 from commerce_agent.domain.value_objects.custom_tool import (
     DEFAULT_TIMEOUT_SECONDS,
     BadLinkHost,

@@ -7,11 +7,7 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.ports.webhooks.endpoints import (
-    BadWebhookUrl,
-    EndpointChanges,
-    EndpointRow,
-)
+from commerce_agent.application.ports.webhooks import BadWebhookUrl, EndpointChanges, EndpointRow
 from commerce_agent.domain.value_objects.event_names import EVENTS, SUBJECTS, UnknownEvent
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on

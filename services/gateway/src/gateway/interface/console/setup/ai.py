@@ -8,7 +8,7 @@ from typing import Annotated, Any, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.services.tenants.tenant_service import AiBehaviour
+from commerce_agent.application.services.tenants import AiBehaviour
 from commerce_agent.domain.entities.tenant import Tone
 from gateway.application.services.llm.checking_model import BadCheckingModel, choose_checking_model
 from gateway.application.services.setup.model_choice import PROVIDERS, provider_of

@@ -8,15 +8,14 @@ from pydantic import BaseModel, Field
 
 from commerce_agent.domain.entities.member import BadEmail
 from commerce_agent.domain.entities.tenant import UnknownTimezone
-from gateway.application.services.setup.link import SETUP_PATH
-from gateway.application.services.setup.opening import NewShop, SetupLinkInvalid
+from gateway.application.services.setup.opening import SETUP_PATH, NewShop, SetupLinkInvalid
 from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import BadPassword, TlsRequired, TooManyLogins
 from gateway.interface.console.forms import done, errors_on
-from gateway.interface.console.login import check_origin
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
+from gateway.interface.console.sign_in.login import check_origin
 from gateway.interface.console.view import CurrentView, get_view
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import (

@@ -6,7 +6,7 @@ from typing import Annotated, Any, Final
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.channels.cloud_setup import BadPin
+from commerce_agent.application.services.channels.cloud_numbers import BadPin
 from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelNameTaken
 from gateway.application.public_urls import PublicAddresses
 from gateway.domain.entities.api_key import Scope

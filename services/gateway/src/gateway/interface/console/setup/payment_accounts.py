@@ -10,7 +10,7 @@ from pydantic import Field
 from commerce_agent.application.ports.payments.gateway import AccountRefused
 from commerce_agent.domain.entities.payment_account import BadPaymentAccount
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
+from commerce_agent.domain.value_objects.payments import PaymentProvider
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router

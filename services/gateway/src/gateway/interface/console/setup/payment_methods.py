@@ -7,15 +7,16 @@ from typing import Annotated, Final
 from fastapi import Form, Response, UploadFile
 from pydantic import Field
 
+from commerce_agent.domain.services.delivery.rules import AmbiguousPlace, Area, UnknownPlace
 from commerce_agent.domain.services.pricing import MAX_FEE
-from commerce_agent.domain.services.shipping.area import AmbiguousPlace, Area, UnknownPlace
-from commerce_agent.domain.value_objects.payment_method import VIRTUAL_ACCOUNTS, PaymentMethod
-from commerce_agent.domain.value_objects.payment_provider import PaymentProvider
-from commerce_agent.domain.value_objects.payment_settings import (
+from commerce_agent.domain.value_objects.payments import (
     MAX_BANK_ACCOUNTS,
+    VIRTUAL_ACCOUNTS,
     BadPaymentSettings,
     BankAccount,
     CodRule,
+    PaymentMethod,
+    PaymentProvider,
     PaymentSettings,
 )
 from commerce_agent.domain.value_objects.text import BadText

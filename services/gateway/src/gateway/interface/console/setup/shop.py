@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.tenant import BadLink, UnknownTimezone
 from commerce_agent.domain.services.pricing import MAX_FEE, MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.value_objects.delivery import Location
-from commerce_agent.domain.value_objects.language import Language
+from commerce_agent.domain.value_objects.locale import Language
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.routing import console_router

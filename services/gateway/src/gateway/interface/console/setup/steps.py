@@ -9,7 +9,7 @@ from zoneinfo import available_timezones
 
 from starlette.responses import Response
 
-from gateway.application.services.setup.link import SETUP_PATH
+from gateway.application.services.setup.opening import SETUP_PATH
 from gateway.interface.console.forms import FieldError, done
 from gateway.interface.console.view import View
 from gateway.interface.i18n.errors import error_message

@@ -6,11 +6,9 @@ from fastapi import Form, Request, Response
 
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.services.whatsapp_templates.chat_templates import (
+from commerce_agent.application.services.whatsapp_templates import (
     ChatTemplates,
     TemplateChoice,
-)
-from commerce_agent.application.services.whatsapp_templates.template_service import (
     WhatsAppTemplateService,
 )
 from commerce_agent.domain.value_objects.ids import OrderId, WhatsAppTemplateId

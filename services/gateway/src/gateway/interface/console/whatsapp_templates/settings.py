@@ -6,9 +6,7 @@ from fastapi import Form, Request, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
-from commerce_agent.application.services.whatsapp_templates.template_service import (
-    WhatsAppTemplateService,
-)
+from commerce_agent.application.services.whatsapp_templates import WhatsAppTemplateService
 from commerce_agent.domain.entities.whatsapp_template import (
     BadTemplateName,
     TemplateCategory,
@@ -18,8 +16,8 @@ from commerce_agent.domain.entities.whatsapp_template import (
 )
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
-from commerce_agent.domain.value_objects.language import Language
-from commerce_agent.domain.value_objects.template_content import (
+from commerce_agent.domain.value_objects.locale import Language
+from commerce_agent.domain.value_objects.whatsapp_templates import (
     BadTemplateVariable,
     ButtonNotPlain,
     FooterNotPlain,
@@ -34,9 +32,9 @@ from commerce_agent.domain.value_objects.template_content import (
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
-from gateway.interface.console.login import read_form
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.settings.notifications import OCCASIONS, PLACEHOLDERS
+from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_, _

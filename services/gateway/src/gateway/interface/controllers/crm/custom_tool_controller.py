@@ -5,8 +5,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.services.custom_tools.tool_caller import CustomToolCaller
-from commerce_agent.application.services.custom_tools.tool_service import CustomToolService
+from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors

@@ -3,10 +3,16 @@
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
+from pydantic import Field
 
-from commerce_agent.application.queries.customer_queries import CustomerQueries, CustomerRow
-from commerce_agent.application.queries.customer_timeline import TimelineEntry, TimelineKind
+from commerce_agent.application.queries.customer_queries import (
+    CustomerQueries,
+    CustomerRow,
+    TimelineEntry,
+    TimelineKind,
+)
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.domain.value_objects.contact import MarketingConsent
 from commerce_agent.domain.value_objects.ids import CustomerId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
 from gateway.domain.entities.api_key import Caller, Scope
@@ -15,18 +21,60 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
+    MoneyAmount,
     PageOf,
+    RequestBody,
+    ResponseBody,
     expected_version,
     page_of,
     set_etag,
 )
-from gateway.interface.schemas.customers import (
-    CustomerCreate,
-    CustomerMerge,
-    CustomerResponse,
-    CustomerUpdate,
-)
 from shared.kernel.ids import TenantId
+
+
+class CustomerCreate(RequestBody):
+    name: str | None = Field(default=None, max_length=200)
+    phone: str | None = Field(default=None, max_length=40)
+    address: str | None = Field(default=None, max_length=500)
+    language: str | None = Field(default=None, max_length=2)
+    note: str | None = Field(default=None, max_length=2000)
+
+
+class CustomerUpdate(CustomerCreate):
+    """Changes to a customer. Omitted fields keep their values; an empty string clears one."""
+
+    opted_out: bool | None = Field(
+        default=None, description="The customer receives no unsolicited messages."
+    )
+    blocked: bool | None = Field(
+        default=None, description="Their messages are stored but not answered."
+    )
+
+
+class CustomerMerge(RequestBody):
+    """The duplicate customer, which is merged in and then ceases to exist."""
+
+    customer_id: CustomerId
+
+
+class CustomerResponse(ResponseBody):
+    id: CustomerId
+    name: str | None
+    phone: str | None
+    address: str | None
+    language: str | None
+    note: str | None
+    opted_out: bool
+    blocked: bool
+    total_orders: int = Field(description="Orders that are paid and not refunded.")
+    total_spent: MoneyAmount
+    is_vip: bool = Field(description="According to the VIP rule in the shop's selling rules.")
+    addresses: list[str]
+    version: int
+    marketing_consent: MarketingConsent | None = Field(
+        default=None, description="How and when the customer agreed to receive marketing."
+    )
+
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/customers", tags=["customers"], route_class=ApiRoute

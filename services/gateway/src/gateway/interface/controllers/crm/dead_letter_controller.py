@@ -1,5 +1,6 @@
 """Routes to list and retry dead letters: tasks that failed permanently."""
 
+from datetime import datetime
 from typing import Annotated
 from uuid import UUID
 
@@ -10,9 +11,21 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
-from gateway.interface.schemas.work import DeadLetterResponse
+from gateway.interface.schemas.common import Cursor, Limit, PageOf, ResponseBody, page_of
 from shared.kernel.ids import TenantId
+
+
+class DeadLetterResponse(ResponseBody):
+    id: UUID
+    queue: str
+    kind: str
+    key: str
+    attempts: int
+    code: str
+    detail: str
+    created_at: datetime
+    redriven_at: datetime | None
+
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/dead-letters", tags=["dead letters"], route_class=ApiRoute

@@ -12,7 +12,7 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.http.uploads import file_body
+from gateway.interface.http.files import file_body
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,

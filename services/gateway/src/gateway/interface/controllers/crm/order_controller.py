@@ -7,8 +7,7 @@ from fastapi import APIRouter, Depends, Query, Request, Response
 from fastapi.responses import StreamingResponse
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.queries.order_overview import OrderFilter
-from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.order_queries import OrderFilter, OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
@@ -21,7 +20,7 @@ from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
-from gateway.interface.http.downloads import sheet_download, sheet_responses
+from gateway.interface.http.files import sheet_download, sheet_responses
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
@@ -37,13 +36,11 @@ from gateway.interface.schemas.orders import (
     ItemAdd,
     ItemQuantity,
     OrderCreate,
+    OrderFilterQuery,
+    OrderPlacement,
     OrderRecapResponse,
     OrderResponse,
     Shipment,
-)
-from gateway.interface.schemas.staff_orders import (
-    OrderFilterQuery,
-    OrderPlacement,
     TimelineEntryResponse,
     order_filter,
 )

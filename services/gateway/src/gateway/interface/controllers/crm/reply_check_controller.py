@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from commerce_agent.application.services.tenants.tenant_service import TenantService
+from commerce_agent.application.services.tenants import TenantService
 from gateway.application.services.llm.checking_model import choose_checking_model
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.crm.dependencies import PathTenant, Service

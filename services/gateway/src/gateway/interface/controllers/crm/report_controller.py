@@ -3,13 +3,15 @@
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from datetime import date
-from typing import Annotated, Any, Final
+from typing import Annotated, Any, Final, Generic, TypeVar
 
 from fastapi import APIRouter, Depends, Query, Request
 from fastapi.responses import StreamingResponse
+from pydantic import BaseModel, Field
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.services.reports import bill_figures, figures
+from commerce_agent.application.services.reports import figures
+from commerce_agent.application.services.reports import figures as bill_figures
 from commerce_agent.application.services.reports.report_service import Reports, ReportService
 from commerce_agent.domain.value_objects.period import Interval
 from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
@@ -17,9 +19,24 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
-from gateway.interface.http.downloads import sheet_download, sheet_responses
-from gateway.interface.schemas.reports import RankingResponse, SeriesResponse
+from gateway.interface.http.files import sheet_download, sheet_responses
 from shared.kernel.ids import TenantId
+
+Row = TypeVar("Row")
+
+
+class RankingResponse(BaseModel, Generic[Row]):
+    first: date = Field(serialization_alias="from")
+    last: date = Field(serialization_alias="to")
+    timezone: str
+    is_complete: bool = Field(description="False while older data is still being counted.")
+    data: list[Row]
+
+
+class SeriesResponse(RankingResponse[Row], Generic[Row]):
+    interval: Interval
+    total: Row
+
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute

@@ -5,8 +5,8 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
-from commerce_agent.application.services.tenants.tenant_service import TenantService
-from commerce_agent.domain.value_objects.business_hours import Shift
+from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.domain.value_objects.service_rules import Shift
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.setup.model_choice import PROVIDERS
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service

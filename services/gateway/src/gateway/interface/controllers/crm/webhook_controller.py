@@ -8,7 +8,7 @@ from collections.abc import Awaitable, Mapping, Reversible
 from functools import lru_cache
 
 from gateway.application.public_urls import WAHA_WEBHOOK_PREFIX
-from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
+from gateway.application.services.webhooks import UnknownEndpoint
 from gateway.interface.http.webhook_endpoint import (
     CONTENT_LENGTH,
     MAX_HEADER_LENGTH,

@@ -6,11 +6,7 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Response
 
-from commerce_agent.application.ports.webhooks.endpoints import (
-    EndpointChanges,
-    EndpointRow,
-    WebhookEndpoints,
-)
+from commerce_agent.application.ports.webhooks import EndpointChanges, EndpointRow, WebhookEndpoints
 from commerce_agent.application.queries.webhook_delivery_queries import DeliveryRow
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
 from gateway.crm.dependencies import CallerTenant, Service

@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import APIRouter, Depends
 from pydantic import Field
 
-from commerce_agent.application.services.channels.cloud_setup import CloudSetup
+from commerce_agent.application.services.channels.cloud_numbers import CloudSetup
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors

@@ -8,9 +8,9 @@ from starlette.exceptions import HTTPException
 from starlette.responses import PlainTextResponse, Response
 from starlette.types import Scope
 
-from commerce_agent.application.services.channels.cloud_setup import HandshakeRefused
+from commerce_agent.application.services.channels.cloud_numbers import HandshakeRefused
 from gateway.application.public_urls import CLOUD_WEBHOOK_PREFIX
-from gateway.application.services.webhooks.whatsapp_signature import UnknownEndpoint
+from gateway.application.services.webhooks import UnknownEndpoint
 from gateway.interface.http.webhook_endpoint import (
     CONTENT_LENGTH,
     MAX_HEADER_LENGTH,

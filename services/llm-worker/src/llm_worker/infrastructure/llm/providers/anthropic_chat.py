@@ -24,10 +24,10 @@ from langchain_core.messages import (
 from langchain_core.messages.tool import default_tool_parser, tool_call_chunk
 
 from llm_worker.domain.entities.llm_config import LLMConfig
-from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
+from llm_worker.domain.value_objects.model_options import ReasoningEffort
 from llm_worker.infrastructure.llm.completions import repair_arguments
 from llm_worker.infrastructure.llm.errors import ModelUnavailable, error_in_response
-from llm_worker.infrastructure.llm.prompt_prefix import split_cacheable_prefix
+from llm_worker.infrastructure.llm.prompts import split_cacheable_prefix
 from llm_worker.infrastructure.llm.provider_data import Replayed
 from llm_worker.infrastructure.llm.providers.chat_model import (
     Json,

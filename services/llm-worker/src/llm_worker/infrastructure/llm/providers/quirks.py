@@ -11,9 +11,9 @@ from enum import StrEnum, auto
 from typing import TypeAlias
 
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.value_objects.model_options import ReasoningEffort
 from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.provider import ProviderType
-from llm_worker.domain.value_objects.reasoning_effort import ReasoningEffort
 
 
 class Quirk(StrEnum):

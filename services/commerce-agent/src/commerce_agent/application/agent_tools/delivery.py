@@ -1,0 +1,289 @@
+"""Agent tools for delivery: rates before an order, the choice of a courier, and tracking."""
+
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Any, Final
+
+import orjson
+
+from commerce_agent.application.agent_tools.context import (
+    AgentContext,
+    ToolOutcome,
+    as_result,
+    error_result,
+)
+from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.order_facts import order_fact
+from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
+from commerce_agent.application.ports.delivery import (
+    CourierKeyRefused,
+    CouriersUnavailable,
+    TrackingNotFound,
+)
+from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.services.delivery import Item, ShippingQuoteNeeded, ShippingService
+from commerce_agent.application.services.knowledge.questions import QuestionService
+from commerce_agent.application.services.orders.items import OrderItem
+from commerce_agent.domain.entities.order import NotForSale, Order
+from commerce_agent.domain.services.customer_texts import delivery as texts
+from commerce_agent.domain.services.customer_texts.orders import basket_text
+from commerce_agent.domain.services.delivery.couriers import Tracking
+from commerce_agent.domain.services.delivery.offer import (
+    NoShippingRate,
+    ServiceUnclear,
+    ShippingOffer,
+)
+from commerce_agent.domain.services.delivery.routes import OutsideDeliveryArea, PlaceUnclear
+from commerce_agent.domain.services.delivery.rules import OutsideArea
+from commerce_agent.domain.services.delivery.schedule import TimeNotAvailable
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.replies import (
+    STAFF_NOTIFIED,
+    AmountFact,
+    AmountRole,
+    Block,
+    TurnFacts,
+)
+from shared.kernel.errors import DomainError
+
+# Results of the shipping tools. Each has a block, so that no model has to word a fee.
+
+SHIPPING_BLOCK: Final = "shipping"
+_MAX_NAMED_PLACES: Final = 8
+_ADVICE: Final = {
+    "service_unclear": "The block asks which courier. Pass their answer to quote_total as courier.",
+    "place_unclear": "The block asks where it is. Call again with their answer added.",
+    "time_not_available": "The block asks for another time. Pass it to quote_total as time.",
+    "time_unclear": "The block asks for an exact time. Pass it to quote_total as time.",
+    "outside_delivery_area": "The block says that the shop does not deliver there.",
+}
+_STAFF_ASKED: Final = "The block says that staff were asked for the fee. Name no fee yourself."
+
+
+def estimate(context: AgentContext, offer: ShippingOffer) -> ToolOutcome:
+    """Build the result of rates that were asked for before the checkout."""
+    text = texts.offer_text(offer, context.language, asks=False)
+    block = Block(name=SHIPPING_BLOCK, text=text)
+    data = {"rates": _rates(context, offer), "block": block.mark}
+    return ToolOutcome(result=as_result(data), blocks=(block,), known=_fees(offer))
+
+
+def service_question(
+    context: AgentContext, error: DomainError, order: Order, offer: ShippingOffer
+) -> ToolOutcome:
+    text = texts.offer_text(offer, context.language, asks=True)
+    outcome = _refusal(context, error.code, text, order, rates=_rates(context, offer))
+    withdrawn = Block(name=SHIPPING_BLOCK, text="")  # an estimate made earlier in this turn
+    return replace(outcome, blocks=(*outcome.blocks, withdrawn), known=outcome.known | _fees(offer))
+
+
+def problem(context: AgentContext, error: DomainError, order: Order | None) -> ToolOutcome:
+    """Build the result that asks for a clearer place or another time, or declines an address."""
+    language = context.language
+    if isinstance(error, PlaceUnclear):
+        text = texts.place_question(error.data["choices"], language, is_estimate=order is None)
+    elif isinstance(error, TimeNotAvailable):
+        earliest = datetime.fromisoformat(error.data["earliest"])
+        text = texts.time_question(error.data["reason"], earliest, language)
+    elif isinstance(error, OutsideDeliveryArea):
+        served = context.delivery.served_places
+        named = served if len(served) <= _MAX_NAMED_PLACES else ()
+        text = texts.outside_text(named, language, has_pick_up=context.shipping.pick_up)
+    else:
+        return ToolOutcome(result=error_result(error.code, error.message))
+    return _refusal(context, error.code, text, order)
+
+
+def time_unclear(context: AgentContext, order: Order) -> ToolOutcome:
+    text = texts.time_question("time_unclear", None, context.language)
+    return _refusal(context, "time_unclear", text, order)
+
+
+def staff_asked(context: AgentContext, error: DomainError, order: Order | None) -> ToolOutcome:
+    text = texts.staff_asked_text(context.language)
+    return _refusal(context, error.code, text, order, advice=_STAFF_ASKED)
+
+
+def tracked(context: AgentContext, lookup: ToolOutcome, tracking: Tracking | None) -> ToolOutcome:
+    """Add the courier's report to an order's result and block; ``None`` if there is none now."""
+    first, *others = lookup.blocks
+    report = texts.tracking_text(tracking, context.language, context.timezone)
+    block = replace(first, text=f"{first.text}\n\n{report}", is_owed=True)
+    parcel = {"parcel": tracking.status.value if tracking else "cannot be tracked now"}
+    return replace(
+        lookup, result=as_result(orjson.loads(lookup.result) | parcel), blocks=(block, *others)
+    )
+
+
+def _refusal(
+    context: AgentContext,
+    code: str,
+    text: str,
+    order: Order | None,
+    *,
+    advice: str = "",
+    **data: Any,
+) -> ToolOutcome:
+    """At the checkout the text follows the basket, so that a later recap replaces both."""
+    block = Block(name=SHIPPING_BLOCK, text=text)
+    if order is not None:
+        block = Block(name=BASKET_BLOCK, text=f"{basket_text(order, context.language)}\n\n{text}")
+    return ToolOutcome(
+        result=error_result(code, advice or _ADVICE[code], block=block.mark, **data),
+        blocks=(block,),
+        known=TurnFacts(orders=(order_fact(order),) if order else ()),
+    )
+
+
+def _rates(context: AgentContext, offer: ShippingOffer) -> list[dict[str, str]]:
+    return [
+        {
+            "name": each.name,
+            "fee": format_money(offer.fee(each), context.language),
+        }
+        for each in offer.rates
+    ]
+
+
+def _fees(offer: ShippingOffer) -> TurnFacts:
+    fees = (AmountFact(AmountRole.SHIPPING, offer.fee(each).amount) for each in offer.rates)
+    return TurnFacts(amounts=tuple(fees))
+
+
+_PROBLEMS: Final = (
+    PlaceUnclear,
+    OutsideDeliveryArea,
+    TimeNotAvailable,
+    NoShippingRate,
+    CouriersUnavailable,
+)
+"""Errors that code explains to the customer itself."""
+_STAFF_QUESTION: Final = {
+    "id": "Bisa kirim ke {address}, dan berapa ongkirnya?",
+    "en": "Can you ship to {address}, and for what fee?",
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ShippingTools:
+    shipping: ShippingService
+    customer_orders: CustomerOrders
+    products: ProductQueries
+    questions: QuestionService | None = None
+
+    async def quote_shipping(
+        self, context: AgentContext, *, place: str, product: str | None = None, quantity: int = 1
+    ) -> ToolOutcome | None:
+        """Give the rates to a place for a product, or else the basket, or else one kilogram.
+
+        Raises `UnknownHandle`, `NotForSale`, `LocationNeeded`.
+        """
+        items, subtotal = await self._goods(context, product, quantity)
+        delivery = Delivery(method=DeliveryMethod.SHIPPING, address=place)
+        try:
+            offer = await self.shipping.offer(
+                context.tenant_id, delivery, items, subtotal=subtotal, is_estimate=True
+            )
+        except _PROBLEMS as error:
+            return await self._explain(context, error, place, None)
+        return estimate(context, offer)
+
+    async def check_out(
+        self,
+        context: AgentContext,
+        order_id: OrderId,
+        show: Callable[[], Awaitable[object]],
+        *,
+        courier: str | None = None,
+    ) -> ToolOutcome | None:
+        """Run ``show``, with a new quote if the basket needs one, or ask for what is missing."""
+        try:
+            if not (courier and context.delivery.account):
+                with suppress(ShippingQuoteNeeded):
+                    await show()
+                    return None
+            if question := await self._choose_service(context, order_id, courier):
+                return question
+            await show()
+        except _PROBLEMS as error:
+            order = await self.customer_orders.orders.get(context.tenant_id, order_id)
+            address = order.delivery.address if order.delivery else ""
+            return await self._explain(context, error, address, order)
+        return None
+
+    async def with_tracking(
+        self, context: AgentContext, order: Order, outcome: ToolOutcome
+    ) -> ToolOutcome:
+        """Add what the courier reports to the result of an order lookup."""
+        if order.fulfilment_status is not FulfilmentStatus.SHIPPED or not context.delivery.account:
+            return outcome
+        try:
+            tracking = await self.shipping.track(order)
+        except (TrackingNotFound, CouriersUnavailable, CourierKeyRefused):
+            return tracked(context, outcome, None)
+        return tracked(context, outcome, tracking) if tracking else outcome
+
+    async def _choose_service(
+        self, context: AgentContext, order_id: OrderId, requested: str | None
+    ) -> ToolOutcome | None:
+        """Save a quote for the wished or the earlier service. Without one, return the question."""
+        order = await self.customer_orders.orders.get(context.tenant_id, order_id)
+        delivery = order.delivery
+        is_priced_by_staff = order.adjustments.shipping_fee is not None
+        if delivery is None or delivery.method is DeliveryMethod.PICK_UP or is_priced_by_staff:
+            return None
+        offer = await self.shipping.offer_for(order)
+        earlier = delivery.quote.code if delivery.quote else ""
+        try:
+            await self.shipping.choose(
+                context.tenant_id, order.id, offer, requested or earlier, fence=context.effect()
+            )
+        except ServiceUnclear as error:
+            return service_question(context, error, order, offer)
+        return None
+
+    async def _explain(
+        self, context: AgentContext, error: DomainError, address: str, order: Order | None
+    ) -> ToolOutcome | None:
+        """Tell the customer about a problem, and pass it on if only staff can solve it."""
+        is_for_staff = isinstance(error, NoShippingRate | CouriersUnavailable) or (
+            isinstance(error, OutsideDeliveryArea)
+            and context.delivery.outside is OutsideArea.ASK_STAFF
+        )
+        if not (is_for_staff and self.questions):
+            return problem(context, error, order)
+        outcome = staff_asked(context, error, order)
+        question = _STAFF_QUESTION.get(context.language, _STAFF_QUESTION["id"])
+        await self.questions.ask(
+            context.tenant_id,
+            context.conversation_id,
+            question.format(address=address),
+            effect=context.change(lambda _: replace(outcome, facts=(STAFF_NOTIFIED,))),
+        )
+        return None
+
+    async def _goods(
+        self, context: AgentContext, code: str | None, quantity: int
+    ) -> tuple[list[Item], int]:
+        """Return the items to weigh, and their price. Of several variants the heaviest counts."""
+        if code is None:
+            try:
+                basket = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
+            except NoOrder:
+                return [], 0
+            return list(basket.lines), basket.subtotal.amount
+        handle = context.handles.get(code)
+        rows = await self.products.get_many(context.tenant_id, [handle.product_id])
+        variants = [
+            v for r in rows for v in r.variants if v.active and handle.variant_id in (None, v.id)
+        ]
+        if not variants:
+            raise NotForSale
+        variant = max(variants, key=lambda each: each.weight_grams)
+        item = OrderItem(product_id=handle.product_id, variant_id=variant.id, quantity=quantity)
+        return [item], min(each.price.amount for each in variants) * quantity

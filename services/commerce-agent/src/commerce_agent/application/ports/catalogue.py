@@ -1,0 +1,112 @@
+"""Ports for product search, and for stock and its reservations."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from typing import Protocol
+
+from commerce_agent.application.queries.product_queries import ProductRow
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.search.preferences import ProductOrder
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import TenantId
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SearchResult:
+    """Matching products, best first, each with only the variants that are for sale."""
+
+    products: tuple[ProductRow, ...]
+    total: int
+    """The number of matches, including those beyond ``limit``."""
+    near: bool = False
+    """True if nothing matches all words and these are the closest products."""
+    sorted_by: ProductOrder | None = None
+    """The order that the query asked for."""
+    lacks_sales: bool = False
+    """True if best sellers were asked for and none of these has sold lately."""
+
+
+class CatalogueSearch(Protocol):
+    """Searches the products for sale: active ones with at least one active variant."""
+
+    async def search(
+        self, tenant_id: TenantId, query: str, *, category: str | None = None, limit: int = 8
+    ) -> SearchResult:
+        """Find products by name, category or description.
+
+        Tolerates typos, applies the tenant's synonyms and ignores stop words. A query without
+        search terms returns a sample of each category. An unknown ``category`` is treated as part
+        of the query. It may ask for a price range or an order ("termurah", "under 30rb"); only
+        variants within the range are returned. No query text is invalid.
+        """
+        ...
+
+    async def names_product(
+        self, tenant_id: TenantId, words: Sequence[str], *, besides: str
+    ) -> bool:
+        """Check whether a word names a product, category or variant other than ``besides``."""
+        ...
+
+    async def categories(self, tenant_id: TenantId) -> tuple[str, ...]:
+        """List the categories that have products for sale, by name."""
+        ...
+
+
+class SearchSynonyms(Protocol):
+    """A tenant's search synonyms, which map customers' words to the catalogue's."""
+
+    async def get(self, tenant_id: TenantId) -> Mapping[str, Sequence[str]]:
+        """Return each term with its synonyms."""
+        ...
+
+    async def put(self, tenant_id: TenantId, synonyms: Mapping[str, Sequence[str]]) -> None:
+        """Add synonyms, replacing existing entries for the same terms.
+
+        Raises:
+            BadText: a word is empty, too long or unreadable.
+        """
+        ...
+
+
+class OutOfStock(Conflict):
+    """A reservation failed. ``data`` holds ``sku``, ``wanted`` and ``available``."""
+
+    code = "out_of_stock"
+    message = "There is not enough stock for the ordered quantity."
+
+
+class Stock(Protocol):
+    """Moves the stock of an order's lines and logs each movement, in the caller's transaction.
+
+    SKUs are always locked in the same order, to prevent deadlocks. Each operation runs once per
+    order: the order's status, read under its lock, says which is next. A test order moves nothing,
+    but is refused like any other if the stock is too low.
+    """
+
+    async def reserve(self, order: Order) -> None:
+        """Reserve the order's units.
+
+        Raises:
+            OutOfStock: a line has insufficient stock; the caller must not commit.
+        """
+        ...
+
+    async def try_reserve(self, order: Order) -> bool:
+        """Reserve all of the order's units, or none. Returns whether it did."""
+        ...
+
+    async def lock(self, *orders: Order) -> None:
+        """Lock the variants of several orders at once, before moving the stock of each."""
+        ...
+
+    async def release(self, order: Order) -> None:
+        """Release the order's reservation."""
+        ...
+
+    async def consume(self, order: Order) -> None:
+        """Deduct the reserved units from the stock on hand."""
+        ...
+
+    async def put_back(self, order: Order) -> None:
+        """Restock units that were sold but never shipped."""
+        ...

@@ -1,0 +1,193 @@
+"""Ports for incoming events: the webhook inbox, out-of-order events, locations and voice notes."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import Any, Final, Literal, Protocol, TypeAlias
+
+from commerce_agent.domain.entities.conversation import Conversation
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.services.text.map_links import ShortLink
+from commerce_agent.domain.value_objects.delivery import Location
+from commerce_agent.domain.value_objects.ids import CustomerId
+from shared.kernel.errors import Invalid, Unavailable
+from shared.kernel.ids import ChannelId, ConversationId, InboxId, TenantId
+
+ORIGIN_HEADER: Final = "x-origin"
+GAP_REPAIR: Final = "gap-repair"
+"""Marks an event that was backfilled from the channel's history instead of delivered."""
+
+
+class InboxState(StrEnum):
+    """The final state of an inbox event."""
+
+    STORED = "stored"
+    IGNORED = "ignored"
+    PARKED = "parked"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceivedEvent:
+    """A raw event, as it was received."""
+
+    id: InboxId
+    sequence: int
+    """Orders events that have the same WhatsApp timestamp."""
+    endpoint_id: ChannelId
+    body: bytes
+    headers: Mapping[str, str] = field(default_factory=dict)
+    received_at: datetime
+    is_settled: bool
+    """True if it was already stored, ignored or parked."""
+    source: str = "waha"
+
+    @property
+    def from_gap_repair(self) -> bool:
+        return self.headers.get(ORIGIN_HEADER) == GAP_REPAIR
+
+
+class Inbox(Protocol):
+    """The inbox events of one tenant."""
+
+    async def find(self, inbox_id: InboxId) -> ReceivedEvent | None: ...
+
+    async def settle(self, inbox_id: InboxId, state: InboxState, reason: str | None = None) -> bool:
+        """Set an event's final state. Returns ``False`` if it was already settled."""
+        ...
+
+    async def settle_with_commit(
+        self, inbox_id: InboxId, state: InboxState, reason: str | None
+    ) -> None:
+        """Set an event's final state when the unit of work commits, unless it has one."""
+        ...
+
+    async def unsettled_of(self, customer_id: CustomerId) -> Sequence[tuple[str, bytes]]:
+        """List source and body of the unsettled channel events that mention this customer."""
+        ...
+
+    async def put(self, endpoint_id: ChannelId, body: bytes) -> bool:
+        """Insert a backfilled event with its task. Returns ``False`` if it exists already."""
+        ...
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class IncomingChat:
+    """What is stored about an arriving message and its sender."""
+
+    now: datetime
+    is_alert_phone: bool
+    is_known_id: bool
+    """Whether a customer's message with this id is stored."""
+    has_early_events: bool
+    """Whether an edit, deletion or reaction arrived before the message."""
+    customers: tuple[Customer, ...]
+    """The owners of the sender's addresses, oldest first."""
+    conversation: Conversation | None
+    """The sender's locked conversation, if there is exactly one owner and it has one."""
+
+
+class Intake(Protocol):
+    """Loads entities into the unit of work, whose repositories then return and save them."""
+
+    async def find_event(self, inbox_id: InboxId) -> ReceivedEvent | None:
+        """Find an inbox event, and load the channel that it was addressed to."""
+        ...
+
+    async def lock_chat(
+        self, channel_id: ChannelId, addresses: tuple[str, ...], native_id: str
+    ) -> IncomingChat:
+        """Lock a message's id, its sender's addresses and their conversation, and read them."""
+        ...
+
+
+OutOfOrderKind: TypeAlias = Literal["revoked", "edited", "ack", "reaction"]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OutOfOrderEvent:
+    """An event about a message that has not arrived yet."""
+
+    kind: OutOfOrderKind
+    body: Mapping[str, Any]
+    chat: str = ""
+    """The originating chat, needed because senders choose message ids. Empty if unknown."""
+
+
+class OutOfOrderEventStore(Protocol):
+    """Events of one tenant that wait for their message."""
+
+    async def alone(self, channel_id: ChannelId, native_id: str) -> None:
+        """Lock this message id until the transaction ends, so that no concurrent `take` runs."""
+        ...
+
+    async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
+        """Store an event until its message arrives.
+
+        The last one per kind and chat wins; of acks, the highest.
+        """
+        ...
+
+    async def take(self, channel_id: ChannelId, native_id: str) -> list[OutOfOrderEvent]:
+        """Remove and return a message's waiting events, excluding concurrent `alone` calls."""
+        ...
+
+    async def forget(self, channel_id: ChannelId, *, older_than: timedelta) -> None:
+        """Delete events whose message never arrived."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class SharedLocation:
+    """A location that a customer shared in the chat."""
+
+    location: Location | ShortLink
+    name: str = ""
+    """The place's name in WhatsApp. Empty for a bare pin."""
+
+
+class LocationFinder(Protocol):
+    """Finds locations in customers' messages. The model's output is never a source."""
+
+    async def latest(
+        self, tenant_id: TenantId, conversation_id: ConversationId
+    ) -> SharedLocation | None:
+        """Return the last location that the customer sent within a day."""
+        ...
+
+
+class MapLinkResolver(Protocol):
+    """Follows short links of map services."""
+
+    async def follow(self, link: ShortLink) -> Location | None:
+        """Resolve a link to coordinates, or ``None`` if it has none or the request times out.
+
+        Makes network calls, so no transaction may be open.
+        """
+        ...
+
+
+TRANSCRIPTION_TIMEOUT: Final = timedelta(seconds=60)
+
+
+class TranscriberUnavailable(Unavailable):
+    code = "transcriber_unavailable"
+    message = "The transcription model is not responding."
+
+
+class TranscriptionRefused(Invalid):
+    """Another attempt would fail too: the format, the key or the model name is wrong."""
+
+    code = "transcription_refused"
+    message = "The voice message cannot be transcribed."
+
+
+class Transcriber(Protocol):
+    async def transcribe(self, audio: bytes, *, filename: str, mimetype: str) -> str:
+        """Return the spoken words, or an empty string if there are none.
+
+        Raises:
+            TranscriberUnavailable: a later attempt may succeed.
+            TranscriptionRefused: it will not.
+        """
+        ...

@@ -1,1 +1,0 @@
-"""Products, variants, prices and stock levels."""

@@ -1,0 +1,386 @@
+"""Delivery: a shop's settings, their effect on a basket, couriers' rates and tracking."""
+
+import re
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Final, Protocol
+
+import structlog
+
+from commerce_agent.application.ports.delivery import (
+    CourierGateway,
+    CourierGateways,
+    CourierKeyRefused,
+    CouriersUnavailable,
+    Parcel,
+)
+from commerce_agent.application.ports.turns.shop_agent import EffectKey
+from commerce_agent.application.services.tickets.opening import open_ticket
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order, OrderIncomplete, RecapOutdated
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.ticket import TicketDraft
+from commerce_agent.domain.services.delivery.couriers import (
+    BadCourierAccount,
+    CourierAccount,
+    Rate,
+    RateProvider,
+    Tracking,
+    collecting_cash,
+    split_tracking,
+)
+from commerce_agent.domain.services.delivery.offer import NoShippingRate, ShippingOffer
+from commerce_agent.domain.services.delivery.routes import (
+    courier_destination,
+    find_fallback,
+    find_route,
+    with_home_city,
+)
+from commerce_agent.domain.services.delivery.rules import DeliveryRules
+from commerce_agent.domain.services.delivery.schedule import check_time, opening_hours
+from commerce_agent.domain.services.payments import for_delivery
+from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, charges, sum_of
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from shared.kernel.errors import Conflict
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+from shared.security.crypto import KeyRing
+
+_KEY_COLUMN: Final = {"table": "tenants", "column": "delivery"}
+_BITESHIP_KEY: Final = re.compile(r"biteship_(?:live|test)\.[!-~]{1,2000}")
+
+
+@dataclass(frozen=True, slots=True)
+class DeliverySettings:
+    uow: UnitOfWorkFactory
+    keys: KeyRing
+    gateways: CourierGateways
+
+    async def get(self, tenant_id: TenantId) -> DeliveryRules:
+        return (await self._tenant(tenant_id)).delivery
+
+    async def change(
+        self, tenant_id: TenantId, edit: Callable[[DeliveryRules], DeliveryRules]
+    ) -> DeliveryRules:
+        """Replace the rules with ``edit(rules)``. Placed orders keep their fees.
+
+        Raises:
+            BadDeliveryRules, BadText, UnknownPlace, AmbiguousPlace: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            rules = edit(tenant.delivery)
+            rules.validate_places()
+            tenant.set_delivery_rules(rules, at=await uow.now())
+            await uow.commit()
+        return rules
+
+    async def connect(
+        self,
+        tenant_id: TenantId,
+        *,
+        provider: RateProvider,
+        origin_postal_code: str,
+        couriers: Sequence[str],
+        key: str = "",
+    ) -> CourierAccount:
+        """Check the key with the provider and save the account. No ``key`` keeps the saved one.
+
+        Raises:
+            BadCourierAccount, CourierKeyRefused, CouriersUnavailable: nothing is changed.
+        """
+        tenant = await self._tenant(tenant_id)
+        if tenant.currency != "IDR":
+            raise BadCourierAccount("courier rates need a shop that sells in rupiah")
+        account = CourierAccount(
+            provider=provider,
+            origin_postal_code=origin_postal_code,
+            couriers=tuple(dict.fromkeys(couriers)),
+        )
+        if provider is RateProvider.BITESHIP:
+            key = key.strip() or self._key(tenant)
+            if not _BITESHIP_KEY.fullmatch(key):
+                raise BadCourierAccount("a Biteship key starts with biteship_live or biteship_test")
+            cipher = self.keys.tenant(tenant.id, tenant.wrapped_key)
+            account = replace(
+                account, key_ciphertext=cipher.seal(key, row=tenant.id, **_KEY_COLUMN)
+            )
+        gateway = self.gateways.open(provider, key)
+        await gateway.check_key()
+        # Only a rate lookup, which is charged, shows an empty balance.
+        origin_code = account.origin_postal_code
+        trial = Parcel(
+            origin_postal_code=origin_code, postal_code=origin_code, grams=1000, value=10_000
+        )
+        await gateway.rates(trial, account.couriers)
+        await self.change(tenant_id, lambda rules: replace(rules, account=account))
+        return account
+
+    async def disconnect(self, tenant_id: TenantId) -> None:
+        await self.change(tenant_id, lambda rules: replace(rules, account=None))
+
+    def gateway(self, tenant: Tenant, account: CourierAccount) -> CourierGateway:
+        """Open the gateway for the tenant's account. Raises `CouriersUnavailable`."""
+        return self.gateways.open(account.provider, self._key(tenant))
+
+    def _key(self, tenant: Tenant) -> str:
+        account = tenant.delivery.account
+        if account is None or not account.key_ciphertext:
+            return ""
+        cipher = self.keys.tenant(tenant.id, tenant.wrapped_key)
+        return cipher.open(account.key_ciphertext, row=tenant.id, **_KEY_COLUMN)
+
+    async def _tenant(self, tenant_id: TenantId) -> Tenant:
+        async with self.uow(tenant_id) as uow:
+            return await uow.tenants.get(tenant_id)
+
+
+class ShippingQuoteNeeded(Conflict):
+    code = "shipping_quote_needed"
+    message = "Choose a courier service for this address and weight."
+
+
+class Item(Protocol):
+    """A line of an order, or of a request for one."""
+
+    @property
+    def product_id(self) -> ProductId: ...
+    @property
+    def variant_id(self) -> VariantId: ...
+    @property
+    def quantity(self) -> int: ...
+
+
+async def add_shipping_terms(
+    uow: UnitOfWork, order: Order, terms: PriceTerms, *, at: datetime
+) -> PriceTerms:
+    """Check the order's time and address, and add the fee of its zone or its quote.
+
+    Raises:
+        TimeNotAvailable, PlaceUnclear, OutsideDeliveryArea: it cannot be delivered like this.
+        ShippingQuoteNeeded: it goes by courier, and has no quote for its address and weight.
+    """
+    tenant, delivery = await uow.tenants.get(order.tenant_id), order.delivery
+    if delivery is None or not (order.lines and order.is_open):
+        return terms
+    rules, basic = tenant.delivery, tenant.selling.shipping
+    if delivery.scheduled_for is not None:
+        hours = opening_hours(tenant.business_hours, tenant.profile.hours)
+        check_time(delivery.scheduled_for, hours, rules.lead_time, at)
+        # The same moment, in the time zone in which the customer reads it.
+        local = delivery.scheduled_for.astimezone(hours.zone)
+        order.delivery = delivery = replace(delivery, scheduled_for=local)
+    if delivery.method is DeliveryMethod.PICK_UP or order.adjustments.shipping_fee is not None:
+        order.set_delivery(replace(delivery, quote=None))
+        return terms
+    delivery = with_home_city(delivery, rules, basic)
+    route = find_route(delivery.address, rules, basic)
+    quote = delivery.quote if route.by_courier else None
+    order.set_delivery(replace(delivery, quote=quote))
+    if route.zone is not None:
+        fee = route.zone.fee_for(await weigh(uow, order.lines))
+        return replace(terms, shipping_fee=fee, shipping_label=route.zone.name)
+    if not route.by_courier:
+        return terms
+    if quote is None or not quote.fits(delivery.address, await weigh(uow, order.lines), at):
+        raise ShippingQuoteNeeded
+    return replace(terms, shipping_fee=quote.fee, shipping_label=quote.name)
+
+
+async def require_current_delivery(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Raise `RecapOutdated` if the chosen time has passed or the quote no longer fits."""
+    delivery = order.delivery
+    if delivery is None or not order.is_open:
+        return
+    if delivery.scheduled_for is not None and delivery.scheduled_for < at:
+        raise RecapOutdated("the chosen time has passed")
+    quote = delivery.quote
+    if quote and not quote.fits(delivery.address, await weigh(uow, order.lines), at):
+        raise RecapOutdated("the shipping quote no longer fits the order")
+
+
+async def list_price(uow: UnitOfWork, items: Iterable[Item]) -> int:
+    """Return the catalogue price of some items, without their options."""
+    amount = 0
+    for item in items:
+        variant = (await uow.products.get(item.product_id)).variant(item.variant_id)
+        amount += variant.price.amount * item.quantity
+    return amount
+
+
+async def weigh(uow: UnitOfWork, items: Iterable[Item]) -> int:
+    """Return the weight of some items in grams, as the catalogue has it now."""
+    default = (await uow.tenants.get(uow.tx.tenant_id)).delivery.default_grams
+    grams = 0
+    for item in items:
+        variant = (await uow.products.get(item.product_id)).variant(item.variant_id)
+        grams += (variant.weight_grams or default) * item.quantity
+    return grams
+
+
+log = structlog.get_logger()
+
+_ESTIMATE_GRAMS: Final = 1000
+_MIN_DECLARED_VALUE: Final = 1000
+"""Biteship requires a value, even for an estimate without goods."""
+
+
+@dataclass(frozen=True, slots=True)
+class ShippingService:
+    """Couriers are asked outside transactions. A quote is checked again whenever it is charged."""
+
+    uow: UnitOfWorkFactory
+    settings: DeliverySettings
+
+    async def offer(
+        self,
+        tenant_id: TenantId,
+        delivery: Delivery,
+        items: Sequence[Item] = (),
+        *,
+        grams: int | None = None,
+        subtotal: int = 0,
+        is_estimate: bool = False,
+        payment_method: PaymentMethod | None = None,
+    ) -> ShippingOffer:
+        """List the ways to ship ``grams``, or else the items, or else one kilogram.
+
+        Without a ``payment_method``, the shop's first is assumed.
+
+        Raises:
+            PlaceUnclear, OutsideDeliveryArea, LocationNeeded, TooFar: the address has no fee.
+            NoShippingRate, CouriersUnavailable: neither a courier nor the shop's table has one.
+        """
+        async with self.uow(tenant_id) as uow:
+            tenant, at = await uow.tenants.get(tenant_id), await uow.now()
+            grams = grams or await weigh(uow, items) or _ESTIMATE_GRAMS
+            methods = [m for m in tenant.payment_settings.methods if m is not PaymentMethod.CASH]
+            may_be_cod = PaymentMethod.COD in methods and not is_estimate
+            value = subtotal or (await list_price(uow, items) if may_be_cod else 0)
+        rules, basic = tenant.delivery, tenant.selling.shipping
+        delivery = with_home_city(delivery, rules, basic, is_estimate=is_estimate)
+        route, place = find_route(delivery.address, rules, basic), ""
+        if route.by_courier and rules.account:
+            destination = courier_destination(delivery.address, is_estimate=is_estimate)
+            parcel = Parcel(
+                origin_postal_code=rules.account.origin_postal_code,
+                postal_code=destination.postal_code,
+                grams=grams,
+                value=max(value, _MIN_DECLARED_VALUE),
+                may_be_cod=may_be_cod,
+            )
+            rates = await self._courier_rates(tenant, rules.account, parcel, delivery.address)
+            place = f"{destination.region.label} {destination.postal_code}"
+        elif route.zone:
+            rates = [Rate(name=route.zone.name, fee=route.zone.fee_for(grams))]
+        else:
+            fees = charges(Money(subtotal, tenant.currency), delivery, basic)
+            rates = [Rate(name="", fee=sum_of(fees, ChargeKind.SHIPPING))]
+        is_free = basic.free_from is not None and subtotal >= basic.free_from
+        is_cod = (
+            may_be_cod and for_delivery(payment_method or methods[0], delivery) is PaymentMethod.COD
+        )
+        if is_cod and (is_free or len(methods) == 1):
+            rates = collecting_cash(rates)
+        return ShippingOffer(
+            address=delivery.address,
+            grams=grams,
+            rates=tuple(rates[:1] if is_free else rates),  # the shop pays for the cheapest only
+            at=at,
+            currency=tenant.currency,
+            place=place,
+            is_free=is_free,
+            is_cod=is_cod,
+        )
+
+    async def offer_for(self, order: Order) -> ShippingOffer:
+        """List the ways to ship a basket. Raises `OrderIncomplete`, and as `offer` does."""
+        if not order.lines:
+            raise OrderIncomplete("the order is empty", missing="lines")
+        if order.delivery is None or order.delivery.method is DeliveryMethod.PICK_UP:
+            raise OrderIncomplete("the order has no delivery address", missing="address")
+        return await self.offer(
+            order.tenant_id,
+            order.delivery,
+            order.lines,
+            subtotal=order.subtotal.amount,
+            payment_method=order.payment_method,
+        )
+
+    async def choose(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        offer: ShippingOffer,
+        requested: str,
+        *,
+        fence: EffectKey | None = None,
+    ) -> Order:
+        """Save the quote for one of the offer's services with the basket.
+
+        Raises:
+            ServiceUnclear, OrderNotFound, OrderNotOpen: nothing is changed.
+        """
+        quote = offer.choose(requested)
+        async with self.uow(tenant_id, fence) as uow:
+            order = await uow.orders.get(order_id)
+            if order.delivery is not None:
+                order.set_delivery(replace(order.delivery, quote=quote))
+            await uow.commit()
+        return order
+
+    async def track(self, order: Order) -> Tracking | None:
+        """Ask the courier about an order's parcel.
+
+        Returns:
+            ``None`` if the order has no tracking number of a known courier, or the shop no account.
+
+        Raises:
+            TrackingNotFound, CouriersUnavailable, CourierKeyRefused: there is no answer now.
+        """
+        courier, waybill = split_tracking(order.tracking)
+        quote = order.delivery.quote if order.delivery else None
+        courier = courier or (quote.courier if quote else "")
+        if not (courier and waybill):
+            return None
+        async with self.uow(order.tenant_id) as uow:
+            tenant = await uow.tenants.get(order.tenant_id)
+        if tenant.delivery.account is None:
+            return None
+        return await self.settings.gateway(tenant, tenant.delivery.account).track(courier, waybill)
+
+    async def _courier_rates(
+        self, tenant: Tenant, account: CourierAccount, parcel: Parcel, address: str
+    ) -> list[Rate]:
+        """Return the couriers' rates, the cheapest first, or else the fee of a fallback zone."""
+        problem: Exception = NoShippingRate()
+        try:
+            if rates := await self.settings.gateway(tenant, account).rates(
+                parcel, account.couriers
+            ):
+                return sorted(rates, key=lambda each: (each.fee, each.code))
+        except (CouriersUnavailable, CourierKeyRefused) as error:
+            log.warning("courier_rates_failed", tenant=str(tenant.id), cause=error.detail)
+            problem = CouriersUnavailable(error.detail)
+            if isinstance(error, CourierKeyRefused) or "reason" in error.data:
+                await self._report_refusal(tenant.id, error.detail)
+        zone = find_fallback(address, tenant.delivery)
+        if zone is None:
+            raise problem
+        return [Rate(name=zone.name, fee=zone.fee_for(parcel.grams))]
+
+    async def _report_refusal(self, tenant_id: TenantId, detail: str) -> None:
+        """Open one ticket a day: a wrong key or an empty balance does not pass by itself."""
+        async with self.uow(tenant_id) as uow:
+            draft = TicketDraft.of_system(
+                SystemText("couriers_refuse", {"detail": detail[:500]}),
+                priority=TicketPriority.HIGH,
+                source_key=f"couriers refuse {await uow.now():%Y-%m-%d}",
+            )
+            await open_ticket(uow, draft, opened_by="shipping")
+            await uow.commit()

@@ -1,0 +1,168 @@
+"""A shop's payment methods, and their part in an order's recap and confirmation."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from typing import Final
+
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.channel import was_made_by_setup
+from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.payments import (
+    PaymentChoices,
+    PaymentOffer,
+    for_delivery,
+    max_unique_amount,
+    unique_amount,
+)
+from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, sum_of
+from commerce_agent.domain.value_objects.payments import (
+    BadPaymentSettings,
+    PaymentMethod,
+    PaymentProvider,
+    PaymentSettings,
+)
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+from shared.media.ownership import may_show
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentSettingsService:
+    """The settings that this service takes and returns have every method's reservation time."""
+
+    uow: UnitOfWorkFactory
+
+    async def get(self, tenant_id: TenantId) -> PaymentSettings:
+        async with self.uow(tenant_id) as uow:
+            return _with_all_holds(await uow.tenants.get(tenant_id))
+
+    async def save(self, tenant_id: TenantId, settings: PaymentSettings) -> PaymentSettings:
+        """Replace the settings. They also apply to open baskets.
+
+        Raises `UnknownPlace`, `AmbiguousPlace` for the COD area, and `BadPaymentSettings` for a
+        QRIS image that is a chat's file or another shop's.
+        """
+        if settings.qris_image and not may_show(tenant_id, settings.qris_image):
+            raise BadPaymentSettings("QRIS needs the image of your code.", field="qris_image")
+        settings.cod.area.validate()
+        holds = dict(settings.holds)
+        async with self.uow(tenant_id) as uow:
+            tenant, at = await uow.tenants.get(tenant_id), await uow.now()
+            link_hold = holds.pop(PaymentMethod.LINK, tenant.selling.hold)
+            tenant.set_selling_rules(replace(tenant.selling, hold=link_hold), at=at)
+            tenant.set_payment_settings(replace(settings, holds=holds), at=at)
+            await uow.commit()
+        return _with_all_holds(tenant)
+
+
+def _with_all_holds(tenant: Tenant) -> PaymentSettings:
+    return replace(tenant.payment_settings, holds={m: tenant.hold(m) for m in PaymentMethod})
+
+
+_MAY_STILL_BE_PAID: Final = timedelta(days=3)
+"""A new unique amount also avoids the totals of baskets and ended orders of this age."""
+
+
+async def with_payment_terms(
+    uow: UnitOfWork, order: Order, terms: PriceTerms, *, at: datetime
+) -> PriceTerms:
+    """Settle the basket's payment method, and add its fee or unique amount to the terms.
+
+    The basket keeps its method if that fits, and otherwise gets the shop's first that does.
+
+    Raises `PaymentMethodUnavailable` if none fits, and as `Order.bill` does.
+    """
+    tenant = await uow.tenants.get(order.tenant_id)
+    settings = tenant.payment_settings.with_courier_fee(order.delivery)
+    if settings.is_link_only:
+        order.set_payment_method(None)
+        return terms
+    total = order.bill(tenant.selling.shipping, terms).total
+    assert order.delivery is not None
+    choices = await _choices(uow, order, total)
+    method = choices.choose(for_delivery(order.payment_method, order.delivery))
+    order.set_payment_method(method)
+    if fee := settings.fee(method):
+        return replace(terms, payment_fee=fee, payment_label=method.name)
+    if method.needs_proof and settings.unique_amount:
+        amounts = range(total.amount + 1, total.amount + max_unique_amount(total.currency) + 1)
+        taken = await uow.orders.transfer_totals(
+            amounts, for_order=order, since=at - _MAY_STILL_BE_PAID
+        )
+        return replace(terms, unique_amount=unique_amount(total, taken, seed=order.customer_id.int))
+    return terms
+
+
+async def payment_offer(
+    uow: UnitOfWork, order: Order, wanted: PaymentMethod | None
+) -> PaymentOffer | None:
+    """Return the alternatives to a shown basket's method. ``wanted`` is the one it had before."""
+    if order.payment_method is None or order.delivery is None:
+        return None
+    choices = await _choices(uow, order, _total_before_payment(order))
+    wanted = for_delivery(wanted, order.delivery)
+    obstacle = wanted and choices.obstacle(wanted)
+    settings = (await uow.tenants.get(order.tenant_id)).payment_settings
+    return PaymentOffer(
+        settings=settings.with_courier_fee(order.delivery),
+        alternatives=tuple(each for each in choices.available if each is not order.payment_method),
+        refused=(wanted, obstacle) if wanted and obstacle else None,
+    )
+
+
+async def direct_methods(uow: UnitOfWork, order: Order) -> list[PaymentMethod]:
+    """Return the methods that fit a placed order and need no provider."""
+    if order.delivery is None:
+        return []
+    choices = await _choices(uow, order, _total_before_payment(order))
+    return [each for each in choices.available if not each.needs_provider]
+
+
+async def require_method(uow: UnitOfWork, order: Order, wanted: PaymentMethod) -> None:
+    """Raise `PaymentMethodUnavailable` unless the shown basket has got the wanted method."""
+    assert order.delivery is not None
+    method = for_delivery(wanted, order.delivery) or wanted
+    if (order.payment_method or PaymentMethod.LINK) is not method:
+        raise (await _choices(uow, order, _total_before_payment(order))).refusal(method)
+
+
+async def require_current_payment_terms(uow: UnitOfWork, order: Order) -> None:
+    """Check, before a confirmation, that the recap's way to pay still holds.
+
+    Raises:
+        RecapOutdated: the method was switched off, or another order has taken the unique total.
+    """
+    if order.payment_method is None or not order.is_open:
+        return
+    tenant = await uow.tenants.get(order.tenant_id)
+    if order.payment_method not in tenant.payment_settings.methods:
+        raise RecapOutdated
+    total = range(order.total.amount, order.total.amount + 1)
+    if order.has_unique_amount and await uow.orders.transfer_totals(total, for_order=order):
+        raise RecapOutdated
+
+
+def _total_before_payment(order: Order) -> Money:
+    added = sum_of(order.charges, ChargeKind.PAYMENT_FEE, ChargeKind.UNIQUE_AMOUNT)
+    return Money(order.total.amount - added, order.currency)
+
+
+async def _choices(uow: UnitOfWork, order: Order, total: Money) -> PaymentChoices:
+    assert order.delivery is not None
+    settings = (await uow.tenants.get(order.tenant_id)).payment_settings
+    needs_provider = any(each.needs_provider for each in settings.methods)
+    has_provider = needs_provider and await _has_provider(uow, order)
+    return PaymentChoices.of(settings, order.delivery, total, has_provider=has_provider)
+
+
+async def _has_provider(uow: UnitOfWork, order: Order) -> bool:
+    """Check that `PaymentService.start` will find an account for this order."""
+    if order.is_test:
+        return True
+    account = next((each for each in await uow.payment_accounts.all() if each.is_default), None)
+    if account is None or account.provider is not PaymentProvider.SANDBOX:
+        return account is not None
+    if was_made_by_setup(await uow.channels.all()):
+        return False
+    return not account.simulated_only or await uow.conversations.is_simulated(order.customer_id)

@@ -1,0 +1,221 @@
+"""Tenant management: creating shops and changing their settings."""
+
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, replace
+from datetime import date, timedelta
+from typing import Any
+
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.tenant import ShopProfile, Tenant, Tone
+from commerce_agent.domain.repositories.tenant_repository import TenantRegistry
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.pricing import ShippingRule
+from commerce_agent.domain.value_objects.pricing import TaxRule
+from commerce_agent.domain.value_objects.selling import SellingRules
+from commerce_agent.domain.value_objects.service_rules import ServiceRules, Shift
+from shared.kernel.clock import Clock
+from shared.kernel.ids import TenantId, new_id
+from shared.security.crypto import KeyRing
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AiBehaviour:
+    """How the shop's AI talks and when it hands over. See `ShopProfile` and `ServiceRules`."""
+
+    persona: str
+    tone: Tone
+    hand_over_rules: tuple[str, ...]
+    hand_over_words: tuple[str, ...]
+    returns_after: timedelta | None
+
+    @classmethod
+    def of(cls, tenant: Tenant) -> "AiBehaviour":
+        return cls(
+            persona=tenant.profile.persona,
+            tone=tenant.profile.tone,
+            hand_over_rules=tenant.profile.hand_over_rules,
+            hand_over_words=tenant.profile.hand_over_words,
+            returns_after=tenant.service.ai_returns_after,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class TenantService:
+    """Tenant operations. ``create`` is for the operator; the rest run in the tenant's own scope."""
+
+    uow: UnitOfWorkFactory
+    registry: TenantRegistry
+    keys: KeyRing
+    now: Clock
+
+    async def create(
+        self,
+        *,
+        slug: str,
+        name: str,
+        currency: str = "IDR",
+        timezone: str = "Asia/Jakarta",
+        language: str = "id",
+        profile: ShopProfile | None = None,
+        llm_config_name: str = "offline",
+    ) -> Tenant:
+        """Create a shop with its own encryption key.
+
+        Raises:
+            SlugTaken: another shop has this slug.
+            Invalid: a value is invalid.
+        """
+        tenant_id = TenantId(new_id())
+        tenant = Tenant.create(
+            tenant_id=tenant_id,
+            slug=slug,
+            name=name,
+            wrapped_key=self.keys.new_wrapped_key(tenant_id),
+            at=self.now(),
+            currency=currency,
+            timezone=timezone,
+            language=language,
+            profile=profile,
+            llm_config_name=llm_config_name,
+        )
+        await self.registry.add(tenant)
+        return tenant
+
+    async def get(self, tenant_id: TenantId) -> Tenant:
+        """Raises `TenantNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            return await uow.tenants.get(tenant_id)
+
+    async def update(
+        self,
+        tenant_id: TenantId,
+        *,
+        name: str | None = None,
+        timezone: str | None = None,
+        language: str | None = None,
+        profile: ShopProfile | None = None,
+        llm_config_name: str | None = None,
+        profile_changes: Mapping[str, Any] | None = None,
+        expected_version: int | None = None,
+    ) -> Tenant:
+        """Update a shop. ``None`` leaves a field unchanged.
+
+        ``profile`` replaces the whole profile, ``profile_changes`` only the fields that it names.
+
+        Raises:
+            VersionConflict: the caller has not seen the latest version.
+            Invalid: a value is invalid.
+        """
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            expect_version(tenant.version, expected_version)
+            if profile_changes:
+                profile = replace(profile or tenant.profile, **profile_changes)
+            tenant.update(
+                at=self.now(),
+                name=name,
+                timezone=timezone,
+                language=language,
+                profile=profile,
+                llm_config_name=llm_config_name,
+            )
+            await uow.commit()
+        return tenant
+
+    async def selling(self, tenant_id: TenantId) -> SellingRules:
+        """Return the shop's selling rules."""
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).selling
+
+    async def set_selling_rules(self, tenant_id: TenantId, rules: SellingRules) -> SellingRules:
+        """Replace the selling rules. They also apply to open baskets."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_selling_rules(rules, at=self.now())
+            await uow.commit()
+        return rules
+
+    async def service(self, tenant_id: TenantId) -> ServiceRules:
+        """Return the shop's customer service rules."""
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).service
+
+    async def set_service_rules(self, tenant_id: TenantId, rules: ServiceRules) -> ServiceRules:
+        """Replace the customer service rules."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_service_rules(rules, at=self.now())
+            await uow.commit()
+        return rules
+
+    async def set_hours(
+        self,
+        tenant_id: TenantId,
+        *,
+        week: tuple[tuple[Shift, ...], ...],
+        holidays: frozenset[date],
+        away: str | None = None,
+    ) -> Tenant:
+        """Set the hours that count, and make them the ones that customers are told.
+
+        Raises:
+            BadBusinessHours, BadText: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            away = tenant.service.away if away is None else away
+            rules = replace(tenant.service, week=week, holidays=holidays, away=away)
+            tenant.set_service_rules(rules, at=self.now())
+            tenant.update(profile=replace(tenant.profile, hours=""), at=self.now())
+            await uow.commit()
+        return tenant
+
+    async def set_behaviour(self, tenant_id: TenantId, behaviour: AiBehaviour) -> Tenant:
+        """Set how the AI talks and when it hands over. Raises `BadText`, `BadServiceRules`."""
+        changes = asdict(behaviour)
+        returns_after = changes.pop("returns_after")
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.update(profile=replace(tenant.profile, **changes), at=self.now())
+            rules = replace(tenant.service, ai_returns_after=returns_after)
+            tenant.set_service_rules(rules, at=self.now())
+            await uow.commit()
+        return tenant
+
+    async def set_shipping(self, tenant_id: TenantId, rule: ShippingRule) -> None:
+        """Replace the shipping rule and leave the other selling rules as they are."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_selling_rules(replace(tenant.selling, shipping=rule), at=self.now())
+
+            await uow.commit()
+
+    async def set_tax(self, tenant_id: TenantId, rule: TaxRule) -> TaxRule:
+        """Replace the tax and service charge. They apply from each basket's next recap."""
+        async with self.uow(tenant_id) as uow:
+            (await uow.tenants.get(tenant_id)).set_tax(rule, at=self.now())
+            await uow.commit()
+        return rule
+
+    async def set_checking_model(self, tenant_id: TenantId, name: str | None) -> None:
+        """Choose the model configuration that checks replies; ``None`` switches the check off."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_checking_model(name, at=self.now())
+            await uow.commit()
+
+    async def suspend(self, tenant_id: TenantId) -> Tenant:
+        """Suspend a shop. Nothing is deleted."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.suspend(at=self.now())
+            await uow.commit()
+        return tenant
+
+    async def resume(self, tenant_id: TenantId) -> Tenant:
+        """Resume a suspended shop."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.resume(at=self.now())
+            await uow.commit()
+        return tenant

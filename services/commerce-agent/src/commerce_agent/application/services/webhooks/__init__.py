@@ -1,1 +1,0 @@
-"""Delivery of outgoing webhooks."""

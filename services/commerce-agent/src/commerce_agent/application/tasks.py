@@ -1,0 +1,320 @@
+"""The commerce agent's queue tasks. Their handlers are in ``services``."""
+
+from base64 import b64decode, b64encode
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict, dataclass, field, replace
+from datetime import date, datetime, timedelta
+from typing import Any, Final, Protocol
+from uuid import UUID
+
+import orjson
+
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.events.order_events import (
+    OrderExpired,
+    OrderPaid,
+    OrderProofRejected,
+    OrderShipped,
+)
+from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.value_objects.alert import AlertKind
+from commerce_agent.domain.value_objects.ids import BroadcastId, KnowledgeId, MessageId, UserId
+from shared.channels.attention import Attention
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import ChannelId, ConversationId, new_id
+from shared.messaging.port import Claim, Queue, Task
+from shared.security.crypto import TenantCipher
+
+TURN_TASK: Final = "conversation.turn"
+
+
+def turn_task(conversation_id: ConversationId, *, available_at: datetime | None = None) -> Task:
+    """Build the task that runs a conversation's turn, now or at ``available_at``.
+
+    Enqueuing it again raises the generation of the same row, so a worker that is just finishing
+    does not delete it.
+    """
+    return Task(
+        queue=Queue.CRM_TASKS,
+        kind=TURN_TASK,
+        key=str(conversation_id),
+        available_at=available_at,
+    )
+
+
+# Queue task for conversation timers. The sweep enqueues it when a timer is due.
+
+CLOCK_TASK: Final = "conversation.clock"
+
+
+def timer_task(conversation_id: ConversationId) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=CLOCK_TASK, key=str(conversation_id))
+
+
+MEDIA_TASK: Final = "message.file"
+REMOVAL_TASK: Final = "file.remove"
+TRANSCRIPTION_TASK: Final = "message.transcribe"
+
+
+async def schedule_download(
+    uow: UnitOfWork, message_id: MessageId, content: Mapping[str, Any]
+) -> None:
+    """Enqueue the download of a message's attachment, if any.
+
+    It has high priority because WAHA keeps files only for minutes.
+    """
+    if "media" in content:
+        task = Task(queue=Queue.CRM_TASKS, kind=MEDIA_TASK, key=str(message_id), priority=5)
+        await uow.tx.enqueue(task)
+
+
+async def schedule_transcription(uow: UnitOfWork, message_id: MessageId) -> None:
+    """Mark a downloaded voice note as being transcribed, and enqueue the task that does it."""
+    await uow.messages.save_transcript(message_id, {"pending": True})
+    task = Task(queue=Queue.CRM_TASKS, kind=TRANSCRIPTION_TASK, key=str(message_id), priority=5)
+    await uow.tx.enqueue(task)
+
+
+def removal_task(path: str) -> Task:
+    """Build the idempotent task that deletes an attachment which nothing references any more."""
+    return Task(queue=Queue.CRM_TASKS, kind=REMOVAL_TASK, key=path, priority=-1)
+
+
+REPAIR_TASK: Final = "channel.repair"
+
+
+def repair_task(channel_id: ChannelId, *, delay: timedelta = timedelta(0)) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=REPAIR_TASK, key=str(channel_id), delay=delay)
+
+
+EXPIRE_TASK: Final = "order.expire"
+NOTIFICATION_TASK: Final = "order.notice"
+FOLLOW_UP_TASK: Final = "order.follow_up"
+FOLLOW_UP_DELAY: Final = timedelta(seconds=3)
+
+
+class ExpiringOrder(Protocol):
+    """An order, or the columns of its row that the sweep reads."""
+
+    @property
+    def id(self) -> UUID: ...
+
+    @property
+    def expires_at(self) -> datetime | None: ...
+
+
+def expiry_task(order: ExpiringOrder) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=EXPIRE_TASK, key=str(order.id), available_at=order.expires_at
+    )
+
+
+def follow_up_task(conversation_id: UUID) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=FOLLOW_UP_TASK, key=str(conversation_id), delay=FOLLOW_UP_DELAY
+    )
+
+
+def notification_task(
+    occasion: NotificationKind, order_id: UUID, *, at: datetime | None = None
+) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=NOTIFICATION_TASK, key=f"{occasion} {order_id}", available_at=at
+    )
+
+
+def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
+    """Yield the customer notification tasks that a domain event triggers."""
+    if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
+        yield notification_task(NotificationKind(event.name), event.order_id)
+    elif isinstance(event, OrderProofRejected):  # an order can have several
+        task = notification_task(NotificationKind.PROOF_REJECTED, event.order_id)
+        yield replace(task, key=f"{task.key} {event.occurred_at.isoformat()}")
+    elif isinstance(event, PaymentRefunded):
+        yield _payment_notification_task(NotificationKind.REFUNDED, event)
+    elif isinstance(event, PaymentReceived) and not event.applied:
+        yield _payment_notification_task(NotificationKind.UNMATCHED, event)
+
+
+def _payment_notification_task(
+    occasion: NotificationKind, event: PaymentReceived | PaymentRefunded
+) -> Task:
+    """Build a task keyed by payment and time, because an order can have several such events."""
+    occurrence = f"{event.payment_id} {event.occurred_at.isoformat()}"
+    return Task(
+        queue=Queue.CRM_TASKS,
+        kind=NOTIFICATION_TASK,
+        key=f"{occasion} {event.order_id} {occurrence}",
+        payload={"amount": event.amount, "currency": event.currency},
+    )
+
+
+CHECK_TASK: Final = "payment.check"
+INSTRUCTIONS_TASK: Final = "payment.instructions"
+RECONCILE_TASK: Final = "payments.reconcile"
+
+
+def check_task(payment_id: UUID, at: datetime | None = None) -> Task:
+    """Build the task that checks a payment with its provider, now or at ``at``."""
+    return Task(queue=Queue.CRM_TASKS, kind=CHECK_TASK, key=str(payment_id), available_at=at)
+
+
+def instructions_task(order_id: UUID) -> Task:
+    """Build the task that tells a customer how to pay once the provider's outage is over."""
+    return Task(queue=Queue.CRM_TASKS, kind=INSTRUCTIONS_TASK, key=str(order_id))
+
+
+def reconcile_task(day: date) -> Task:
+    """Build the task that reconciles one day's payments with their providers."""
+    return Task(queue=Queue.CRM_TASKS, kind=RECONCILE_TASK, key=day.isoformat())
+
+
+TICKET_TASK: Final = "ticket.clock"
+
+
+class TimedTicket(Protocol):
+    """A ticket, or the columns of its row that the sweep reads."""
+
+    @property
+    def id(self) -> UUID: ...
+
+    @property
+    def next_at(self) -> datetime | None: ...
+
+
+def clock_task(ticket: TimedTicket) -> Task:
+    return Task(
+        queue=Queue.CRM_TASKS, kind=TICKET_TASK, key=str(ticket.id), available_at=ticket.next_at
+    )
+
+
+# Queue task for follow-ups. The sweep enqueues it when one is due or its product is back.
+
+DUE_FOLLOW_UP_TASK: Final = "follow_up.due"
+
+
+def due_follow_up_task(follow_up_id: UUID) -> Task:
+    """Build the task. Its low priority lets customers' messages be stored and answered first."""
+    return Task(queue=Queue.CRM_TASKS, kind=DUE_FOLLOW_UP_TASK, key=str(follow_up_id), priority=-1)
+
+
+BROADCAST_TASK: Final = "broadcast.advance"
+
+
+def broadcast_task(broadcast_id: BroadcastId, available_at: datetime | None = None) -> Task:
+    """Build a broadcast's only task. Customers' messages and turns go before it."""
+    return Task(
+        queue=Queue.CRM_TASKS,
+        kind=BROADCAST_TASK,
+        key=str(broadcast_id),
+        available_at=available_at,
+        priority=-1,
+    )
+
+
+READ_TASK: Final = "knowledge.read"
+EMBED_TASK: Final = "search.embed"
+
+
+def read_task(entry_id: KnowledgeId) -> Task:
+    """Build the task that extracts the text of an entry's file or page."""
+    return Task(queue=Queue.CRM_TASKS, kind=READ_TASK, key=str(entry_id), priority=-1)
+
+
+def embed_task() -> Task:
+    """Build the task, one per shop, that embeds whatever has no current embedding."""
+    return Task(queue=Queue.CRM_TASKS, kind=EMBED_TASK, key="all", priority=-1)
+
+
+TEMPLATE_SYNC_TASK: Final = "whatsapp_templates.sync"
+
+
+def template_sync_task(channel_id: ChannelId, at: datetime | None = None) -> Task:
+    """Build the task that fetches a number's templates, now or at ``at``."""
+    return Task(
+        queue=Queue.CRM_TASKS, kind=TEMPLATE_SYNC_TASK, key=str(channel_id), available_at=at
+    )
+
+
+NUMBER_CHECK_TASK: Final = "channel.check"
+
+
+def number_check_task(channel_id: ChannelId) -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=NUMBER_CHECK_TASK, key=str(channel_id))
+
+
+DISPATCH_ALERTS_TASK: Final = "alert.dispatch"
+SEND_ALERT_TASK: Final = "alert.send"
+
+
+def dispatch_alerts_task() -> Task:
+    return Task(queue=Queue.CRM_TASKS, kind=DISPATCH_ALERTS_TASK, key="events")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Alert:
+    """One alert for one device. It holds ids only; the text is written when it is sent."""
+
+    kind: AlertKind | None
+    """``None`` for a test."""
+    subject_id: UUID
+    """The conversation, order or channel."""
+    member_id: UserId
+    device_id: UUID | None
+    """``None`` for the member's WhatsApp number."""
+    actor: str = ""
+    reason: Attention | None = None
+    """Why a chat needs a person, unless it was handed over."""
+
+    def task(self, event_id: UUID) -> Task:
+        payload = {
+            "kind": self.kind,
+            "subject_id": str(self.subject_id),
+            "member_id": str(self.member_id),
+            "device_id": self.device_id and str(self.device_id),
+            "actor": self.actor,
+            "reason": self.reason,
+        }
+        key = f"{event_id} {self.device_id or self.member_id}"
+        return Task(queue=Queue.CRM_TASKS, kind=SEND_ALERT_TASK, key=key, payload=payload)
+
+    @classmethod
+    def of(cls, claim: Claim) -> "Alert":
+        payload = claim.payload
+        return cls(
+            kind=AlertKind(payload["kind"]) if payload["kind"] else None,
+            subject_id=UUID(payload["subject_id"]),
+            member_id=UserId(UUID(payload["member_id"])),
+            device_id=UUID(payload["device_id"]) if payload["device_id"] else None,
+            actor=payload["actor"],
+            reason=Attention(payload["reason"]) if payload.get("reason") else None,
+        )
+
+
+# The queue task that sends an e-mail. It is encrypted, because it can hold a password link.
+
+EMAIL_TASK: Final = "email.send"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Email:
+    """A plain-text e-mail."""
+
+    to: str
+    subject: str
+    text: str = field(repr=False)
+
+
+def email_task(email: Email, cipher: TenantCipher) -> Task:
+    key = new_id()
+    content = orjson.dumps(asdict(email)).decode()
+    sealed = cipher.seal(content, table="queue_messages", column="payload", row=key)
+    payload = {"sealed": b64encode(sealed).decode()}
+    return Task(queue=Queue.CRM_TASKS, kind=EMAIL_TASK, key=str(key), payload=payload)
+
+
+def email_of(claim: Claim, cipher: TenantCipher) -> Email:
+    sealed = b64decode(claim.payload["sealed"])
+    content = cipher.open(sealed, table="queue_messages", column="payload", row=UUID(claim.key))
+    return Email(**orjson.loads(content))

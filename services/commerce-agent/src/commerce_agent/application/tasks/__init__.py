@@ -1,1 +1,0 @@
-"""Queue task definitions, one module per feature. The handlers are in ``services``."""

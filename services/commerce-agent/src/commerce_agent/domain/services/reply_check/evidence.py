@@ -1,0 +1,118 @@
+"""What every check takes and returns: a turn's facts, read once, and the problems of a reply."""
+
+from dataclasses import dataclass
+from enum import StrEnum
+from functools import cached_property
+
+from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products
+from commerce_agent.domain.services.reply_check.payment_claims import PaymentStage, payment_stage
+from commerce_agent.domain.services.reply_check.reading import Reading, products_of
+from commerce_agent.domain.services.reply_check.scan import Span
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.replies import FactKind, OrderFact, TurnFacts
+from shared.kernel.money import Money
+
+_MAX_CUSTOMER_TEXTS = 12
+_MAX_TEXT_LENGTH = 3000
+
+
+class Topic(StrEnum):
+    """What a refused statement is about. It selects the answer that replaces the draft."""
+
+    AMOUNT = "amount"
+    STOCK = "stock"
+    BASKET = "basket"
+    ORDER = "order"
+    OFFER = "offer"
+    HAND_OVER = "hand_over"
+    UNSOURCED = "unsourced"
+    """A claim for which the checking model found no source."""
+    OTHER = "other"
+
+
+@dataclass(frozen=True, slots=True)
+class Problem:
+    """A claim without a supporting fact."""
+
+    kind: FactKind
+    text: str
+    reason: str = ""
+    """Why it is refused, and what is true instead. Written for the model."""
+    topic: Topic = Topic.OTHER
+
+    def __str__(self) -> str:
+        return f'"{self.text}": {self.reason}' if self.reason else f"{self.kind}: {self.text}"
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """A text of the shop. ``owners`` are the products that it describes, if it is a description."""
+
+    reading: Reading
+    owners: Products = frozenset()
+
+
+class Evidence:
+    """Reads each kind of fact on first use: most replies need few of them."""
+
+    def __init__(self, facts: TurnFacts, currency: str, *, has_blocks: bool = False) -> None:
+        self.facts = facts
+        self.has_blocks = has_blocks
+        self.currency = currency
+        self.index = ProductIndex(facts)
+
+    @cached_property
+    def passages(self) -> list[Passage]:
+        facts = self.facts
+        described: dict[str, Products] = {}
+        for each in self.index.products:
+            if each.description:
+                described[each.description] = described.get(each.description, frozenset()) | {each}
+        return [
+            *(Passage(self._read(text)) for text in (*facts.shop, *facts.knowledge)),
+            *(Passage(self._read(text), owners) for text, owners in described.items()),
+        ]
+
+    @cached_property
+    def customer(self) -> list[Reading]:
+        """The customer's messages, newest first."""
+        return [self._read(text) for text in self.facts.customer[::-1][:_MAX_CUSTOMER_TEXTS]]
+
+    @cached_property
+    def topic(self) -> Products:
+        """The products that the customer's latest message names."""
+        return products_of(self.index.find(self.last_message))
+
+    @cached_property
+    def payment_stage(self) -> PaymentStage:
+        return payment_stage(self.facts)
+
+    @property
+    def last_message(self) -> str:
+        return self.facts.customer[-1][:_MAX_TEXT_LENGTH] if self.facts.customer else ""
+
+    def has(self, kind: FactKind, value: str) -> bool:
+        """Check whether a tool supplied a value that belongs to no subject."""
+        return any(each.kind is kind and each.value == value for each in self.facts.values)
+
+    def orders_at(self, reply: Reading, span: Span) -> list[OrderFact]:
+        """Return the orders that a span can be about: the one that it names, or else all."""
+        clause = reply.clause_at(span)
+        sentence = reply.sentence(clause)
+        numbers = [
+            code
+            for code in reply.scan.codes
+            if code.kind is FactKind.ORDER_NUMBER
+            and code.value.count("-") == 2
+            and sentence.start <= code.start < sentence.end
+        ]
+        if not numbers:
+            return list(self.facts.orders)
+        named = [code for code in numbers if code.start < clause.end][-1:] or numbers[:1]
+        return [each for each in self.facts.orders if each.number.lower() == named[0].value]
+
+    def money(self, amount: int) -> str:
+        return format_money(Money(amount, self.currency), "id")
+
+    def _read(self, text: str) -> Reading:
+        return Reading(text[:_MAX_TEXT_LENGTH], self.index, self.currency)

@@ -1,0 +1,234 @@
+"""Works out what each amount in a text is said about: its role and its products."""
+
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from enum import StrEnum
+
+from commerce_agent.domain.services.reply_check.amounts import AmountMatch
+from commerce_agent.domain.services.reply_check.clauses import Clause
+from commerce_agent.domain.services.reply_check.mentions import Mention
+from commerce_agent.domain.services.reply_check.reading import Range, Reading, within
+from commerce_agent.domain.services.reply_check.scan import Span
+from commerce_agent.domain.services.reply_check.vocabulary import (
+    AMOUNT_MASK,
+    DISCOUNT,
+    SHIPPING,
+    words,
+)
+from commerce_agent.domain.value_objects.replies import AmountRole
+
+
+class Use(StrEnum):
+    """The roles of amounts that code does not compute."""
+
+    BUDGET = "budget"
+    LIMIT = "limit"
+    """A bound: "mulai", "under", "minimal"."""
+    DIFFERENCE = "difference"
+
+
+Role = AmountRole | Use
+
+ROLE_WORDS: Mapping[Role, re.Pattern[str]] = {
+    AmountRole.TOTAL: words(
+        r"""total\w* | semuanya | keseluruhan\w* | jumlahnya | tagihan\w* | (?:di|pem)?bayar\w*
+        | transfer\w* | altogether | pay | paid | payment | due | bill"""
+    ),
+    AmountRole.SUBTOTAL: words(r"sub\s?-?total\w* | belanjaan\w* | total\s(?:belanja|harga)\w*"),
+    AmountRole.SHIPPING: SHIPPING,
+    AmountRole.SERVICE: words(r"biaya\s(?:layanan|admin|servis)\w* | service\s(?:fee|charge)"),
+    AmountRole.TAX: words(r"pajak\w* | ppn | pb1 | tax | vat"),
+    AmountRole.PAYMENT_FEE: words(r"biaya\s(?:cod|penanganan)\w* | (?:cod|handling)\sfee"),
+    AmountRole.UNIQUE_AMOUNT: words(r"(?:kode|angka)\sunik\w* | unique\s(?:code|amount)"),
+    AmountRole.DISCOUNT: words(rf"{DISCOUNT.pattern} | off"),
+    AmountRole.REFUND: words(r"refund\w* | (?:di)?kembalikan | pengembalian"),
+    Use.BUDGET: words(
+        r"""bud?get\w* | bujet\w* | anggaran\w* | (?:pakai|pake|dengan|punya)\s(?:uang|dana)
+        | pecahan | uang\s(?:tunai|kakak) | cukup | enough | spend | banknote | cash"""
+    ),
+    Use.LIMIT: words(
+        r"""mulai | minimal | minimum | min | maksimal | maks | max | di\s?(?:bawah|atas)
+        | (?:kurang|lebih)\sdari | under | below | above | over | from | within | at\sleast
+        | (?:less|more)\sthan"""
+    ),
+    Use.DIFFERENCE: words(
+        r"""selisih\w* | beda\w* | lebih\s(?:mahal|murah|hemat) | hemat | sisa\w* | kembalian\w*
+        | kurang(?!\sdari) | (?:n|t)ambah | cheaper | (?:more|less)(?!\sthan\s¤) | extra
+        | difference | change
+        | saves? | leaves? | leaving | short | to\sspare | another"""
+    ),
+}
+"""The words that give an amount its role. A new `AmountRole` needs one line here."""
+
+CHARGES = frozenset(AmountRole) - {AmountRole.TOTAL, AmountRole.SUBTOTAL, AmountRole.OTHER}
+"""The roles that are never a product's price."""
+
+_ASIDE = re.compile(
+    r"\b(?:termasuk|sebelum|tanpa|luar|sama|dengan|plus|incl\w*|excl\w*|before|with(?:out)?)\W+\Z",
+    re.IGNORECASE,
+)
+_POINTS_FORWARD = re.compile(
+    r"(?:\s?(?:/|per\s)\w+)?(?:\s(?:aja|saja|each))?\s(?:untuk|buat|utk|for)"
+    r"(?:\s(?:yang|yg|the|an?|ukuran|size|\d+|satu|one))*\s",
+    re.IGNORECASE,
+)
+_ROLE_FOLLOWS = re.compile(r"\s(?:(?:untuk|buat|for|in|of)\s(?:the\s)?)?", re.IGNORECASE)
+_OBLIQUE = re.compile(
+    r"\b(?:dari|daripada|dengan|dibanding\w*|with|than|from)\s(?:the\s)?\Z", re.IGNORECASE
+)
+_LISTED = re.compile(r"\s?(?:dan|and|,|&)\s", re.IGNORECASE)
+_CONTINUES = re.compile(r"\s?(?:-|/|sampai|hingga|s/d|to|atau|or)\s?", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """An amount with what it is said about."""
+
+    amount: AmountMatch
+    clause: Clause
+    lead: str
+    """The words of its clause since the previous amount."""
+    roles: frozenset[Role]
+    subjects: tuple[Mention, ...]
+    """The mentions that it may belong to."""
+    is_named: bool
+    """True if it is certainly said about ``subjects``, not just after them."""
+    may_exclude_charge: bool = False
+    """True if a charge is named in passing, as in "harga sebelum ongkir"."""
+
+    @property
+    def value(self) -> int | None:
+        """The amount in minor units; ``None`` for another currency or a fraction."""
+        return int(self.amount.value) if self.amount.value.isdigit() else None
+
+
+def read_figures(text: Reading) -> Iterator[Figure]:
+    """Yield the amounts of a text in order."""
+    last: Figure | None = None
+    for position, amount in enumerate(text.amounts):
+        clause = text.clause_at(amount)
+        since = min(last.amount.end, amount.start) if last else 0
+        lead = text.masked[max(since, clause.start) : amount.start]
+        if (
+            last
+            and _CONTINUES.fullmatch(text.masked, since, amount.start)
+            and not _variant_after(text, amount)
+        ):  # the other end of a range
+            last = Figure(amount, clause, last.lead, last.roles, last.subjects, last.is_named)
+        else:
+            subjects, is_named = _in_turn(text, position) or find_subjects(text, amount, since)
+            roles, is_aside = _roles(text, amount, clause, lead)
+            if not (roles or is_named):
+                roles = _earlier_roles(text, clause, last)
+            last = Figure(amount, clause, lead, roles, subjects, is_named, is_aside)
+        yield last
+
+
+def find_subjects(text: Reading, span: Span, since: int) -> tuple[tuple[Mention, ...], bool]:
+    """Return the mentions that a number may belong to, and whether its own clause names them.
+
+    ``since`` is the end of the previous number of its kind. Products named after that are still
+    waiting for theirs.
+    """
+    clause = text.clause_at(span)
+    earlier = [each for each in text.mentions if each.end <= span.start]
+    waiting = [each for each in earlier if each.start >= since]
+    own = within(waiting, clause)
+    following = next((each for each in text.mentions if each.start >= span.end), None)
+    if following and (
+        _variant_after(text, span)
+        or (
+            _POINTS_FORWARD.fullmatch(text.masked, span.end, following.start)
+            and (following.is_variant or not own)
+        )
+    ):
+        return (following,), True
+    if own and _is_subject(text, own[-1]):
+        return (own[-1],), True
+    # a name followed by its description: the price may be that of any product named meanwhile
+    line = Range(text.text.rfind("\n", 0, span.start) + 1, span.start)
+    near = within(waiting, text.sentence(clause)) or within(waiting, line)
+    if not any(_is_subject(text, each) for each in near):
+        near = waiting or near
+    near = [
+        each
+        for each, after in zip(near, [*near[1:], None], strict=False)
+        if not (after and after.is_variant and _is_subject(text, after))
+    ]
+    is_bare = not text.subject_words(clause)
+    if near:
+        return tuple(near), is_bare or any(each.is_full for each in own)
+    if following and following.start < text.sentence(clause).end and is_bare and not earlier:
+        return (following,), False  # "At Rp60.000, the candle is …"
+    if following and following.start < clause.end and not earlier:
+        return (following,), False
+    return tuple(earlier[-1:]), False
+
+
+def _is_subject(text: Reading, mention: Mention) -> bool:
+    """Check that a mention is not just a word of a description or a comparison."""
+    if _OBLIQUE.search(text.masked, max(0, mention.start - 20), mention.start):
+        return False
+    clause = text.clause_at(mention)
+    return mention.is_full or not text.subject_words(clause, *ROLE_WORDS.values())
+
+
+def _variant_after(text: Reading, span: Span) -> bool:
+    """Detect "Rp22.000 (Regular)"."""
+    return text.text.startswith(" (", span.end) and any(
+        each.is_variant and each.start == span.end + 2 for each in text.mentions
+    )
+
+
+def _in_turn(text: Reading, position: int) -> tuple[tuple[Mention, ...], bool] | None:
+    """Pair up "A dan B masing-masing Rp1 dan Rp2"."""
+    amounts = text.amounts
+
+    def is_listed(index: int) -> bool:
+        return 0 < index < len(amounts) and bool(
+            _LISTED.fullmatch(text.masked, amounts[index - 1].end, amounts[index].start)
+        )
+
+    first = last = position
+    while is_listed(first):
+        first -= 1
+    while is_listed(last + 1):
+        last += 1
+    if first == last:
+        return None
+    start = text.sentence(text.clause_at(amounts[first])).start
+    names = within(text.mentions, Range(start, amounts[first].start))[first - last - 1 :]
+    return ((names[position - first],), True) if len(names) == last - first + 1 else None
+
+
+def _roles(
+    text: Reading, amount: AmountMatch, clause: Clause, lead: str
+) -> tuple[frozenset[Role], bool]:
+    tail = text.masked[amount.end : clause.end]
+    gap = _ROLE_FOLLOWS.match(tail)
+    roles: set[Role] = set()
+    is_aside = False
+    for role, pattern in ROLE_WORDS.items():
+        if match := pattern.search(lead):
+            roles.add(role)
+            is_aside |= role in CHARGES and _ASIDE.search(lead, 0, match.start()) is not None
+        elif gap and (match := pattern.match(tail, gap.end())):
+            # in "Rp36.000 ongkir Rp9.000" the word belongs to the second amount
+            is_next = tail[match.end() :].lstrip(" :").startswith(AMOUNT_MASK)
+            if not is_next and role is not Use.LIMIT:
+                roles.add(role)
+    return frozenset(roles), is_aside
+
+
+def _earlier_roles(text: Reading, clause: Clause, last: Figure | None) -> frozenset[Role]:
+    """Carry a charge through its sentence: "Ongkir Rp8.000 sampai 3 km dan Rp15.000 …"."""
+    if last is not None and last.clause.sentence == clause.sentence:
+        is_next_tier = not text.subject_words(clause) - {"km", "sampai", "up", "hingga", "jarak"}
+        return last.roles & CHARGES if is_next_tier and "km" in clause.text else frozenset()
+    before = Range(text.sentence(clause).start, clause.start)
+    if text.subject_words(clause) or within(text.mentions, before):
+        return frozenset()
+    return frozenset(
+        role for role, word in ROLE_WORDS.items() if word.search(text.words_of(before))
+    )

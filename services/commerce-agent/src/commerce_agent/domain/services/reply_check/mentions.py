@@ -1,0 +1,113 @@
+"""Finds which products a text speaks of, by full name, part of a name or variant."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from commerce_agent.domain.services.reply_check.vocabulary import is_filler, stem
+from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
+
+Products = frozenset[ProductFact]
+
+_TOKEN = re.compile(r"\d+(?:[.,]\d+)?\s?(?:gr?|gram|kg|ml|l|liter|oz|cm)\b|[^\W_]+", re.IGNORECASE)
+_GAP = re.compile(r"[ \t&'/-]{1,3}")
+_SIZE_BEFORE = re.compile(r"\b(?:size|ukuran|isi|nomor)\s\Z", re.IGNORECASE)
+_PROPER_NOUN = re.compile(r" ([A-Z][a-z]{2,})")
+_COMMON_WORDS = frozenset({"paket", "isi", "orang", "dua", "es", "order", "kartu", "kado", "m"})
+"""Words of names that, alone and in lower case, are more likely ordinary words."""
+
+
+@dataclass(frozen=True, slots=True)
+class Mention:
+    """Words that refer to any of ``products``; none if they name an unknown product."""
+
+    start: int
+    end: int
+    products: Products
+    is_full: bool = False
+    """True for a product's whole name."""
+    is_variant: bool = False
+    """True for a variant of the product named before: "yang Large"."""
+
+
+def full_name(product: ProductFact) -> str:
+    return f"{product.name} {product.variant}".strip()
+
+
+class ProductIndex:
+    """The products of a turn's facts, including order lines, by the words of their names."""
+
+    def __init__(self, facts: TurnFacts) -> None:
+        listed = {full_name(each): each for each in facts.products}
+        ordered = (
+            replace(listed.get(line.name) or ProductFact(line.name, "", 0), price=line.price)
+            for order in facts.orders
+            for line in order.lines
+        )
+        self.products: Products = frozenset((*facts.products, *ordered))
+        self._names = {each: frozenset(_keys(each.name)) for each in self.products}
+        self._by_word: dict[str, set[ProductFact]] = {}
+        for product in self.products:
+            for key in _keys(full_name(product)):
+                self._by_word.setdefault(key, set()).add(product)
+
+    def find(self, text: str, about: Products = frozenset()) -> list[Mention]:
+        """Find the mentions in order. A variant at the start refers to the products ``about``."""
+        found: list[Mention] = []
+        for run, products in self._runs(text):
+            mention = self._resolve(text, run, products, found[-1].products if found else about)
+            if mention is not None:
+                found.append(mention)
+        return found
+
+    def _runs(self, text: str) -> Iterator[tuple[list[re.Match[str]], Products]]:
+        """Yield the longest runs of adjacent words that all occur in one product's name."""
+        run: list[re.Match[str]] = []
+        products: Products = frozenset()
+        for token in _TOKEN.finditer(text) if self.products else ():
+            named = frozenset(self._by_word.get(_key(token[0]), ()))
+            if run and products & named and _GAP.fullmatch(text, run[-1].end(), token.start()):
+                run.append(token)
+                products &= named
+                continue
+            if run:
+                yield run, products
+            is_count = token[0].isdigit() and not _SIZE_BEFORE.search(
+                text, max(0, token.start() - 8), token.start()
+            )
+            run, products = ([token], named) if named and not is_count else ([], frozenset())
+        if run:
+            yield run, products
+
+    def _resolve(
+        self, text: str, run: Sequence[re.Match[str]], products: Products, before: Products
+    ) -> Mention | None:
+        start, end = run[0].start(), run[-1].end()
+        keys = {_key(token[0]) for token in run}
+        if whole := frozenset(each for each in products if self._names[each] <= keys):
+            return Mention(start, end, whole, is_full=True)
+        if all(is_filler(token[0]) or token[0] in _COMMON_WORDS for token in run):
+            return None
+        names = {each.name for each in before}
+        variants = frozenset(
+            each for each in products if each.name in names and not keys & self._names[each]
+        )
+        if variants:
+            return Mention(start, end, variants, is_variant=True)
+        other = _PROPER_NOUN.match(text, end)
+        if other and text[start].isupper() and self._is_foreign(other[1]):
+            return Mention(start, other.end(), frozenset(), is_full=True)  # "Croissant Durian"
+        return Mention(start, end, products)
+
+    def _is_foreign(self, word: str) -> bool:
+        return not is_filler(word) and _key(word) not in self._by_word
+
+
+def _keys(name: str) -> Iterator[str]:
+    return map(_key, _TOKEN.findall(name))
+
+
+def _key(token: str) -> str:
+    if token[0].isdigit():
+        return re.sub(r"gr(?:am)?\Z", "g", token.lower().replace(" ", "")).replace("liter", "l")
+    return stem(token)

@@ -1,0 +1,145 @@
+"""The structure of a text: its clauses, the products that they mention, amounts and counts."""
+
+import re
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from typing import TypeVar
+
+from commerce_agent.domain.services.reply_check.clauses import Clause, split_clauses
+from commerce_agent.domain.services.reply_check.mentions import Mention, ProductIndex, Products
+from commerce_agent.domain.services.reply_check.scan import MASK, Span, mask, scan
+from commerce_agent.domain.services.reply_check.vocabulary import AMOUNT_MASK, UNIT, content_words
+
+S = TypeVar("S", bound=Span)
+
+_FLAGS = re.IGNORECASE | re.VERBOSE
+_NOT_A_COUNT = re.compile(
+    r"""[.:/]\d | \s?(?:% | (?:persen|menit|jam|hari|minggu|bulan|tahun|minutes?|mins?|hours?|days?
+    |weeks?|km|ml|gr?|gram|kg|cm|oz|am|pm|wib|pagi|siang|sore|malam)\b)""",
+    _FLAGS,
+)
+_LABEL = re.compile(
+    r"(?:\b(?:jam|pukul|no|nomor|tanggal|tgl|the|this|that|which)\.?\s|\d:)\Z", _FLAGS
+)
+_LIST_NUMBER = re.compile(r"^\W{0,3}(\d{1,2})[.)\]]\s", re.MULTILINE)
+_DOZEN = re.compile(r"\s?(?:lusin|dozen)\b", _FLAGS)
+_COUNT_WORDS = re.compile(r"\b(?:selusin|a\sdozen|(?P<two>sepasang|keduanya|both))\b", _FLAGS)
+_BEFORE_NAME = re.compile(rf"\s?[x×]?\s?(?:(?:lusin|dozen|{UNIT})\s)?(?:of\s)?(?:the\s)?", _FLAGS)
+_AFTER_NAME = re.compile(r"(?:nya)?[\s:(-]{0,3}(?:[x×]\s?|sebanyak\s)?", _FLAGS)
+
+
+@dataclass(frozen=True, slots=True)
+class Count:
+    """A number of pieces."""
+
+    start: int
+    end: int
+    value: int
+
+
+class Reading:
+    """A text read against the products of a turn. All offsets refer to ``text``."""
+
+    def __init__(
+        self, text: str, index: ProductIndex, currency: str, about: Products = frozenset()
+    ) -> None:
+        """``about`` holds the products that the text is about until it names one."""
+        self.about = about
+        self.scan = found = scan(text, currency)
+        self.text = found.text
+        definite = [each for each in found.amounts if not each.is_bare]
+        self.mentions = index.find(mask(found.text, definite), about)
+        named = mask(found.text, self.mentions)
+        self._list_numbers = {match.start(1) for match in _LIST_NUMBER.finditer(found.text)}
+        self.amounts = [
+            each
+            for each in _longest(found.amounts)
+            if named[each.start] != MASK and each.start not in self._list_numbers
+        ]
+        hidden: list[Span] = [*found.codes, *found.long_numbers]
+        names = [each for each in self.mentions if each.is_full]
+        self.masked = mask(mask(found.text, [*hidden, *names]), self.amounts, AMOUNT_MASK)
+        """``text`` without amounts, codes and product names, whose words claim nothing."""
+        self._rest = mask(self.masked, self.mentions)
+        self.clauses = split_clauses(self.masked)
+        self._starts = [each.start for each in self.clauses]
+        self.counts = sorted(self._counts(), key=lambda each: each.start)
+
+    def clause_at(self, span: Span) -> Clause:
+        return self.clauses[max(0, bisect_right(self._starts, span.start) - 1)]
+
+    def sentence(self, clause: Clause) -> Span:
+        """Return the span of a clause's sentence."""
+        same = [each for each in self.clauses if each.sentence == clause.sentence]
+        return Range(same[0].start, same[-1].end)
+
+    def words_of(self, span: Span) -> str:
+        """Return a span's words, with amounts and names masked."""
+        return self.masked[span.start : span.end]
+
+    def quote(self, span: Span) -> str:
+        return self.text[span.start : span.end].strip()[:80]
+
+    def subject_words(self, span: Span, *without: re.Pattern[str]) -> frozenset[str]:
+        """Return what a span speaks of besides products, amounts and the given words."""
+        text = self._rest[span.start : span.end]
+        for pattern in without:
+            text = pattern.sub(" ", text)
+        return content_words(text)
+
+    def quantity(self, mention: Mention) -> int | None:
+        """Return the count that stands next to a name: "2 donat", "donat x2"."""
+        for count in self.counts:
+            if count.end <= mention.start and _BEFORE_NAME.fullmatch(
+                self.text, count.end, mention.start
+            ):
+                return count.value
+        for count in self.counts:
+            if count.start >= mention.end and _AFTER_NAME.fullmatch(
+                self.text, mention.end, count.start
+            ):
+                return count.value
+        return None
+
+    def _counts(self) -> Iterator[Count]:
+        text = self._rest
+        for number in self.scan.numbers:
+            start, end = number.start, number.end
+            if (
+                text[start] in (MASK, AMOUNT_MASK)
+                or start in self._list_numbers
+                or text[max(0, start - 2) : end] == f"{MASK} one"  # "the large one"
+                or _NOT_A_COUNT.match(text, end)
+                or _LABEL.search(text, max(0, start - 9), start)
+            ):
+                continue
+            value = number.value * 12 if _DOZEN.match(text, end) else number.value
+            if value == int(value):
+                yield Count(start, end, int(value))
+        for match in _COUNT_WORDS.finditer(text):
+            yield Count(*match.span(), 2 if match["two"] else 12)
+
+
+@dataclass(frozen=True, slots=True)
+class Range:
+    start: int
+    end: int
+
+
+def within(spans: Iterable[S], outer: Span) -> list[S]:
+    """Return the spans that start inside another."""
+    return [each for each in spans if outer.start <= each.start < outer.end]
+
+
+def products_of(mentions: Iterable[Mention]) -> Products:
+    return frozenset(product for each in mentions for product in each.products)
+
+
+def _longest(spans: Iterable[S]) -> Iterator[S]:
+    """Sort spans and drop those inside another: "Rp 50" is also found in "Rp 50 000"."""
+    end = 0
+    for span in sorted(spans, key=lambda each: (each.start, -each.end)):
+        if span.end > end:
+            end = span.end
+            yield span

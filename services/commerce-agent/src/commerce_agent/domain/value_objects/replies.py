@@ -1,0 +1,179 @@
+"""What code supplies for a reply: facts that the model may state, and blocks of fixed text."""
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.selling import Recap
+from shared.channels.choices import Choices
+
+
+class FactKind(StrEnum):
+    """The kinds of value that the reply check looks for in a draft."""
+
+    AMOUNT = "amount"
+    NUMBER = "number"
+    URL = "url"
+    PRODUCT_CODE = "product_code"
+    ORDER_NUMBER = "order_number"
+    PHONE = "phone"
+    ACCOUNT = "account"
+    PROMISE = "promise"
+    """A claim in words: paid, refunded, free, discounted, shipped."""
+    NAME = "name"
+    """Supplied only, never searched for: words in a product name do not count as claims."""
+    SOURCE = "source"
+    """Supplied only: the id of a knowledge entry that was shown, for the reply's trace."""
+    LONG_CODE = "long_code"
+    """Supplied only: a custom tool's code with enough digits to be an account or a phone number."""
+
+
+@dataclass(frozen=True, slots=True)
+class Fact:
+    """A value supplied by code that a draft may state. Amounts are digits in minor units."""
+
+    kind: FactKind
+    value: str
+
+
+STAFF_NOTIFIED = Fact(FactKind.PROMISE, "staff_notified")
+"""Supplied by a tool that passes something on to staff, so that the reply may say so."""
+
+
+class AmountRole(StrEnum):
+    """What an amount that code computed is for."""
+
+    TOTAL = "total"
+    SUBTOTAL = "subtotal"
+    SHIPPING = "shipping"
+    SERVICE = "service"
+    TAX = "tax"
+    DISCOUNT = "discount"
+    REFUND = "refund"
+    OTHER = "other"
+    """May be stated wherever the reply names no role and no product."""
+    PAYMENT_FEE = "payment_fee"
+    UNIQUE_AMOUNT = "unique_amount"
+
+
+@dataclass(frozen=True, slots=True)
+class AmountFact:
+    """An amount that code computed, in minor units and never negative."""
+
+    role: AmountRole
+    value: int
+
+
+@dataclass(frozen=True, slots=True)
+class LabelledAmount:
+    """An amount from a custom tool, in minor units. It may be stated only as one of ``labels``."""
+
+    labels: tuple[str, ...]
+    value: int
+
+
+@dataclass(frozen=True, slots=True)
+class ProductFact:
+    """One variant of a product, with its price in minor units."""
+
+    name: str
+    variant: str
+    price: int
+    stock: int | None = None
+    """``None`` if unknown."""
+    description: str = ""
+    surcharges: tuple[tuple[str, int], ...] = ()
+    """The names and prices of its priced options."""
+
+
+@dataclass(frozen=True, slots=True)
+class LineFact:
+    """A line of a basket or an order, with its unit price in minor units."""
+
+    name: str
+    quantity: int
+    price: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OrderFact:
+    """An order of the customer. The basket is the one in status ``draft``."""
+
+    id: str = ""
+    status: OrderStatus
+    number: str = ""
+    lines: tuple[LineFact, ...] = ()
+    amounts: tuple[AmountFact, ...] = ()
+    tracking: str = ""
+    unpaid_progress: OrderStatus | None = None
+    """Where the goods of an unpaid cash or COD order are: processing, shipped or delivered."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TurnFacts:
+    """Everything that a reply may state. Each tool result contributes a part."""
+
+    products: tuple[ProductFact, ...] = ()
+    orders: tuple[OrderFact, ...] = ()
+    amounts: tuple[AmountFact, ...] = ()
+    """Amounts that belong to no order, such as a courier's quote."""
+    shop: tuple[str, ...] = ()
+    """The shop's profile and policies, and what its staff wrote in this chat."""
+    knowledge: tuple[str, ...] = ()
+    """Retrieved passages. Their amounts, phone numbers and links may be repeated about the same
+    subject, but they never override a catalogue price or prove a payment."""
+    customer: tuple[str, ...] = ()
+    """What the customer wrote, oldest first."""
+    values: tuple[Fact, ...] = ()
+    """Values that belong to no subject: links, codes, ticket numbers."""
+    labelled_amounts: tuple[LabelledAmount, ...] = ()
+
+    def __or__(self, newer: "TurnFacts") -> "TurnFacts":
+        """Combine two sets. For the same variant or order, the newer fact replaces the older."""
+        products = {(each.name, each.variant): each for each in (*self.products, *newer.products)}
+        orders = {each.id or each.number: each for each in (*self.orders, *newer.orders)}
+        return TurnFacts(
+            products=tuple(products.values()),
+            orders=tuple(orders.values()),
+            amounts=(*self.amounts, *newer.amounts),
+            shop=(*self.shop, *newer.shop),
+            knowledge=(*self.knowledge, *newer.knowledge),
+            customer=(*self.customer, *newer.customer),
+            values=(*self.values, *newer.values),
+            labelled_amounts=(*self.labelled_amounts, *newer.labelled_amounts),
+        )
+
+
+NO_FACTS = TurnFacts()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Question:
+    """The order recap that a block asks the customer to confirm."""
+
+    order_id: OrderId
+    recap: Recap
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Block:
+    """Code-generated text such as a recap, a payment link or an order status.
+
+    The model chooses its position in the reply and the text around it, but cannot change it.
+    """
+
+    name: str
+    """``order`` for the draft order, otherwise the subject. The newest block of a name wins."""
+    text: str
+    """WhatsApp markup in the customer's language. Empty withdraws earlier blocks of this name."""
+    is_owed: bool = True
+    """If true, the block is sent even if the model omits its placeholder."""
+    question: Question | None = None
+    choices: Choices | None = None
+    """Buttons for the message that ends this block."""
+
+    @property
+    def mark(self) -> str:
+        """The placeholder that the model writes where the block belongs."""
+        return f"[[{self.name}]]"

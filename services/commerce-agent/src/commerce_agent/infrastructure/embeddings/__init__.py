@@ -1,1 +1,0 @@
-"""Embedding models: an OpenAI-compatible server, or a local model."""

@@ -1,0 +1,105 @@
+"""Converts a shop's delivery rules and an order's delivery to and from JSON."""
+
+from collections.abc import Mapping
+from dataclasses import asdict
+from datetime import datetime, timedelta
+from typing import Any, Final
+
+from commerce_agent.domain.services.delivery.couriers import CourierAccount, RateProvider
+from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, OutsideArea, Zone
+from commerce_agent.domain.value_objects.delivery import (
+    Delivery,
+    DeliveryMethod,
+    Location,
+    ShippingQuote,
+)
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+
+_DEFAULTS: Final = DeliveryRules()
+
+
+def delivery_rules_row(rules: DeliveryRules) -> Row:
+    """Serialize the rules. Defaults are stored as ``{}``."""
+    if rules == _DEFAULTS:
+        return {}
+    account = rules.account
+    return {
+        "area": asdict(rules.area),
+        "outside": rules.outside.value,
+        "home_city": rules.home_city,
+        "zones": [asdict(each) for each in rules.zones],
+        "default_grams": rules.default_grams,
+        "takes_times": rules.takes_times,
+        "lead_minutes": rules.lead_time // timedelta(minutes=1),
+        "account": account
+        and {
+            "provider": account.provider.value,
+            "origin_postal_code": account.origin_postal_code,
+            "couriers": list(account.couriers),
+            "key_ciphertext": account.key_ciphertext.hex(),
+        },
+    }
+
+
+def to_delivery_rules(stored: Mapping[str, Any]) -> DeliveryRules:
+    if not stored:
+        return _DEFAULTS
+    account = stored["account"]
+    return DeliveryRules(
+        area=Area(**stored["area"]),
+        outside=OutsideArea(stored["outside"]),
+        home_city=stored["home_city"],
+        zones=tuple(Zone(**each | {"area": Area(**each["area"])}) for each in stored["zones"]),
+        default_grams=stored["default_grams"],
+        takes_times=stored["takes_times"],
+        lead_time=timedelta(minutes=stored["lead_minutes"]),
+        account=account
+        and CourierAccount(
+            provider=RateProvider(account["provider"]),
+            origin_postal_code=account["origin_postal_code"],
+            couriers=tuple(account["couriers"]),
+            key_ciphertext=bytes.fromhex(account["key_ciphertext"]),
+        ),
+    )
+
+
+def delivery_row(delivery: Delivery | None) -> Row | None:
+    """Serialize a delivery, without the optional details that it lacks."""
+    if delivery is None:
+        return None
+    location, quote = delivery.location, delivery.quote
+    details: dict[str, object] = {
+        "recipient_name": delivery.recipient_name,
+        "recipient_phone": delivery.recipient_phone,
+        "scheduled_for": delivery.scheduled_for and delivery.scheduled_for.isoformat(),
+    }
+    if quote is not None:
+        fields = asdict(quote) | {"expires_at": quote.expires_at.isoformat()}
+        # Beside the quote, in which earlier releases accept no unknown field.
+        cod_fee = fields.pop("cod_fee")
+        details |= {"quote": fields, "cod_fee": cod_fee, "no_cod": cod_fee is None}
+    return {
+        "method": delivery.method.value,
+        "address": delivery.address,
+        "location": [location.latitude, location.longitude] if location else None,
+    } | {name: value for name, value in details.items() if value}
+
+
+def to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
+    if row is None:
+        return None
+    time, quote = row.get("scheduled_for"), row.get("quote")
+    cod_fee = None if row.get("no_cod") else row.get("cod_fee", 0)
+    return Delivery(
+        method=DeliveryMethod(row["method"]),
+        address=row["address"],
+        location=Location(*row["location"]) if row["location"] else None,
+        recipient_name=row.get("recipient_name", ""),
+        recipient_phone=row.get("recipient_phone", ""),
+        scheduled_for=datetime.fromisoformat(time) if time else None,
+        quote=_to_quote(quote | {"cod_fee": cod_fee}) if quote else None,
+    )
+
+
+def _to_quote(row: dict[str, Any]) -> ShippingQuote:
+    return ShippingQuote(**row | {"expires_at": datetime.fromisoformat(row["expires_at"])})

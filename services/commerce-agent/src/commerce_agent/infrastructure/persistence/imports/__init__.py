@@ -1,1 +1,0 @@
-"""Imports that run in the background."""

@@ -1,0 +1,248 @@
+"""SQL storage for vouchers: tables, repository and read queries."""
+
+from collections.abc import Collection, Sequence
+from datetime import datetime
+from uuid import UUID
+from zlib import crc32
+
+from sqlalchemy import (
+    BigInteger,
+    Boolean,
+    Column,
+    ColumnElement,
+    ForeignKeyConstraint,
+    Integer,
+    PrimaryKeyConstraint,
+    RowMapping,
+    Table,
+    Text,
+    UniqueConstraint,
+    Uuid,
+    delete,
+    func,
+    select,
+)
+from sqlalchemy.dialects.postgresql import JSONB
+from sqlalchemy.dialects.postgresql import insert as upsert
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.queries.page import (
+    Page,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.application.queries.voucher_queries import VoucherOverview
+from commerce_agent.domain.entities.voucher import (
+    Uses,
+    Voucher,
+    VoucherCodeTaken,
+    VoucherInUse,
+    VoucherNotFound,
+    VoucherTerms,
+    normalize_code,
+)
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VoucherId
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
+from commerce_agent.infrastructure.persistence.orders.pricing_rows import discount_row, to_discount
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+from shared.persistence.unit_of_work import Transaction
+
+vouchers = Table(
+    "vouchers",
+    metadata,
+    tenant_id(),
+    Column("id", Uuid, nullable=False),
+    Column("code", Text, nullable=False),
+    Column("discount", JSONB, nullable=False),
+    timestamp_column("starts_at"),
+    timestamp_column("ends_at"),
+    Column("max_uses", Integer),
+    Column("max_uses_per_customer", Integer),
+    Column("active", Boolean, nullable=False),
+    Column("version", Integer, nullable=False, server_default="1"),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
+    UniqueConstraint("tenant_id", "code"),
+)
+"""A shop's vouchers. Their uses are the orders whose ``voucher_id`` names them."""
+
+voucher_misses = Table(
+    "voucher_misses",
+    metadata,
+    tenant_id(),
+    Column("customer_id", Uuid, nullable=False),
+    Column("checksum", BigInteger, nullable=False),
+    timestamp_column("tried_at", required=True),
+    PrimaryKeyConstraint("tenant_id", "customer_id", "checksum"),
+    ForeignKeyConstraint(
+        ["tenant_id", "customer_id"], ["customers.tenant_id", "customers.id"], ondelete="CASCADE"
+    ),
+)
+"""Checksums of the unknown codes that a customer tried lately, to limit guessing."""
+
+
+HOLDS_USE = orders.c.status.not_in(ENDED_UNPAID_STATUSES) & ~orders.c.is_test
+"""Which of the orders with a ``voucher_id`` count. A draft never has one."""
+
+
+class SqlVoucherRepository(OneRowRepository[Voucher]):
+    """SQL implementation of `VoucherRepository`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _VOUCHERS)
+
+    async def find(self, voucher_id: VoucherId) -> Voucher | None:
+        return await self._first(vouchers.c.id == voucher_id)
+
+    async def find_by_code(self, code: str) -> Voucher | None:
+        return await self._first(vouchers.c.code == code)
+
+    async def lock(self, voucher_id: VoucherId) -> Voucher:
+        query = (
+            select(vouchers)
+            .where(vouchers.c.tenant_id == self._tenant_id, vouchers.c.id == voucher_id)
+            .with_for_update(key_share=True)
+        )
+        row = (await self._connection.execute(query)).mappings().one_or_none()
+        if row is None:
+            raise VoucherNotFound
+        if earlier := self._identity_map.find(voucher_id):  # read before the lock, so maybe stale
+            self._identity_map.forget(earlier)
+        return self._identity_map.load(to_voucher(row))
+
+    async def count_uses(
+        self,
+        voucher_id: VoucherId,
+        customer_id: CustomerId | None = None,
+        *,
+        but: Collection[OrderId] = (),
+    ) -> Uses:
+        query = select(
+            func.count(), func.count().filter(orders.c.customer_id == customer_id)
+        ).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.voucher_id == voucher_id,
+            orders.c.id.not_in(but),
+            HOLDS_USE,
+        )
+        return Uses(*(await self._connection.execute(query)).one())
+
+    async def count_misses(self, customer_id: CustomerId, *, since: datetime) -> int:
+        theirs = (
+            voucher_misses.c.tenant_id == self._tenant_id,
+            voucher_misses.c.customer_id == customer_id,
+        )
+        old = voucher_misses.c.tried_at < since
+        await self._connection.execute(delete(voucher_misses).where(*theirs, old))
+        return await self._connection.scalar(select(func.count()).where(*theirs)) or 0
+
+    async def record_miss(self, customer_id: CustomerId, code: str, *, at: datetime) -> None:
+        miss = upsert(voucher_misses).values(
+            tenant_id=self._tenant_id,
+            customer_id=customer_id,
+            checksum=crc32(code.encode()),
+            tried_at=at,
+        )
+        await self._connection.execute(miss.on_conflict_do_nothing())
+
+
+def _to_row(voucher: Voucher) -> Row:
+    terms = voucher.terms
+    return {
+        "code": voucher.code,
+        "discount": discount_row(terms.discount),
+        "starts_at": terms.starts_at,
+        "ends_at": terms.ends_at,
+        "max_uses": terms.max_uses,
+        "max_uses_per_customer": terms.max_uses_per_customer,
+        "active": terms.active,
+    }
+
+
+def to_voucher(row: RowMapping) -> Voucher:
+    return Voucher(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        code=row["code"],
+        terms=VoucherTerms(
+            discount=to_discount(row["discount"]),
+            starts_at=row["starts_at"],
+            ends_at=row["ends_at"],
+            max_uses=row["max_uses"],
+            max_uses_per_customer=row["max_uses_per_customer"],
+            active=row["active"],
+        ),
+        version=row["version"],
+    )
+
+
+_VOUCHERS = AggregateMapping(
+    table=vouchers,
+    to_row=_to_row,
+    from_row=to_voucher,
+    missing=VoucherNotFound,
+    refusals={
+        "uq_vouchers_tenant_id_code": VoucherCodeTaken,
+        "fk_orders_voucher": VoucherInUse,
+    },
+)
+
+
+class SqlVoucherQueries:
+    """Reads a tenant's vouchers. Each call is its own transaction."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def get(self, tenant_id: TenantId, voucher_id: VoucherId) -> VoucherOverview:
+        """Raises `VoucherNotFound`."""
+        found = await self._select(tenant_id, vouchers.c.id == voucher_id, limit=1)
+        if not found:
+            raise VoucherNotFound
+        return found[0]
+
+    async def list(
+        self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None, search: str = ""
+    ) -> Page[VoucherOverview]:
+        """List the vouchers whose code contains ``search``, newest first."""
+        limit = validate_limit(limit)
+        part = normalize_code(search.replace("\0", ""))
+        which = [vouchers.c.code.contains(part, autoescape=True)]
+        if cursor is not None:
+            which.append(vouchers.c.id < decode_cursor(cursor, id=UUID)["id"])
+        found = await self._select(tenant_id, *which, limit=limit + 1)
+        return page_of(found, limit, lambda each: encode_cursor(id=each.voucher.id))
+
+    async def _select(
+        self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int
+    ) -> Sequence[VoucherOverview]:
+        uses = select(func.count()).where(
+            orders.c.tenant_id == tenant_id, orders.c.voucher_id == vouchers.c.id, HOLDS_USE
+        )
+        query = (
+            select(vouchers, uses.scalar_subquery().label("uses"), func.platform_now().label("now"))
+            .where(vouchers.c.tenant_id == tenant_id, *which)
+            .order_by(vouchers.c.id.desc())
+            .limit(limit)
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = (await tx.connection.execute(query)).mappings().all()
+        return [
+            VoucherOverview(
+                voucher=(voucher := to_voucher(row)),
+                uses=row["uses"],
+                status=voucher.status(row["uses"], row["now"]),
+            )
+            for row in rows
+        ]

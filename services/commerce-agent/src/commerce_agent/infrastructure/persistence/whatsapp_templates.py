@@ -1,0 +1,119 @@
+"""SQL storage for WhatsApp templates."""
+
+from collections.abc import Sequence
+from dataclasses import asdict
+
+from sqlalchemy import (
+    Column,
+    ForeignKeyConstraint,
+    Index,
+    Integer,
+    PrimaryKeyConstraint,
+    RowMapping,
+    Table,
+    Text,
+    text,
+)
+from sqlalchemy.dialects.postgresql import JSONB, UUID
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.whatsapp_template import (
+    TemplateCategory,
+    TemplateStatus,
+    WhatsAppTemplate,
+    WhatsAppTemplateExists,
+    WhatsAppTemplateNotFound,
+)
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
+from shared.kernel.ids import ChannelId, TenantId
+from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+
+whatsapp_templates = Table(
+    "whatsapp_templates",
+    metadata,
+    tenant_id(),
+    Column("id", UUID, nullable=False),
+    Column("channel_id", UUID, nullable=False),
+    Column("name", Text, nullable=False),
+    Column("language", Text, nullable=False),
+    Column("category", Text, nullable=False),
+    Column("status", Text, nullable=False),
+    Column("reason", Text, nullable=False, server_default=""),
+    Column("native_id", Text),
+    Column("content", JSONB, nullable=False),
+    Column("fields", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("notification", Text),
+    Column("version", Integer, nullable=False, server_default="1"),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(["tenant_id", "channel_id"], ["channels.tenant_id", "channels.id"]),
+    Index(
+        "uq_whatsapp_templates_name",
+        "tenant_id",
+        "channel_id",
+        "name",
+        "language",
+        unique=True,
+        postgresql_where=text("status <> 'deleted'"),
+    ),
+)
+
+
+class SqlWhatsAppTemplateRepository(OneRowRepository[WhatsAppTemplate]):
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _TEMPLATES)
+
+    async def list(self, channel_id: ChannelId | None = None) -> Sequence[WhatsAppTemplate]:
+        which = [whatsapp_templates.c.status != TemplateStatus.DELETED.value]
+        if channel_id is not None:
+            which.append(whatsapp_templates.c.channel_id == channel_id)
+        return sorted(await self._all(*which), key=lambda each: (each.name, each.language))
+
+
+def _to_row(template: WhatsAppTemplate) -> Row:
+    return {
+        "channel_id": template.channel_id,
+        "name": template.name,
+        "language": template.language,
+        "category": template.category.value,
+        "status": template.status.value,
+        "reason": template.reason,
+        "native_id": template.native_id,
+        "content": asdict(template.content),
+        "fields": dict(template.fields),
+        "notification": template.notification and template.notification.value,
+    }
+
+
+def _from_row(row: RowMapping) -> WhatsAppTemplate:
+    content = row["content"]
+    return WhatsAppTemplate(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        channel_id=row["channel_id"],
+        name=row["name"],
+        language=row["language"],
+        category=TemplateCategory(row["category"]),
+        status=TemplateStatus(row["status"]),
+        reason=row["reason"],
+        native_id=row["native_id"],
+        content=TemplateContent(**content | {"buttons": tuple(content["buttons"])}),
+        fields=row["fields"],
+        notification=NotificationKind(row["notification"]) if row["notification"] else None,
+        version=row["version"],
+    )
+
+
+_TEMPLATES = AggregateMapping(
+    table=whatsapp_templates,
+    to_row=_to_row,
+    from_row=_from_row,
+    missing=WhatsAppTemplateNotFound,
+    refusals={"uq_whatsapp_templates_name": WhatsAppTemplateExists},
+)

@@ -1,1 +1,0 @@
-"""Speech to text: an OpenAI-compatible server, or a local Whisper model."""

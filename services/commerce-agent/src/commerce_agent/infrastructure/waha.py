@@ -1,0 +1,143 @@
+"""Adapters that query a channel's WAHA server and download its attachments."""
+
+import base64
+from collections.abc import AsyncIterator, Sequence
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any, Final
+
+from sqlalchemy import select
+
+from commerce_agent.application.ports.channels import (
+    ChannelServer,
+    FileGone,
+    FileReference,
+    NoHistory,
+    SessionState,
+)
+from commerce_agent.application.services.channels.secrets import ChannelSecrets
+from commerce_agent.domain.entities.channel import Channel, ChannelKind
+from commerce_agent.domain.entities.tenant import Tenant
+from shared.channels.json_fields import dig
+from shared.persistence.database import Database
+from shared.persistence.tables import simulator_messages
+from shared.persistence.unit_of_work import Transaction
+from shared.security.crypto import KeyRing
+from shared.security.outbound import open_client
+from shared.waha.client import WahaClient
+from shared.waha.contents import media_path
+from shared.waha.errors import WahaRefused
+
+# WAHA lookups for the commerce agent: identities, history and state. It never sends.
+
+_API_KEY_HEADER: Final = "X-Api-Key"
+
+
+class WahaChannelServer:
+    """Implements `ChannelServer`."""
+
+    def __init__(self, client: WahaClient) -> None:
+        self._client = client
+
+    async def state(self) -> SessionState:
+        state = await self._client.status()
+        return SessionState(status=state.status, phone=state.phone)
+
+    async def address_of_lid(self, lid: str) -> str | None:
+        try:
+            return await self._client.phone_of_lid(lid)
+        except WahaRefused:
+            return None  # this engine cannot resolve LIDs
+
+    async def chats_since(self, since: datetime) -> Sequence[str]:
+        try:
+            return await self._client.chats(since)
+        except WahaRefused as error:
+            raise NoHistory from error
+
+    async def messages_since(self, chat: str, since: datetime) -> Sequence[dict[str, Any]]:
+        try:
+            return await self._client.history(chat, since)
+        except WahaRefused as error:
+            raise NoHistory from error
+
+
+@dataclass(frozen=True, slots=True)
+class WahaChannelServers:
+    """Opens WAHA clients as `ChannelServers`, with SSRF protection."""
+
+    keys: KeyRing
+    allow_hosts: Sequence[str]
+    timeout: timedelta
+    """The timeout per read. A whole call may take three times as long."""
+
+    @asynccontextmanager
+    async def open(self, tenant: Tenant, channel: Channel) -> AsyncIterator[ChannelServer | None]:
+        if channel.kind is not ChannelKind.WAHA:
+            yield None
+            return
+        async with self.client(tenant, channel) as client:
+            yield WahaChannelServer(client)
+
+    @asynccontextmanager
+    async def client(self, tenant: Tenant, channel: Channel) -> AsyncIterator[WahaClient]:
+        """Open a client for a WAHA channel. Its API key goes only to the channel's own server."""
+        api_key = ChannelSecrets.of(tenant, self.keys).api_key(channel)
+        async with open_client(
+            self.allow_hosts,
+            timeout=self.timeout,
+            base_url=channel.base_url or "",
+            headers={_API_KEY_HEADER: api_key} if api_key else None,
+        ) as client:
+            yield WahaClient(client, channel.session, longest_call=3 * self.timeout)
+
+
+@dataclass(frozen=True, slots=True)
+class StoredChannelFiles:
+    """A `ChannelFiles` for WAHA and simulator channels."""
+
+    servers: WahaChannelServers
+    database: Database
+
+    async def fetch(self, tenant: Tenant, channel: Channel, wanted: FileReference) -> bytes:
+        if channel.kind is ChannelKind.SIMULATOR:
+            return await self._simulated(channel, wanted)
+        async with self.servers.client(tenant, channel) as client:
+            try:
+                return await _from_waha(client, wanted)
+            except WahaRefused as refusal:
+                raise FileGone from refusal
+
+    async def _simulated(self, channel: Channel, wanted: FileReference) -> bytes:
+        data = select(simulator_messages.c.content["data"].as_string()).where(
+            simulator_messages.c.tenant_id == channel.tenant_id,
+            simulator_messages.c.channel_id == channel.id,
+            simulator_messages.c.native_id == wanted.native_id,
+        )
+        async with Transaction(self.database, channel.tenant_id) as tx:
+            found: str | None = await tx.connection.scalar(data)
+        if found is None:
+            raise FileGone
+        return base64.b64decode(found)
+
+
+async def _from_waha(client: WahaClient, wanted: FileReference) -> bytes:
+    """Download a file from WAHA, which must fetch it again once it expires after three minutes.
+
+    Raises:
+        WahaRefused: the file is no longer available.
+    """
+    if wanted.path is not None:
+        try:
+            return await client.media(wanted.path)
+        except WahaRefused as refusal:
+            if refusal.data.get("status") != 404:
+                raise
+    message = await client.message(
+        wanted.chat, wanted.native_id, from_me=wanted.from_me, download_media=True
+    )
+    path = media_path(dig(message, "media", "url"))
+    if path is None:
+        raise WahaRefused("WAHA did not load this file", status=404)
+    return await client.media(path)

@@ -1,1 +1,0 @@
-"""Writing help for staff: suggested replies, summaries, improved and translated text."""

@@ -1,0 +1,76 @@
+"""Shipping on the order pages: the order form's delivery fields, and tracking."""
+
+from dataclasses import replace
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from fastapi import Response
+from pydantic import Field, NaiveDatetime
+
+from commerce_agent.application.ports.delivery import NotTrackable
+from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.domain.services.delivery.offer import ShippingOffer
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.phone import BadPhone
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+
+router = console_router("/console/orders", Scope.ORDERS_READ)
+
+
+class DeliveryDetailsForm(FormModel):
+    recipient_name: str = Field(default="", max_length=100)
+    recipient_phone: str = Field(default="", max_length=40)
+    scheduled_for: NaiveDatetime | None = None
+    """In the shop's time zone."""
+    courier: str = Field(default="", max_length=100)
+
+    async def with_details(
+        self, view: View, new: NewOrder
+    ) -> tuple[NewOrder, ShippingOffer | None]:
+        """Add the recipient, the time and a quote for the chosen or else the cheapest service.
+
+        Raises `FieldError`, and as `ShippingService.offer` does.
+        """
+        time = self.scheduled_for and self.scheduled_for.replace(
+            tzinfo=ZoneInfo(view.shop.timezone)
+        )
+        with errors_on("recipient_phone", BadPhone):
+            delivery = replace(
+                new.delivery,
+                recipient_name=self.recipient_name,
+                recipient_phone=self.recipient_phone,
+                scheduled_for=time,
+            )
+        shipping, offer = view.container.shipping, None
+        needs_fee = delivery.method is DeliveryMethod.SHIPPING and new.shipping_fee is None
+        if needs_fee and (await shipping.settings.get(view.tenant_id)).account:
+            offer = await shipping.offer(view.tenant_id, delivery, new.items)
+            codes = [each.code for each in offer.rates]
+            quote = offer.choose(self.courier if self.courier in codes else codes[0])
+            delivery = replace(delivery, quote=quote)
+        return replace(new, delivery=delivery), offer
+
+
+def details_of(delivery: Delivery | None) -> dict[str, Any]:
+    """Return the fields of `DeliveryDetailsForm` for an existing order."""
+    if delivery is None:
+        return {}
+    return {
+        "recipient_name": delivery.recipient_name,
+        "recipient_phone": delivery.recipient_phone,
+        "scheduled_for": delivery.scheduled_for and delivery.scheduled_for.replace(tzinfo=None),
+        "courier": delivery.quote.code if delivery.quote else "",
+    }
+
+
+@router.get("/{order_id}/tracking")
+async def tracking_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    tracking = await view.container.shipping.track(order)
+    if tracking is None:
+        raise NotTrackable
+    return view.fragment("console/shipping/tracking.html", tracking=tracking)

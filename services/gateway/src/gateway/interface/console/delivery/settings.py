@@ -1,0 +1,175 @@
+"""The page for the delivery area, zones, couriers and times."""
+
+from dataclasses import replace
+from datetime import timedelta
+from typing import Annotated
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.ports.delivery import CourierKeyRefused
+from commerce_agent.domain.services.delivery.couriers import COURIERS, RateProvider
+from commerce_agent.domain.services.delivery.rules import (
+    AmbiguousPlace,
+    Area,
+    DeliveryRules,
+    OutsideArea,
+    UnknownPlace,
+    Zone,
+)
+from commerce_agent.domain.services.delivery.schedule import opening_hours
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.text import BadText
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on, parse_money
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from shared.kernel.money import Money
+
+router = console_router("/console/settings/delivery", Scope.TENANT_WRITE)
+
+Grams = Annotated[int, Field(ge=1, le=10**6)]
+Places = Annotated[str, Field(max_length=10_000)]
+
+
+class AreaForm(FormModel):
+    places: Places = ""
+    outside: OutsideArea
+    home_city: str = Field(default="", max_length=100)
+    default_grams: Grams
+
+
+class ZoneForm(FormModel):
+    name: str = Field(min_length=1, max_length=50)
+    places: Places
+    fee: str = "0"
+    included_grams: Grams
+    fee_per_kg: str = "0"
+    is_fallback: bool = False
+
+
+class CourierForm(FormModel):
+    provider: RateProvider = RateProvider.BITESHIP
+    api_key: str = Field(default="", max_length=2100)
+    origin_postal_code: str = Field(max_length=10)
+    couriers: list[str] = Field(default=[], max_length=len(COURIERS))
+
+
+class TimesForm(FormModel):
+    takes_times: bool = False
+    lead_minutes: int = Field(default=0, ge=0, le=14 * 24 * 60)
+
+
+class TrialForm(FormModel):
+    address: str = Field(min_length=1, max_length=500)
+    grams: Grams
+
+
+@router.get("")
+async def delivery_page(view: CurrentView) -> Response:
+    tenant = await view.container.tenants.get(view.tenant_id)
+    return await view.page(
+        "console/shipping/settings.html",
+        rules=tenant.delivery,
+        couriers=COURIERS,
+        has_sandbox=view.container.settings.http.simulator_enabled,
+        has_hours=not opening_hours(tenant.business_hours, tenant.profile.hours).is_always,
+        lead_minutes=tenant.delivery.lead_time // timedelta(minutes=1),
+    )
+
+
+@router.post("/area")
+async def save_area(view: CurrentView, form: Annotated[AreaForm, Form()]) -> Response:
+    changes = form.model_dump(exclude={"places"}) | {"area": _area(form.places)}
+    with errors_on("home_city", UnknownPlace, AmbiguousPlace, BadText):
+        await view.container.shipping.settings.change(
+            view.tenant_id, lambda rules: replace(rules, **changes)
+        )
+    return done(_("Saved"))
+
+
+@router.get("/zone")
+async def zone_dialog(view: CurrentView, name: str = "") -> Response:
+    rules = await view.container.shipping.settings.get(view.tenant_id)
+    return view.fragment(
+        "console/shipping/zone.html",
+        zone_to_edit=next((each for each in rules.zones if each.name == name), None),
+        amount=lambda value: Money(value, view.shop.currency),
+    )
+
+
+@router.post("/zone")
+async def save_zone(
+    view: CurrentView, form: Annotated[ZoneForm, Form()], replaces: str = ""
+) -> Response:
+    """Add a zone, or replace the one that has the name ``replaces``."""
+    zone = Zone(
+        name=form.name,
+        area=_area(form.places),
+        fee=parse_money("fee", form.fee, view.shop.currency).amount,
+        included_grams=form.included_grams,
+        fee_per_kg=parse_money("fee_per_kg", form.fee_per_kg, view.shop.currency).amount,
+        is_fallback=form.is_fallback,
+    )
+
+    def with_zone(rules: DeliveryRules) -> DeliveryRules:
+        zones = [zone if each.name == replaces else each for each in rules.zones]
+        is_new = all(each.name != replaces for each in rules.zones)
+        return replace(rules, zones=(*zones, zone) if is_new else tuple(zones))
+
+    await view.container.shipping.settings.change(view.tenant_id, with_zone)
+    return done(_("Saved"))
+
+
+@router.post("/zone/delete")
+async def delete_zone(view: CurrentView, name: str) -> Response:
+    await view.container.shipping.settings.change(
+        view.tenant_id,
+        lambda rules: replace(rules, zones=tuple(e for e in rules.zones if e.name != name)),
+    )
+    return done(_("Zone deleted"))
+
+
+@router.post("/couriers")
+async def save_couriers(view: CurrentView, form: Annotated[CourierForm, Form()]) -> Response:
+    with errors_on("api_key", CourierKeyRefused):
+        await view.container.shipping.settings.connect(
+            view.tenant_id,
+            provider=form.provider,
+            origin_postal_code=form.origin_postal_code,
+            couriers=form.couriers,
+            key=form.api_key,
+        )
+    return done(_("Courier rates are on"), reload=True)
+
+
+@router.post("/couriers/delete")
+async def delete_couriers(view: CurrentView) -> Response:
+    await view.container.shipping.settings.disconnect(view.tenant_id)
+    return done(_("Courier rates are off"), reload=True)
+
+
+@router.post("/times")
+async def save_times(view: CurrentView, form: Annotated[TimesForm, Form()]) -> Response:
+    lead_time = timedelta(minutes=form.lead_minutes)
+    await view.container.shipping.settings.change(
+        view.tenant_id,
+        lambda rules: replace(rules, takes_times=form.takes_times, lead_time=lead_time),
+    )
+    return done(_("Saved"))
+
+
+@router.post("/try")
+async def try_address(view: CurrentView, form: Annotated[TrialForm, Form()]) -> Response:
+    """Show what a customer would be quoted."""
+    delivery = Delivery(method=DeliveryMethod.SHIPPING, address=form.address)
+    offer = await view.container.shipping.offer(
+        view.tenant_id, delivery, grams=form.grams, is_estimate=True
+    )
+    return view.fragment("console/shipping/rates.html", offer=offer)
+
+
+def _area(text: str) -> Area:
+    with errors_on("places", UnknownPlace, AmbiguousPlace, BadText):
+        return Area.parse(text.splitlines())

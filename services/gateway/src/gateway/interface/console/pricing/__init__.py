@@ -1,0 +1,1 @@
+"""The console's pages for tax, an order's adjustments and refunds by item."""

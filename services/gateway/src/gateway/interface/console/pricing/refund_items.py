@@ -1,0 +1,87 @@
+"""The dialog that refunds some of an order's items at what the customer paid for them."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
+from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.refund_shares import quote_refund, refundable
+from commerce_agent.domain.value_objects.ids import PaymentId
+from commerce_agent.domain.value_objects.pricing import RefundItems
+from commerce_agent.domain.value_objects.role import Right
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console/payments/{payment_id:uuid}/refund-items", Scope.ORDERS_WRITE)
+
+
+class RefundItemsForm(FormModel):
+    line: list[UUID] = Field(default=[], max_length=MAX_LINES)
+    units: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
+    shipping: bool = False
+    fees: bool = False
+    reason: str = Field(default="", max_length=200)
+    by_hand: bool = False
+    refunded: int | None = None
+    """The refunded total when the form was drawn, so that a double tap refunds once."""
+
+    def items(self) -> RefundItems:
+        lines = {line: units for line, units in zip(self.line, self.units, strict=False) if units}
+        return RefundItems(lines=lines, shipping=self.shipping, fees=self.fees)
+
+
+@router.get("")
+async def refund_items_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
+    payment, order = await _load(view, payment_id)
+    return view.fragment(
+        "console/discounts/refund_items.html",
+        payment=payment,
+        order=order,
+        left=refundable(order, payment.balance.allocated),
+        shares=[],
+    )
+
+
+@router.post("/preview")
+async def preview(
+    view: CurrentView, payment_id: PaymentId, form: Annotated[RefundItemsForm, Form()]
+) -> Response:
+    payment, order = await _load(view, payment_id)
+    shares = quote_refund(order, form.items(), left=payment.balance.allocated)
+    return view.fragment("console/discounts/_refund_total.html", order=order, shares=shares)
+
+
+@router.post("")
+async def refund_items(
+    view: CurrentView, payment_id: PaymentId, form: Annotated[RefundItemsForm, Form()]
+) -> Response:
+    view.caller.require_right(Right.REFUND)
+    try:
+        payment = await view.container.payments.refund(
+            view.tenant_id,
+            payment_id,
+            items=form.items(),
+            reason=form.reason,
+            actor=view.caller.name,
+            by_hand=form.by_hand,
+            expected_refunded=form.refunded,
+        )
+    except (ProviderRefused, AccountRefused) as error:
+        message = _("The payment provider cannot refund this. Send the money yourself instead.")
+        raise FieldError("by_hand", message) from error
+    if payment.refund_due is not None:
+        return done(_("The payment provider is processing the refund."))
+    return done(_("The items are refunded."))
+
+
+async def _load(view: View, payment_id: PaymentId) -> tuple[Payment, Order]:
+    view.caller.require_right(Right.REFUND)
+    payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    return payment, await view.container.order_queries.get(view.tenant_id, payment.order_id)

@@ -1,0 +1,48 @@
+"""The page for a shop's tax and service charge."""
+
+from typing import Annotated
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.domain.value_objects.locale import minor_digits
+from commerce_agent.domain.value_objects.pricing import MAX_TAX_NAME, TaxRule
+from commerce_agent.domain.value_objects.text import BadText
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.pricing.fields import parse_percent
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console/settings/tax", Scope.TENANT_WRITE)
+
+
+class TaxForm(FormModel):
+    name: str = Field(default="", max_length=MAX_TAX_NAME)
+    percent: str = Field(default="", max_length=10)
+    service_percent: str = Field(default="", max_length=10)
+    included: bool = False
+
+
+@router.get("")
+async def tax_page(view: CurrentView) -> Response:
+    rule = (await view.container.tenants.get(view.tenant_id)).tax
+    price = 10_000 if minor_digits(view.shop.currency) else 100_000
+    service, tax = rule.service_and_tax(price)
+    return await view.page(
+        "console/discounts/tax.html", rule=rule, price=price, service=service, tax=tax
+    )
+
+
+@router.post("")
+async def save_tax(view: CurrentView, form: Annotated[TaxForm, Form()]) -> Response:
+    with errors_on("name", BadText):
+        rule = TaxRule(
+            name=form.name,
+            rate=parse_percent("percent", form.percent),
+            service_rate=parse_percent("service_percent", form.service_percent),
+            included=form.included,
+        )
+    await view.container.tenants.set_tax(view.tenant_id, rule)
+    return done(_("Saved"))

@@ -1,0 +1,96 @@
+"""Console routes of the ticket list."""
+
+from typing import Annotated, Final
+
+from fastapi import APIRouter, Depends, Query, Request, Response
+
+from commerce_agent.application.queries.channel_queries import ChannelQueries
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.queries.ticket_queries import TicketFilter
+from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.domain.entities.ticket import IllegalTicketTransition
+from commerce_agent.domain.value_objects.ids import TicketId
+from commerce_agent.domain.value_objects.ticket_status import TicketStatus
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.application.services.auth.staff import StaffService
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console import forms
+from gateway.interface.console.sign_in.login import read_form
+from gateway.interface.console.tickets.context import ticket_context
+from gateway.interface.console.view import View, get_view
+from gateway.interface.http.console_session import ConsoleSession, CurrentSession
+
+router = APIRouter(include_in_schema=False)
+
+_PAGE_SIZE: Final = 50
+LIST: Final = "/console/tickets"
+_VIEW: Final = Depends(get_view)
+
+
+class TicketListView:
+    """Loads and renders the ticket list with the signed-in member's visibility."""
+
+    def __init__(
+        self,
+        desk: CurrentSession,
+        tickets: Service[SqlTicketQueries],
+        channels: Service[ChannelQueries],
+        tenants: Service[TenantQueries],
+        staff: Service[StaffService],
+        done: bool = False,
+        view: View = _VIEW,
+        text: Annotated[str, Query(max_length=100)] = "",
+        mine: bool = False,
+        cursor: Annotated[str | None, Query(max_length=500)] = None,
+    ) -> None:
+        desk.require(Scope.TICKETS_READ)
+        self.desk, self._view, self._tickets, self._cursor = desk, view, tickets, cursor
+        assignee = desk.session.user_id if mine else None
+        self._filter = TicketFilter(unsolved=not done, text=text.strip(), assignee=assignee)
+
+    async def page(self) -> Response:
+        """Render the unsolved tickets, or with ``done`` the solved ones, newest first."""
+        tickets = await self._tickets.list(
+            self.desk.tenant_id, self._filter, limit=_PAGE_SIZE, cursor=self._cursor
+        )
+        return await self._view.page(
+            "console/tickets/list.html",
+            tickets=tickets,
+            filters=self._filter,
+            done=not self._filter.unsolved,
+            **await ticket_context(self._view, tickets.data),
+        )
+
+
+CurrentTicketListView = Annotated[TicketListView, Depends()]
+
+
+@router.get(LIST)
+async def ticket_list_page(read: CurrentTicketListView) -> Response:
+    """Render the ticket list, including tickets without a conversation."""
+    return await read.page()
+
+
+@router.post(LIST + "/{ticket_id}/status")
+async def move_ticket_from_list(
+    request: Request,
+    ticket_id: TicketId,
+    read: CurrentTicketListView,
+    tickets: Service[TicketService],
+) -> Response:
+    """Change a ticket's status."""
+    await _move(request, ticket_id, read.desk, tickets)
+    return forms.done()
+
+
+async def _move(
+    request: Request, ticket_id: TicketId, session: ConsoleSession, tickets: Service[TicketService]
+) -> None:
+    session.require(Scope.TICKETS_WRITE)
+    status = (await read_form(request)).get("status", "")
+    if status not in tuple(TicketStatus):
+        raise IllegalTicketTransition
+    await tickets.move(
+        session.tenant_id, ticket_id, TicketStatus(status), actor=session.caller.name
+    )

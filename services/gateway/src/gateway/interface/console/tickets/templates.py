@@ -1,0 +1,75 @@
+"""Console routes for ticket templates."""
+
+from typing import Annotated
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.services.tickets.boards import TicketTemplateService
+from commerce_agent.domain.entities.ticket_template import TemplateDraft, TicketTemplateNameTaken
+from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
+from gateway.crm.dependencies import Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.tickets.context import board_label
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console/tickets/templates", Scope.DESK_WRITE)
+
+
+class TemplateForm(FormModel):
+    id: TicketTemplateId | None = None
+    name: str = Field(max_length=80)
+    subject: str
+    description: str = ""
+    priority: TicketPriority = TicketPriority.NONE
+    board_id: BoardId | None = None
+    checklist: str = ""
+
+    def draft(self) -> TemplateDraft:
+        steps = tuple(step for step in self.checklist.splitlines() if step.strip())
+        return TemplateDraft(**self.model_dump(exclude={"id", "checklist"}), checklist=steps)
+
+
+@router.get("")
+async def templates_page(view: CurrentView, tickets: Service[SqlTicketQueries]) -> Response:
+    templates = await tickets.templates(view.tenant_id)
+    return await view.page("console/tickets/templates.html", templates=templates)
+
+
+@router.get("/form")
+async def template_form(
+    view: CurrentView, tickets: Service[SqlTicketQueries], id: TicketTemplateId | None = None
+) -> Response:
+    boards = await tickets.boards(view.tenant_id)
+    return view.fragment(
+        "console/tickets/_template_form.html",
+        edited=await tickets.template(view.tenant_id, id) if id else None,
+        boards=[(board.id, board_label(board.name)) for board in boards],
+    )
+
+
+@router.post("")
+async def save_template(
+    view: CurrentView,
+    templates: Service[TicketTemplateService],
+    form: Annotated[TemplateForm, Form()],
+) -> Response:
+    with errors_on("name", TicketTemplateNameTaken):
+        if form.id is None:
+            await templates.create(view.tenant_id, form.draft())
+        else:
+            await templates.change(view.tenant_id, form.id, form.draft())
+    return done(_("Saved."))
+
+
+@router.post("/{template_id}/delete")
+async def delete_template(
+    view: CurrentView, template_id: TicketTemplateId, templates: Service[TicketTemplateService]
+) -> Response:
+    await templates.remove(view.tenant_id, template_id)
+    return done(_("Template deleted."))

@@ -1,0 +1,90 @@
+"""Routes for the writing help in a conversation. They return text and send nothing."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from gateway.application.services.assistant import StaffAssistant
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel.ids import ConversationId, TenantId
+
+
+class SummaryRequest(RequestBody):
+    language: str | None = Field(
+        default=None, max_length=20, description="A code such as `en`. Default: the shop's."
+    )
+
+
+class ImprovementRequest(RequestBody):
+    text: str = Field(max_length=4096)
+
+
+class TranslationRequest(ImprovementRequest):
+    language: str | None = Field(
+        default=None, max_length=20, description="A code such as `en`. Default: the customer's."
+    )
+
+
+class AssistantResponse(ResponseBody):
+    text: str = Field(description="Written by a model and not checked. It has not been sent.")
+
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/conversations/{conversation_id}",
+    tags=["conversations"],
+    route_class=ApiRoute,
+    responses=errors(409),
+)
+
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
+
+
+@router.post("/suggest-reply")
+async def suggest_reply(
+    conversation_id: ConversationId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    assistant: Service[StaffAssistant],
+) -> AssistantResponse:
+    """Draft the shop's next message from the chat, the knowledge, products and orders."""
+    return AssistantResponse(text=await assistant.suggest_reply(tenant, conversation_id, caller))
+
+
+@router.post("/summary")
+async def summarise_conversation(
+    conversation_id: ConversationId,
+    tenant: Writer,
+    assistant: Service[StaffAssistant],
+    body: SummaryRequest | None = None,
+) -> AssistantResponse:
+    """Summarise the latest 100 messages."""
+    language = body.language if body else None
+    return AssistantResponse(text=await assistant.summarise(tenant, conversation_id, language))
+
+
+@router.post("/improve-text")
+async def improve_text(
+    conversation_id: ConversationId,
+    body: ImprovementRequest,
+    tenant: Writer,
+    assistant: Service[StaffAssistant],
+) -> AssistantResponse:
+    """Correct a text and make it clear and friendly."""
+    return AssistantResponse(text=await assistant.improve(tenant, conversation_id, body.text))
+
+
+@router.post("/translate-text")
+async def translate_text(
+    conversation_id: ConversationId,
+    body: TranslationRequest,
+    tenant: Writer,
+    assistant: Service[StaffAssistant],
+) -> AssistantResponse:
+    """Translate a text, by default into the language in which the customer writes."""
+    text = await assistant.translate(tenant, conversation_id, body.text, body.language)
+    return AssistantResponse(text=text)

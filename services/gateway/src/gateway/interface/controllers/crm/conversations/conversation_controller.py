@@ -1,0 +1,316 @@
+"""Routes for conversations: read them, reply as staff, take over and return to the AI."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Header, Query, Response
+
+from commerce_agent.application.queries.conversation_queries import (
+    ConversationFilter,
+    ConversationQueries,
+    ConversationRow,
+    InboxView,
+    TurnRow,
+)
+from commerce_agent.application.services.conversations.conversation_service import (
+    ConversationService,
+)
+from commerce_agent.application.services.conversations.inbox_service import InboxService
+from commerce_agent.domain.entities.note import Note
+from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
+from commerce_agent.domain.value_objects.ids import LabelId, UserId
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from gateway.application.services.conversations.attachments import ChatFiles
+from gateway.application.services.conversations.reply_trace import ReplyTraceService
+from gateway.crm.dependencies import (
+    AddedCaller,
+    CurrentCaller,
+    PathTenant,
+    Service,
+    UnfilteredConversations,
+)
+from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.staff import MembersOnly
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.files import file_response
+from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of, set_etag
+from gateway.interface.schemas.conversations import (
+    ActivityResponse,
+    BulkUpdate,
+    BulkUpdateResponse,
+    ConversationResponse,
+    ConversationUpdate,
+    MessageResponse,
+    NoteCreate,
+    NoteResponse,
+    ReplyTraceResponse,
+    StaffMessage,
+)
+from gateway.interface.schemas.whatsapp import SentMessageResponse
+from shared.kernel.ids import ConversationId, TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/conversations", tags=["conversations"], route_class=ApiRoute
+)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.CONVERSATIONS_WRITE))]
+
+
+@router.get("")
+async def list_conversations(
+    tenant: Reader,
+    rows: Service[ConversationQueries],
+    limit: Limit = 50,
+    cursor: Cursor = None,
+    owner: Owner | None = None,
+    status: ConversationStatus | None = None,
+    priority: TicketPriority | None = None,
+    assignee: UserId | None = None,
+    team: Annotated[str | None, Query(max_length=80)] = None,
+    label_id: LabelId | None = None,
+    unread: bool | None = None,
+    search: Annotated[
+        str | None,
+        Query(
+            max_length=100,
+            description="Searches message texts, customer names, phone numbers and order numbers.",
+        ),
+    ] = None,
+    view: InboxView = InboxView.ALL,
+    caller: AddedCaller = None,
+) -> PageOf[ConversationResponse]:
+    """List conversations, most recent message first.
+
+    The view `mine` holds those that the signed-in member is assigned to, participates in or was
+    mentioned in. It is not available to API keys.
+    """
+    member_id = caller.member_id if caller else None
+    if view is InboxView.MINE and member_id is None:
+        raise MembersOnly
+    filters = ConversationFilter(
+        owner=owner,
+        status=status,
+        priority=priority,
+        assignee=assignee,
+        team=team,
+        label_id=label_id,
+        unread=unread,
+        text=search,
+    )
+    page = await rows.list(tenant, view.narrow(filters, member_id), limit=limit, cursor=cursor)
+    return page_of(page, ConversationResponse.model_validate)
+
+
+@router.post("/bulk")
+async def update_conversations(
+    body: BulkUpdate, tenant: Writer, caller: CurrentCaller, inbox: Service[InboxService]
+) -> BulkUpdateResponse:
+    """Apply the same update to up to 100 conversations.
+
+    Each conversation is updated separately. Returns 404 `member_not_found` for an unknown assignee
+    and 422 `bad_snooze` for an invalid snooze time.
+    """
+    changed = await inbox.change_all(
+        tenant, body.conversation_ids, body.wanted(caller.member_id), actor=caller.name
+    )
+    return BulkUpdateResponse(changed=list(changed))
+
+
+@router.get("/{conversation_id}", response_model=ConversationResponse)
+async def get_conversation(
+    conversation_id: ConversationId,
+    tenant: Reader,
+    rows: Service[ConversationQueries],
+    response: Response,
+) -> ConversationRow:
+    """Get a conversation."""
+    conversation = await rows.get(tenant, conversation_id)
+    set_etag(response, conversation.version)
+    return conversation
+
+
+@router.patch("/{conversation_id}", response_model=ConversationResponse)
+async def update_conversation(
+    conversation_id: ConversationId,
+    body: ConversationUpdate,
+    tenant: Writer,
+    caller: CurrentCaller,
+    inbox: Service[InboxService],
+    rows: UnfilteredConversations,
+) -> ConversationRow:
+    """Update a conversation's status, priority, assignee or read state.
+
+    The response includes the conversation even if reassigning it hides it from the caller. Returns
+    404 `member_not_found` for an unknown assignee and 422 `bad_snooze` for an invalid snooze time.
+    """
+    await inbox.change(tenant, conversation_id, body.wanted(caller.member_id), actor=caller.name)
+    return await rows.get(tenant, conversation_id)
+
+
+@router.post("/{conversation_id}/notes", status_code=201, response_model=NoteResponse)
+async def create_note(
+    conversation_id: ConversationId,
+    body: NoteCreate,
+    tenant: Writer,
+    caller: CurrentCaller,
+    inbox: Service[InboxService],
+) -> Note:
+    """Add an internal note to a conversation. The customer never sees it."""
+    return await inbox.write_note(tenant, conversation_id, body.text, actor=caller.name)
+
+
+@router.get("/{conversation_id}/notes")
+async def list_notes(
+    conversation_id: ConversationId,
+    tenant: Reader,
+    rows: Service[ConversationQueries],
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[NoteResponse]:
+    """List a conversation's internal notes, newest first."""
+    page = await rows.notes(tenant, conversation_id, limit=limit, cursor=cursor)
+    return page_of(page, NoteResponse.model_validate)
+
+
+@router.get("/{conversation_id}/activity")
+async def list_activity(
+    conversation_id: ConversationId,
+    tenant: Reader,
+    rows: Service[ConversationQueries],
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[ActivityResponse]:
+    """List a conversation's activity, newest first.
+
+    Activity is what happens besides messages, such as assignments and status changes.
+    """
+    page = await rows.activity(tenant, conversation_id, limit=limit, cursor=cursor)
+    return page_of(page, ActivityResponse.model_validate)
+
+
+@router.get("/{conversation_id}/messages")
+async def list_messages(
+    conversation_id: ConversationId,
+    tenant: Reader,
+    rows: Service[ConversationQueries],
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[MessageResponse]:
+    """List a conversation's incoming and outgoing messages, newest first."""
+    page = await rows.messages(tenant, conversation_id, limit=limit, cursor=cursor)
+    return page_of(page, MessageResponse.model_validate)
+
+
+@router.post("/{conversation_id}/messages", status_code=202)
+async def send_message(
+    conversation_id: ConversationId,
+    body: StaffMessage,
+    tenant: Writer,
+    caller: CurrentCaller,
+    conversations: Service[ConversationService],
+    files: Service[ChatFiles],
+) -> SentMessageResponse:
+    """Send a message as a staff member.
+
+    This takes the conversation over: the AI stops replying until it is returned. A long text is
+    split into several messages. Returns 409 `quick_reply_incomplete` if a quick reply's variable
+    has no value, 422 `nothing_to_send` for an empty message and 422 `bad_file` for an unsupported
+    file.
+    """
+    if body.file is None:
+        sent = await conversations.send_as_staff(
+            tenant,
+            conversation_id,
+            body.text,
+            actor=caller.name,
+            reply_to=body.reply_to,
+            member_id=caller.member_id,
+        )
+    else:
+        sent = await files.send(
+            tenant,
+            conversation_id,
+            body.file.decoded(),
+            name=body.file.name,
+            text=body.text,
+            actor=caller.name,
+            reply_to=body.reply_to,
+            member_id=caller.member_id,
+        )
+    return SentMessageResponse(conversation_id=conversation_id, send_ids=list(sent))
+
+
+@router.get(
+    "/{conversation_id}/messages/{message_id}/file",
+    response_class=Response,
+    responses={200: {"content": {"*/*": {}}}},
+)
+async def get_message_file(
+    conversation_id: ConversationId,
+    message_id: UUID,
+    tenant: Reader,
+    files: Service[ChatFiles],
+    range: Annotated[str | None, Header(max_length=100)] = None,
+) -> Response:
+    """Download a message's attachment.
+
+    A customer's file arrives shortly after its message. Returns 404 `no_such_file` until then, and
+    for a message without a file.
+    """
+    file = await files.get(tenant, conversation_id, message_id)
+    return file_response(file.data, file.mimetype, file.filename, wanted=range)
+
+
+@router.post("/{conversation_id}/take-over", response_model=ConversationResponse)
+async def take_over(
+    conversation_id: ConversationId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    conversations: Service[ConversationService],
+    rows: Service[ConversationQueries],
+) -> ConversationRow:
+    """Take a conversation over from the AI.
+
+    AI messages that have not been sent yet are cancelled. An unassigned conversation is assigned to
+    the member who takes it over.
+    """
+    await conversations.take_over(
+        tenant, conversation_id, actor=caller.name, member_id=caller.member_id
+    )
+    return await rows.get(tenant, conversation_id)
+
+
+@router.post(
+    "/{conversation_id}/return-to-ai", response_model=ConversationResponse, responses=errors(409)
+)
+async def return_to_ai(
+    conversation_id: ConversationId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    conversations: Service[ConversationService],
+    rows: Service[ConversationQueries],
+) -> ConversationRow:
+    """Return a conversation to the AI.
+
+    The AI replies to any unanswered messages at once. Returns 409 `already_with_ai` if the AI
+    already has the conversation.
+    """
+    await conversations.return_to_ai(tenant, conversation_id, actor=caller.name)
+    return await rows.get(tenant, conversation_id)
+
+
+@router.get("/{conversation_id}/messages/{message_id}/why", response_model=ReplyTraceResponse)
+async def get_reply_trace(
+    conversation_id: ConversationId,
+    message_id: UUID,
+    tenant: Reader,
+    explanations: Service[ReplyTraceService],
+) -> TurnRow:
+    """Get the trace of an AI reply.
+
+    The trace shows what the AI read, its tool results, the model, the prompt and the token counts.
+    Returns 404 `reply_not_found` if the message is not an AI reply.
+    """
+    return await explanations.why(tenant, conversation_id, message_id)

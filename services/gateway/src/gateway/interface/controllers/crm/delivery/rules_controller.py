@@ -1,0 +1,70 @@
+"""Routes for a shop's delivery rules and its courier account."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+
+from commerce_agent.application.services.delivery import ShippingService
+from commerce_agent.domain.services.delivery.couriers import CourierAccount
+from gateway.crm.dependencies import PathTenant, Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.delivery import (
+    CourierAccountBody,
+    CourierAccountResponse,
+    DeliveryRulesBody,
+)
+from shared.kernel.ids import TenantId
+
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipping"], route_class=ApiRoute)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
+
+
+@router.get("/delivery-rules")
+async def get_delivery_rules(
+    tenant: Reader, shipping: Service[ShippingService]
+) -> DeliveryRulesBody:
+    """Get the delivery area, the zones and the lead time."""
+    return DeliveryRulesBody.of(await shipping.settings.get(tenant))
+
+
+@router.put("/delivery-rules")
+async def set_delivery_rules(
+    body: DeliveryRulesBody, tenant: Writer, shipping: Service[ShippingService]
+) -> DeliveryRulesBody:
+    """Replace the delivery rules. Confirmed orders keep their fees.
+
+    Returns 422 `unknown_place` or `ambiguous_place` for a name that is not exactly one place.
+    """
+    return DeliveryRulesBody.of(await shipping.settings.change(tenant, body.applied_to))
+
+
+@router.get("/courier-account", response_model=CourierAccountResponse | None)
+async def get_courier_account(
+    tenant: Reader, shipping: Service[ShippingService]
+) -> CourierAccount | None:
+    """Get the account for courier rates, without its key; `null` if there is none."""
+    return (await shipping.settings.get(tenant)).account
+
+
+@router.put("/courier-account", response_model=CourierAccountResponse, responses=errors(503))
+async def set_courier_account(
+    body: CourierAccountBody, tenant: Writer, shipping: Service[ShippingService]
+) -> CourierAccount:
+    """Connect Biteship or the sandbox. Returns 422 `courier_key_refused` for a wrong key."""
+    return await shipping.settings.connect(
+        tenant,
+        provider=body.provider,
+        origin_postal_code=body.origin_postal_code,
+        couriers=body.couriers,
+        key=body.api_key.get_secret_value() if body.api_key else "",
+    )
+
+
+@router.delete("/courier-account", status_code=204)
+async def delete_courier_account(tenant: Writer, shipping: Service[ShippingService]) -> None:
+    """Stop using courier rates and tracking, and delete the key."""
+    await shipping.settings.disconnect(tenant)

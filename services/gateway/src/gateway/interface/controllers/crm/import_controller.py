@@ -1,0 +1,190 @@
+"""Routes to import and export products and customers as spreadsheets."""
+
+from collections.abc import Awaitable, Callable
+from typing import Annotated, TypeAlias
+
+from fastapi import APIRouter, Depends, Query, Request
+from fastapi.responses import StreamingResponse
+from pydantic import Field
+
+from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
+from commerce_agent.application.services.imports.customer_service import CustomerSheets
+from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
+from commerce_agent.application.services.imports.runner import ImportReport
+from commerce_agent.domain.services.imports.number_format import NumberFormat
+from gateway.crm.dependencies import CurrentCaller, PathTenant, provider
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.domain.entities.audit_entry import ExportKind
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.audit_actor import audit_export
+from gateway.interface.http.files import file_body, sheet_download, sheet_responses, spooled_body
+from gateway.interface.schemas.common import ResponseBody
+from shared.kernel.ids import TenantId
+
+
+class RowErrorResponse(ResponseBody):
+    row: int = Field(
+        description="The row number as in a spreadsheet program, or the line of a vCard file."
+    )
+    column: str
+    code: str
+    detail: str
+
+
+class ColumnReadResponse(ResponseBody):
+    column: str = Field(description="The header as written in the file.")
+    field: str
+
+
+class SkippedResponse(ResponseBody):
+    name: str = Field(description="A column without a header is named by position, such as `#5`.")
+    reason: str
+
+
+class ImportWarningResponse(ResponseBody):
+    code: str
+    detail: str
+    rows: list[int] = Field(description="The first 20 rows; empty if it applies to the whole file.")
+    count: int = Field(description="The number of rows it applies to.")
+
+
+class ImportResponse(ResponseBody):
+    applied: bool = Field(
+        description=(
+            "False if nothing was changed: in a dry run, or with `all_or_nothing` and an invalid "
+            "row."
+        )
+    )
+    rows: int
+    created: int
+    updated: int
+    unchanged: int
+    failed: int
+    faults: list[RowErrorResponse] = Field(description="The first 1000 row errors.")
+    warnings: list[ImportWarningResponse] = Field(
+        default=[], description="Possible problems that rejected no row."
+    )
+    layout: str = Field(
+        default="generic", description="The program that exported the file, or `generic`."
+    )
+    sheet: str | None = Field(
+        default=None, description="The sheet that was read, if the file is a workbook."
+    )
+    header_row: int = Field(default=1, description="0 for a vCard file.")
+    columns_read: list[ColumnReadResponse] = []
+    columns_not_read: list[SkippedResponse] = []
+    sheets_not_read: list[SkippedResponse] = []
+
+
+Sheets: TypeAlias = CatalogueSheets | CustomerSheets
+
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", route_class=ApiRoute)
+
+DryRun = Annotated[bool, Query(description="Report what would happen without changing anything.")]
+AllOrNothing = Annotated[bool, Query(description="Import nothing if any row is invalid.")]
+_FILE = file_body(
+    *(form.media_type for form in SheetFormat),
+    "application/vnd.ms-excel",
+    "application/vnd.oasis.opendocument.spreadsheet",
+    "text/vcard",
+)
+
+
+async def _import_options(
+    column: Annotated[
+        list[str] | None,
+        Query(
+            max_length=100,
+            description="Map a column as `HEADER=FIELD`, such as `Harga Ecer=price`, `#3=name` "
+            "or `Jumlah=ignore`. Repeat it for each column; the others are detected.",
+        ),
+    ] = None,
+    sheet: Annotated[
+        str | None, Query(description="The sheet to read; by default the first with a header.")
+    ] = None,
+    number_format: Annotated[
+        NumberFormat | None, Query(description="By default inferred for each column.")
+    ] = None,
+    encoding: Annotated[
+        str | None,
+        Query(description="A text file's encoding, such as `cp1251`; by default detected."),
+    ] = None,
+) -> ImportOptions:
+    return ImportOptions(
+        columns=parse_mapping(column or ()),
+        sheet=sheet,
+        number_format=number_format,
+        encoding=encoding,
+    )
+
+
+def _add_routes(
+    name: str, sheets: Callable[..., Awaitable[Sheets]], row: str, *, read: Scope, write: Scope
+) -> None:
+    """Add the import and export routes for ``name``. ``row`` says what one row represents."""
+
+    @router.post(
+        f"/{name}/import",
+        name=f"import_{name}",
+        tags=[name],
+        description=(
+            f"Import {name} from a file with one row for each {row}. Invalid rows are listed in "
+            "`faults`. Returns 422 `unreadable_file`, `missing_column` or `bad_import_option` if "
+            "the file as a whole cannot be imported."
+        ),
+        response_model=ImportResponse,
+        responses=errors(409),
+        openapi_extra=_FILE,
+    )
+    async def import_file(
+        request: Request,
+        tenant: Annotated[TenantId, Depends(PathTenant(write))],
+        files: Annotated[Sheets, Depends(sheets)],
+        options: Annotated[ImportOptions, Depends(_import_options)],
+        dry_run: DryRun = False,
+        all_or_nothing: AllOrNothing = False,
+    ) -> ImportReport:
+        async with spooled_body(request) as file:
+            return await files.import_file(
+                tenant, file, dry_run=dry_run, all_or_nothing=all_or_nothing, options=options
+            )
+
+    @router.get(
+        f"/{name}/export",
+        name=f"export_{name}",
+        tags=[name],
+        description=(
+            f"Export all {name} in the format that `import` accepts. Returns 403 `right_missing` "
+            "to an agent if the shop does not let agents export."
+        ),
+        response_class=StreamingResponse,
+        responses=sheet_responses(),
+    )
+    async def export_file(
+        request: Request,
+        tenant: Annotated[TenantId, Depends(PathTenant(read))],
+        files: Annotated[Sheets, Depends(sheets)],
+        caller: CurrentCaller,
+        format: SheetFormat = SheetFormat.CSV,
+    ) -> StreamingResponse:
+        caller.require_right(Right.EXPORT)
+        await audit_export(request, caller, tenant, ExportKind(name))
+        return sheet_download(files.export_file(tenant, format), name, format)
+
+
+_add_routes(
+    "products",
+    provider(CatalogueSheets),
+    "SKU",
+    read=Scope.PRODUCTS_READ,
+    write=Scope.PRODUCTS_WRITE,
+)
+_add_routes(
+    "customers",
+    provider(CustomerSheets),
+    "telephone number",
+    read=Scope.CUSTOMERS_READ,
+    write=Scope.CUSTOMERS_WRITE,
+)

@@ -1,0 +1,156 @@
+"""Routes for money that staff collect themselves: payment proofs, cash and COD."""
+
+from datetime import datetime
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Request, Response
+from pydantic import Field
+
+from commerce_agent.application.queries.order_queries import OrderQueries
+from commerce_agent.application.queries.payment_checks import ProofOverview
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment_proof import ProofNotFound, ProofStatus
+from commerce_agent.domain.value_objects.ids import MessageId, OrderId
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.files import file_response
+from gateway.interface.schemas.common import (
+    Cursor,
+    Limit,
+    PageOf,
+    RequestBody,
+    ResponseBody,
+    page_of,
+)
+from gateway.interface.schemas.orders import Cancellation, OrderResponse
+from gateway.wiring.container import Container
+from shared.kernel.ids import TenantId
+from shared.media.shop import ShopMedia
+
+
+class ProofRejection(RequestBody):
+    reason: str = Field(min_length=1, max_length=200, description="The customer reads this.")
+
+
+class PaymentProofResponse(ResponseBody):
+    id: MessageId = Field(description="The id of the chat message that carried the file.")
+    order_id: OrderId
+    status: ProofStatus
+    mimetype: str
+    also_sent_for: list[OrderId] = Field(
+        default=[], description="Other orders for which the same file was sent."
+    )
+    decided_by: str
+    decided_at: datetime | None
+    reason: str
+    created_at: datetime
+
+    @classmethod
+    def of(cls, overview: ProofOverview) -> "PaymentProofResponse":
+        others = {"also_sent_for": list(overview.also_sent_for)}
+        return cls.model_validate(overview.proof).model_copy(update=others)
+
+
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+Recorder = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENTS_RECORD))]
+
+
+@router.get("/payment-proofs")
+async def list_waiting_payment_proofs(
+    tenant: Reader, request: Request, limit: Limit = 50, cursor: Cursor = None
+) -> PageOf[PaymentProofResponse]:
+    """List the proofs that wait for staff, oldest first."""
+    page = await get_container(request).payment_checks.queue(tenant, limit=limit, cursor=cursor)
+    return page_of(page, PaymentProofResponse.of)
+
+
+@router.get(
+    "/payment-proofs/{message_id}/file",
+    response_class=Response,
+    responses={200: {"content": {"*/*": {}}}},
+)
+async def get_payment_proof_file(
+    message_id: MessageId, tenant: Recorder, request: Request
+) -> Response:
+    """Download a proof's photo or PDF."""
+    return await proof_file(get_container(request), tenant, message_id)
+
+
+@router.get("/orders/{order_id}/payment-proofs")
+async def list_order_payment_proofs(
+    order_id: OrderId, tenant: Reader, orders: Service[OrderQueries], request: Request
+) -> PageOf[PaymentProofResponse]:
+    """List all proofs of an order, oldest first."""
+    await orders.get(tenant, order_id)
+    proofs = await get_container(request).payment_checks.of_order(tenant, order_id)
+    return PageOf(data=[PaymentProofResponse.of(each) for each in proofs])
+
+
+@router.post(
+    "/orders/{order_id}/approve-proof", response_model=OrderResponse, responses=errors(409)
+)
+async def approve_payment_proof(
+    order_id: OrderId, tenant: Recorder, caller: CurrentCaller, request: Request
+) -> Order:
+    """Accept an order's waiting proofs: record its total as received, which pays it.
+
+    Returns 409 `no_proof_waiting` for a repeated request, and 409 `out_of_stock` if the order
+    expired and its items are gone.
+    """
+    return await get_container(request).payment_proofs.approve(tenant, order_id, actor=caller.name)
+
+
+@router.post("/orders/{order_id}/reject-proof", response_model=OrderResponse, responses=errors(409))
+async def reject_payment_proof(
+    order_id: OrderId,
+    body: ProofRejection,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    request: Request,
+) -> Order:
+    """Reject an order's waiting proofs. The customer is told why, and gets new time to pay.
+
+    Returns 409 `no_proof_waiting` if there is none.
+    """
+    return await get_container(request).payment_proofs.reject(
+        tenant, order_id, reason=body.reason, actor=caller.name
+    )
+
+
+@router.post("/orders/{order_id}/hand-over", response_model=OrderResponse, responses=errors(409))
+async def hand_over_order(
+    order_id: OrderId, tenant: Recorder, caller: CurrentCaller, request: Request
+) -> Order:
+    """Complete a cash or COD order: mark it delivered and record its total as cash received.
+
+    Returns 409 `already_paid` for a repeated request, and 409 `illegal_order_transition` for any
+    other kind of order.
+    """
+    return await get_container(request).cash_orders.hand_over(tenant, order_id, actor=caller.name)
+
+
+@router.post("/orders/{order_id}/return", response_model=OrderResponse, responses=errors(409))
+async def return_order(
+    order_id: OrderId, body: Cancellation, tenant: Writer, caller: CurrentCaller, request: Request
+) -> Order:
+    """Restock a cash or COD order that was refused or not collected, and cancel it.
+
+    Returns 409 `illegal_order_transition` unless it is unpaid and has left the shop.
+    """
+    return await get_container(request).cash_orders.take_back(
+        tenant, order_id, actor=caller.name, reason=body.reason
+    )
+
+
+async def proof_file(container: Container, tenant_id: TenantId, proof_id: MessageId) -> Response:
+    """Serve a proof's file. Raises `ProofNotFound`."""
+    proof = await container.payment_checks.get(tenant_id, proof_id)
+    data = await ShopMedia(container.media, tenant_id).find(proof.path)
+    if data is None:
+        raise ProofNotFound
+    return file_response(data, proof.mimetype, None, wanted=None)

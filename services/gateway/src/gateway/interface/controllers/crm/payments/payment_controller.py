@@ -1,0 +1,135 @@
+"""Routes for payment links, payments, refunds and reconciliations."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Query
+
+from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
+from gateway.interface.schemas.payments import PaymentResponse, ReconciliationResponse, Refund
+from shared.kernel.ids import TenantId
+
+router = APIRouter(prefix="/v1/crm", tags=["payments"], route_class=ApiRoute)
+
+Reader = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_READ))]
+Writer = Annotated[TenantId, Depends(CallerTenant(Scope.ORDERS_WRITE))]
+
+
+@router.post("/orders/{order_id}/payment", responses=errors(409, 503))
+async def start_payment(
+    order_id: OrderId, tenant: Writer, payments: Service[PaymentService]
+) -> PaymentResponse:
+    """Create a payment link for an order, or return its open one.
+
+    Returns 409 `nothing_to_pay` if the order is not awaiting payment, 409 `no_payment_account` if
+    the shop has no account to use, 409 `payment_too_late` if the reservation is about to expire,
+    and 503 `payment_provider_unavailable` if the provider cannot be reached.
+    """
+    return PaymentResponse.of(await payments.start(tenant, order_id))
+
+
+@router.post("/orders/{order_id}/refund", responses=errors(409, 503))
+async def refund_order(
+    order_id: OrderId,
+    body: Refund,
+    tenant: Writer,
+    payments: Service[PaymentService],
+    caller: CurrentCaller,
+) -> PaymentResponse:
+    """Refund a paid order in full or in part.
+
+    The order becomes `refunded` once the whole amount is refunded. Returns 409 `not_paid` for an
+    unpaid order, and otherwise the same errors as refunding a payment.
+    """
+    caller.require_right(Right.REFUND)
+    payment_id = await payments.get_settled_payment(tenant, order_id)
+    return await refund_payment(payment_id, body, tenant, payments, caller)
+
+
+@router.get("/payments")
+async def list_payments(
+    tenant: Reader,
+    payments: Service[SqlPaymentQueries],
+    limit: Limit = 50,
+    cursor: Cursor = None,
+    order_id: OrderId | None = None,
+    status: PaymentStatus | None = None,
+    reference: Annotated[str | None, Query(max_length=50)] = None,
+    unapplied: Annotated[
+        bool, Query(description="Only payments with money that is not applied to an order.")
+    ] = False,
+) -> PageOf[PaymentResponse]:
+    """List payments, newest first."""
+    page = await payments.list(
+        tenant,
+        limit=limit,
+        cursor=cursor,
+        order_id=order_id,
+        status=status,
+        reference=reference,
+        unapplied=unapplied,
+    )
+    return page_of(page, PaymentResponse.of)
+
+
+@router.get("/payments/{payment_id}")
+async def get_payment(
+    payment_id: PaymentId, tenant: Reader, payments: Service[SqlPaymentQueries]
+) -> PaymentResponse:
+    """Get a payment."""
+    return PaymentResponse.of(await payments.get(tenant, payment_id))
+
+
+@router.post("/payments/{payment_id}/refund", responses=errors(409, 503))
+async def refund_payment(
+    payment_id: PaymentId,
+    body: Refund,
+    tenant: Writer,
+    payments: Service[PaymentService],
+    caller: CurrentCaller,
+) -> PaymentResponse:
+    """Refund a payment in full, by an amount or by items.
+
+    Items are refunded at what the customer paid for them, with their share of discounts and tax.
+    Returns 422 `bad_refund_items` for units that are not left to refund.
+
+    Returns 409 `refund_under_way` while another refund is pending, 422 `bad_refund` if the amount
+    cannot be refunded, 422 `payment_refused` if the provider rejects it and 503
+    `payment_provider_unavailable` if the provider cannot be reached. Returns 403 `right_missing`
+    to an agent if the shop does not let agents refund.
+    """
+    caller.require_right(Right.REFUND)
+    refunded = await payments.refund(
+        tenant,
+        payment_id,
+        amount=body.amount,
+        reason=body.reason,
+        actor=caller.name,
+        by_hand=body.by_hand,
+        items=body.chosen_items(),
+    )
+    return PaymentResponse.of(refunded)
+
+
+@router.post("/payments/{payment_id}/check", responses=errors(409, 503))
+async def check_payment(
+    payment_id: PaymentId, tenant: Writer, payments: Service[PaymentService]
+) -> PaymentResponse:
+    """Fetch a payment's status from its provider now, and apply it."""
+    return PaymentResponse.of(await payments.check(tenant, payment_id))
+
+
+@router.get("/reconciliations")
+async def list_reconciliations(
+    tenant: Reader, payments: Service[SqlPaymentQueries], limit: Limit = 50, cursor: Cursor = None
+) -> PageOf[ReconciliationResponse]:
+    """List the daily reconciliations of payments with the providers, newest first."""
+    page = await payments.reconciliations(tenant, limit=limit, cursor=cursor)
+    return page_of(page, ReconciliationResponse.model_validate)

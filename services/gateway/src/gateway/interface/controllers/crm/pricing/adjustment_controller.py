@@ -1,0 +1,109 @@
+"""Routes that change a draft order's price: its voucher, discount and shipping fee."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends
+
+from commerce_agent.application.queries.tenant_queries import TenantQueries
+from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.ids import OrderId
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.orders import OrderResponse
+from gateway.interface.schemas.pricing import DiscountBody, ShippingFeeBody, VoucherCode
+from shared.kernel.ids import TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/orders/{order_id}", tags=["orders"], route_class=ApiRoute
+)
+
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+
+
+@router.put("/voucher", response_model=OrderResponse, responses=errors(409))
+async def apply_order_voucher(
+    order_id: OrderId,
+    body: VoucherCode,
+    tenant: Writer,
+    adjustments: Service[OrderAdjustmentService],
+) -> Order:
+    """Put a voucher on a draft order, in place of any other. Confirming the order takes a use.
+
+    Returns 404 `voucher_not_found`, and 409 `voucher_not_started`, `voucher_ended`,
+    `voucher_used_up`, `voucher_already_used`, `voucher_min_spend`, `voucher_not_for_products` or
+    `order_not_open`.
+    """
+    return await adjustments.apply_voucher(tenant, order_id, body.code)
+
+
+@router.delete("/voucher", response_model=OrderResponse, responses=errors(409))
+async def remove_order_voucher(
+    order_id: OrderId, tenant: Writer, adjustments: Service[OrderAdjustmentService]
+) -> Order:
+    """Take the voucher off a draft order."""
+    return await adjustments.remove_voucher(tenant, order_id)
+
+
+@router.put("/discount", response_model=OrderResponse, responses=errors(409))
+async def set_order_discount(
+    order_id: OrderId,
+    body: DiscountBody,
+    tenant: Writer,
+    caller: CurrentCaller,
+    adjustments: Service[OrderAdjustmentService],
+    tenants: Service[TenantQueries],
+) -> Order:
+    """Give a discount on a draft order, on top of its voucher.
+
+    It holds while the subtotal stays at or above the current one. Returns 403 `right_missing` to an
+    agent if the shop does not let agents give discounts, and 422 `discount_too_large`.
+    """
+    caller.require_right(Right.DISCOUNT)
+    given = body.given_by(caller.name, (await tenants.get(tenant)).currency)
+    return await adjustments.give_discount(tenant, order_id, given)
+
+
+@router.delete("/discount", response_model=OrderResponse, responses=errors(409))
+async def remove_order_discount(
+    order_id: OrderId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    adjustments: Service[OrderAdjustmentService],
+) -> Order:
+    """Take the staff discount off a draft order."""
+    caller.require_right(Right.DISCOUNT)
+    return await adjustments.remove_discount(tenant, order_id)
+
+
+@router.put("/shipping-fee", response_model=OrderResponse, responses=errors(409))
+async def set_order_shipping_fee(
+    order_id: OrderId,
+    body: ShippingFeeBody,
+    tenant: Writer,
+    caller: CurrentCaller,
+    adjustments: Service[OrderAdjustmentService],
+    tenants: Service[TenantQueries],
+) -> Order:
+    """Set a draft order's shipping fee, also for an address outside the delivery area.
+
+    It holds until the address changes. Returns 409 `not_shipped` if the order has no address, and
+    403 `right_missing` to an agent if the shop does not let agents give discounts.
+    """
+    caller.require_right(Right.DISCOUNT)
+    fee = body.set_by(caller.name, (await tenants.get(tenant)).currency)
+    return await adjustments.set_shipping_fee(tenant, order_id, fee)
+
+
+@router.delete("/shipping-fee", response_model=OrderResponse, responses=errors(409))
+async def remove_order_shipping_fee(
+    order_id: OrderId,
+    tenant: Writer,
+    caller: CurrentCaller,
+    adjustments: Service[OrderAdjustmentService],
+) -> Order:
+    """Let the shop's rules set a draft order's shipping fee again."""
+    caller.require_right(Right.DISCOUNT)
+    return await adjustments.remove_shipping_fee(tenant, order_id)

@@ -1,0 +1,136 @@
+"""Routes for the signed-in member's alerts. An API key gets 403 `members_only`."""
+
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import APIRouter, Depends
+from pydantic import Field
+
+from commerce_agent.application.ports.alerts import AlertSettings
+from commerce_agent.domain.value_objects.alert import (
+    MAX_ENDPOINT_LENGTH,
+    AlertKind,
+    PushSubscription,
+)
+from gateway.crm.dependencies import PathTenant, Service, SignedInMember
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel.ids import TenantId
+
+
+class AlertPreferencesBody(RequestBody):
+    kinds: list[AlertKind] = Field(default=list(AlertKind), max_length=50)
+    phone: str | None = Field(
+        default=None,
+        max_length=40,
+        description="Your own WhatsApp number. While it is set, the shop ignores its messages.",
+    )
+
+
+class PushKeys(RequestBody):
+    p256dh: str = Field(max_length=200)
+    auth: str = Field(max_length=100)
+
+
+class PushSubscriptionBody(RequestBody):
+    """The result of a browser's `PushSubscription.toJSON()`, and a name for the device."""
+
+    endpoint: str = Field(max_length=MAX_ENDPOINT_LENGTH)
+    keys: PushKeys
+    expiration_time: float | None = Field(default=None, alias="expirationTime")
+    name: str = Field(default="", max_length=80)
+
+    def subscription(self) -> PushSubscription:
+        return PushSubscription(
+            endpoint=self.endpoint, p256dh=self.keys.p256dh, auth=self.keys.auth
+        )
+
+
+class DeviceResponse(ResponseBody):
+    id: UUID
+    name: str
+    created_at: datetime
+    sent_at: datetime | None = Field(description="When its push service last accepted an alert.")
+    error: str | None = Field(description="Why the last alert failed, if it did.")
+
+
+class AlertSettingsResponse(ResponseBody):
+    kinds: list[AlertKind]
+    phone: str | None
+    phone_customer_id: UUID | None = Field(
+        default=None,
+        description="A warning: `phone` is this customer's number, so their messages are ignored.",
+    )
+    public_key: str = Field(description="The `applicationServerKey` to subscribe a browser with.")
+    devices: list[DeviceResponse]
+
+
+class TestAlertResponse(ResponseBody):
+    queued: int = Field(description="The number of devices and phones that it is sent to.")
+
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/me/alerts", tags=["alerts"], route_class=ApiRoute
+)
+
+
+Shop = Annotated[TenantId, Depends(PathTenant(Scope.MEMBERS_READ))]
+
+
+@router.get("")
+async def get_alert_settings(
+    tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+) -> AlertSettingsResponse:
+    """Get what you are alerted to, your devices and the shop's public key for Web Push."""
+    preferences = await alerts.preferences(tenant, member)
+    devices = await alerts.devices(tenant, member)
+    return AlertSettingsResponse(
+        kinds=[kind for kind in AlertKind if kind in preferences.kinds],
+        phone=preferences.phone,
+        phone_customer_id=await alerts.customer_with(tenant, preferences.phone),
+        public_key=await alerts.public_key(tenant),
+        devices=[DeviceResponse.model_validate(device) for device in devices],
+    )
+
+
+@router.put("")
+async def set_alert_preferences(
+    body: AlertPreferencesBody, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+) -> AlertSettingsResponse:
+    """Choose your alerts.
+
+    Returns 422 `bad_phone`, and 403 `alert_phone_not_allowed` if an agent gives a phone number.
+    """
+    await alerts.set_preferences(tenant, member, kinds=body.kinds, phone=body.phone)
+    return await get_alert_settings(tenant, member, alerts)
+
+
+@router.post("/devices", status_code=201)
+async def add_alert_device(
+    body: PushSubscriptionBody, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+) -> DeviceResponse:
+    """Send your alerts to a browser by Web Push.
+
+    Returns 422 `bad_push_subscription` for invalid keys or an endpoint that is not public https.
+    """
+    device = await alerts.subscribe(tenant, member, body.subscription(), name=body.name)
+    return DeviceResponse.model_validate(device)
+
+
+@router.delete("/devices/{device_id}", status_code=204)
+async def remove_alert_device(
+    device_id: UUID, tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+) -> None:
+    """Stop sending your alerts to a device."""
+    await alerts.unsubscribe(tenant, member, device_id)
+
+
+@router.post("/test", status_code=202, responses=errors(409))
+async def send_test_alert(
+    tenant: Shop, member: SignedInMember, alerts: Service[AlertSettings]
+) -> TestAlertResponse:
+    """Send a test alert to your devices and phone. Returns 409 `nowhere_to_alert` without any."""
+    return TestAlertResponse(queued=await alerts.send_test(tenant, member))

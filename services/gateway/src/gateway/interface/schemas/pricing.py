@@ -1,0 +1,107 @@
+"""Request and response schemas for an order's voucher, staff adjustments and refunds."""
+
+from datetime import datetime
+from typing import Annotated
+from uuid import UUID
+
+from pydantic import Field
+
+from commerce_agent.domain.value_objects.ids import VoucherId
+from commerce_agent.domain.value_objects.pricing import (
+    MAX_REASON,
+    Discount,
+    Percent,
+    StaffDiscount,
+    StaffShippingFee,
+)
+from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from shared.kernel.errors import Detail
+from shared.kernel.money import CurrencyMismatch
+
+PercentOff = Annotated[
+    float, Field(strict=True, gt=0, le=100, description="At most two decimals.", examples=[10])
+]
+Reason = Annotated[str, Field(min_length=1, max_length=MAX_REASON)]
+
+
+def minor_units(money: MoneyAmount, currency: str) -> int:
+    """Return an amount that must be in the shop's currency. Raises `CurrencyMismatch`."""
+    if money.currency != currency:
+        raise CurrencyMismatch(Detail("this shop's currency is %(currency)s", currency=currency))
+    return money.amount
+
+
+class VoucherCode(RequestBody):
+    code: str = Field(min_length=1, max_length=64, description="Case and spaces do not matter.")
+
+
+class DiscountBody(RequestBody):
+    """A discount on the items: either `percent_off` or `amount_off`."""
+
+    percent_off: PercentOff | None = None
+    amount_off: MoneyAmount | None = None
+    reason: Reason
+
+    def given_by(self, actor: str, currency: str) -> StaffDiscount:
+        discount = Discount(
+            percent_off=Percent.parse(self.percent_off) if self.percent_off else None,
+            amount_off=minor_units(self.amount_off, currency) if self.amount_off else None,
+        )
+        return StaffDiscount(discount=discount, reason=self.reason, actor=actor)
+
+
+class ShippingFeeBody(RequestBody):
+    amount: MoneyAmount
+    reason: Reason
+
+    def set_by(self, actor: str, currency: str) -> StaffShippingFee:
+        amount = minor_units(self.amount, currency)
+        return StaffShippingFee(amount=amount, reason=self.reason, actor=actor)
+
+
+class RefundLine(RequestBody):
+    line_id: UUID = Field(description="The `id` of one of the order's lines.")
+    quantity: int = Field(strict=True, ge=1, le=100_000)
+
+
+class AppliedVoucherResponse(ResponseBody):
+    id: VoucherId
+    code: str
+
+
+class StaffAdjustmentResponse(ResponseBody):
+    reason: str
+    actor: str
+
+
+class AdjustmentsResponse(ResponseBody):
+    """Why the price differs from the shop's rules. The amounts are in the order's `charges`."""
+
+    voucher: AppliedVoucherResponse | None = None
+    discount: StaffAdjustmentResponse | None = None
+    shipping_fee: StaffAdjustmentResponse | None = None
+    lapsed_code: str = Field(
+        default="", description="A voucher that a recap dropped because it was no longer valid."
+    )
+
+
+class ShareResponse(ResponseBody):
+    """One part of a refund, in minor units: `amount` = `net` + `service` + `tax`."""
+
+    item: str = Field(description="A line's position from `1`, `shipping` or `fees`.")
+    quantity: int = Field(description="The units refunded; 0 in a partial refund by amount.")
+    amount: int
+    net: int
+    service: int
+    tax: int
+    discount: int = Field(description="The discount on this part, which is not paid out.")
+
+
+class RefundResponse(ResponseBody):
+    amount: int = Field(description="In minor units.")
+    shares: list[ShareResponse]
+    at: datetime
+
+
+class RefundsResponse(ResponseBody):
+    done: list[RefundResponse] = Field(default=[], description="Completed refunds, oldest first.")
