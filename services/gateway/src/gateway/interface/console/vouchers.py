@@ -94,7 +94,7 @@ class VoucherForm(FormModel):
 async def vouchers_page(view: CurrentView, q: Search = "", cursor: str | None = None) -> Response:
     vouchers = await view.container.voucher_queries.list(view.tenant_id, cursor=cursor, search=q)
     return await view.page(
-        "console/discounts/vouchers.html", vouchers=vouchers, search=q, days_of=days_of
+        "console/vouchers/vouchers.html", vouchers=vouchers, search=q, days_of=days_of
     )
 
 
@@ -111,7 +111,7 @@ async def find_products(
 ) -> Response:
     """Draw the product list again after a search. Ticked products stay in it."""
     choices = await _product_choices(view, product or [], search)
-    return view.fragment("console/discounts/_products.html", choices=choices)
+    return view.fragment("console/vouchers/_products.html", choices=choices)
 
 
 @router.post("")
@@ -167,7 +167,7 @@ async def _form_page(view: View, overview: VoucherOverview | None) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     terms = overview.voucher.terms if overview else None
     return await view.page(
-        "console/discounts/voucher.html",
+        "console/vouchers/voucher.html",
         voucher=overview.voucher if overview else None,
         uses=overview.uses if overview else 0,
         form=_form_values(view, terms) if terms else _NEW_FORM_VALUES,

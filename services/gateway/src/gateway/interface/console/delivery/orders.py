@@ -73,4 +73,4 @@ async def tracking_dialog(view: CurrentView, order_id: OrderId) -> Response:
     tracking = await view.container.shipping.track(order)
     if tracking is None:
         raise NotTrackable
-    return view.fragment("console/shipping/tracking.html", tracking=tracking)
+    return view.fragment("console/delivery/tracking.html", tracking=tracking)

@@ -70,7 +70,7 @@ class TrialForm(FormModel):
 async def delivery_page(view: CurrentView) -> Response:
     tenant = await view.container.tenants.get(view.tenant_id)
     return await view.page(
-        "console/shipping/settings.html",
+        "console/delivery/settings.html",
         rules=tenant.delivery,
         couriers=COURIERS,
         has_sandbox=view.container.settings.http.simulator_enabled,
@@ -93,7 +93,7 @@ async def save_area(view: CurrentView, form: Annotated[AreaForm, Form()]) -> Res
 async def zone_dialog(view: CurrentView, name: str = "") -> Response:
     rules = await view.container.shipping.settings.get(view.tenant_id)
     return view.fragment(
-        "console/shipping/zone.html",
+        "console/delivery/zone.html",
         zone_to_edit=next((each for each in rules.zones if each.name == name), None),
         amount=lambda value: Money(value, view.shop.currency),
     )
@@ -167,7 +167,7 @@ async def try_address(view: CurrentView, form: Annotated[TrialForm, Form()]) -> 
     offer = await view.container.shipping.offer(
         view.tenant_id, delivery, grams=form.grams, is_estimate=True
     )
-    return view.fragment("console/shipping/rates.html", offer=offer)
+    return view.fragment("console/delivery/rates.html", offer=offer)
 
 
 def _area(text: str) -> Area:

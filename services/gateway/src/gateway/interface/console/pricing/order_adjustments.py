@@ -27,7 +27,7 @@ Part = Literal["voucher", "discount", "shipping-fee"]
 @router.get("/{part}")
 async def adjustment_dialog(view: CurrentView, order_id: OrderId, part: Part) -> Response:
     order = await view.container.order_queries.get(view.tenant_id, order_id)
-    return view.fragment("console/discounts/adjust.html", order=order, part=part)
+    return view.fragment("console/pricing/adjust.html", order=order, part=part)
 
 
 @router.post("/{part}")

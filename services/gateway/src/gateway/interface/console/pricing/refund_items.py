@@ -41,7 +41,7 @@ class RefundItemsForm(FormModel):
 async def refund_items_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
     payment, order = await _load(view, payment_id)
     return view.fragment(
-        "console/discounts/refund_items.html",
+        "console/pricing/refund_items.html",
         payment=payment,
         order=order,
         left=refundable(order, payment.balance.allocated),
@@ -55,7 +55,7 @@ async def preview(
 ) -> Response:
     payment, order = await _load(view, payment_id)
     shares = quote_refund(order, form.items(), left=payment.balance.allocated)
-    return view.fragment("console/discounts/_refund_total.html", order=order, shares=shares)
+    return view.fragment("console/pricing/_refund_total.html", order=order, shares=shares)
 
 
 @router.post("")

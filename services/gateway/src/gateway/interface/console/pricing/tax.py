@@ -31,7 +31,7 @@ async def tax_page(view: CurrentView) -> Response:
     price = 10_000 if minor_digits(view.shop.currency) else 100_000
     service, tax = rule.service_and_tax(price)
     return await view.page(
-        "console/discounts/tax.html", rule=rule, price=price, service=service, tax=tax
+        "console/pricing/tax.html", rule=rule, price=price, service=service, tax=tax
     )
 
 

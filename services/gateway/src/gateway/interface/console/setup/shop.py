@@ -86,7 +86,7 @@ async def shipping_page(view: CurrentView) -> Response:
     rule = (await view.container.tenants.selling(view.tenant_id)).shipping
     blank_rows = min(max(2, 4 - len(rule.tiers)), MAX_TIERS - len(rule.tiers))
     return await view.page(
-        "console/setup/shipping.html",
+        "console/setup/delivery.html",
         rule=rule,
         tiers=[*rule.tiers, *[None] * blank_rows],
         amount=lambda value: None if value is None else Money(value, view.shop.currency),
