@@ -16,11 +16,12 @@ from bench.report import Row, percentile, row
 from bench.runner import Options
 from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.services.knowledge.knowledge_service import add_entry
-from commerce_agent.application.services.knowledge.search import KnowledgeSearch
-from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
+from commerce_agent.application.services.knowledge.search import EmbeddingUpdate, KnowledgeSearch
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
-from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
-from commerce_agent.infrastructure.persistence.knowledge.vectors import SqlVectorStore
+from commerce_agent.infrastructure.persistence.knowledge.search import (
+    SqlKnowledgeIndex,
+    SqlVectorStore,
+)
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.config.settings import EmbeddingSettings
 from shared.kernel.ids import TenantId

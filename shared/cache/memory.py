@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from datetime import timedelta
 from time import monotonic
 
-from shared.cache.subscription import SubscriptionBuffer
+from shared.cache.port import SubscriptionBuffer
 
 
 class MemoryCache:

@@ -14,7 +14,7 @@ from redis.asyncio import BlockingConnectionPool, Redis
 from redis.asyncio.client import PubSub
 from redis.exceptions import RedisError
 
-from shared.cache.subscription import SubscriptionBuffer
+from shared.cache.port import SubscriptionBuffer
 from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
 from shared.kernel.waiting import sleep_until
 from shared.messaging.cancellation import cancel_and_wait

@@ -1,11 +1,64 @@
-"""The media store as one shop sees it. Services reach files only through this module."""
+"""The media store as one shop sees it. Services reach files only through this."""
 
+import re
+from collections.abc import Iterable
 from dataclasses import dataclass
+from typing import Final
 from uuid import UUID
 
 from shared.media.folder import MediaStore
-from shared.media.kinds import image_type
-from shared.media.ownership import is_own, is_public, may_read
+from shared.media.kinds import image_type, is_private
+
+# Which files a shop may use, decided by their paths alone.
+#
+# A shop's files are in the folder named by its id. Files in no shop's folder belong to the
+# installation: the demo's images, and any that an operator has put there.
+
+DEMO_FOLDER: Final = "demo"
+
+_SHOP_FOLDER: Final = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", re.IGNORECASE)
+
+
+def is_own(tenant_id: UUID, path: str) -> bool:
+    """Check whether a path is inside the shop's folder."""
+    return _is_plain(path) and path.startswith(f"{tenant_id}/")
+
+
+def is_public(path: str) -> bool:
+    """Check whether a path may be served without authentication."""
+    return _is_plain(path) and not is_private(path)
+
+
+def may_read(tenant_id: UUID, path: str) -> bool:
+    """Check whether a path is the shop's own, or public and in no shop's folder."""
+    return is_own(tenant_id, path) or (is_public(path) and not _SHOP_FOLDER.match(path))
+
+
+def may_show(tenant_id: UUID, path: str) -> bool:
+    """Check whether the shop may send a stored image to any customer."""
+    return is_public(path) and may_read(tenant_id, path)
+
+
+def may_choose(tenant_id: UUID, path: str) -> bool:
+    """Check whether a path may be set as an image: the shop's own upload, or the demo's."""
+    return is_public(path) and path.startswith((f"{tenant_id}/", f"{DEMO_FOLDER}/"))
+
+
+def first_image(tenant_id: UUID, paths: Iterable[str]) -> str | None:
+    """Return the first image that the shop may show. Earlier releases stored any path."""
+    return next((path for path in paths if may_show(tenant_id, path)), None)
+
+
+def _is_plain(path: str) -> bool:
+    """Check that a path is relative and stays in the folder that it starts with."""
+    return (
+        path.isprintable()
+        and not {"\\", ":"} & set(path)
+        and not {"", ".", ".."} & set(path.split("/"))
+    )
+
+
+# The media store as one shop sees it. Services reach files only through this module.
 
 
 @dataclass(frozen=True, slots=True)

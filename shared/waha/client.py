@@ -17,9 +17,8 @@ import orjson
 from shared.channels.addresses import ChatAddress, is_chat, normalise, phone_of
 from shared.channels.json_fields import Unreadable, as_dict, dig, name, read_json, read_timestamp
 from shared.kernel.errors import Detail
-from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable
+from shared.waha.errors import WahaRefused, WahaUnauthorized, WahaUnavailable, is_unknown_message
 from shared.waha.identity import native_of
-from shared.waha.refusals import is_unknown_message
 
 _PAGE_SIZE = 100
 _MAX_PAGES = 20

@@ -1,8 +1,12 @@
-"""Errors from calls to a WAHA server.
+"""Errors from calls to a WAHA server, including definite failures that GOWS reports as 500.
 
 They never include the response body, because a failed send echoes the customer's message.
 """
 
+import re
+from typing import Any, Final
+
+from shared.channels.json_fields import dig, text
 from shared.kernel.errors import Forbidden, Invalid, Unavailable
 
 
@@ -21,3 +25,41 @@ class WahaRefused(Invalid):
 class WahaUnauthorized(Forbidden):
     code = "waha_unauthorized"
     message = "WAHA rejected the API key."
+
+
+# Definite failures that the GOWS engine reports as HTTP 500.
+#
+# WAHA returns 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``.
+# The same body echoes the request, so only the matched cause may enter an error or a log.
+
+_REJECTED: Final = re.compile(r"server returned error (4[0-9]{2})\b")
+_NO_ACCOUNT: Final = re.compile(r"no LID found for")
+_UNKNOWN_MESSAGE: Final = re.compile(
+    r"error getting message by id|not found|no rows", re.IGNORECASE
+)
+_ADVICE: Final = {
+    "463": "WhatsApp has restricted this number from writing to new contacts. Wait until the"
+    " restriction ends; restarting or pairing again does not lift it.",
+    "429": "The number is sending too fast. Wait before you send again.",
+}
+_DEFAULT_ADVICE: Final = "If every message fails like this, restart the session."
+
+
+def send_refusal(answer: Any) -> str | None:
+    """Return why WhatsApp refused a send, or ``None`` if the 500 leaves the outcome open."""
+    cause = _cause(answer)
+    if found := _REJECTED.search(cause):
+        advice = _ADVICE.get(found[1], _DEFAULT_ADVICE)
+        return f"WhatsApp refused the message (error {found[1]}). {advice}"
+    if _NO_ACCOUNT.search(cause):
+        return "WhatsApp found no account for this number (no LID found)."
+    return None
+
+
+def is_unknown_message(answer: Any) -> bool:
+    """Check whether a 500 from a message lookup only means that the message was not found."""
+    return _UNKNOWN_MESSAGE.search(_cause(answer)) is not None
+
+
+def _cause(answer: Any) -> str:
+    return text(dig(answer, "exception", "message|details"), 2_000) or ""

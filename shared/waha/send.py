@@ -15,9 +15,8 @@ from shared.kernel.clock import utc_now
 from shared.kernel.errors import Forbidden
 from shared.kernel.retry_after import read_retry_after
 from shared.waha.client import read_at_most
-from shared.waha.errors import WahaRefused
+from shared.waha.errors import WahaRefused, send_refusal
 from shared.waha.identity import native_of
-from shared.waha.refusals import send_refusal
 from shared.waha.responses import native_id_of_response
 
 VOICE_NOTE = "audio/ogg; codecs=opus"

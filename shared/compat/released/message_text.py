@@ -3,7 +3,7 @@
 from commerce_agent.domain.services.intents.keywords import is_opt_in_keyword, is_subscribe_keyword
 from commerce_agent.domain.services.intents.stop_request import parse_stop_request
 from commerce_agent.domain.services.search.preferences import MAX_PRICE, Preferences
-from commerce_agent.domain.services.text.graphemes import _boundaries
+from commerce_agent.domain.services.text.splitting import _boundaries
 from commerce_agent.domain.value_objects.contact import StopScope
 
 

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 
 from ai_platform.errors import CommandFailed
+from ai_platform.scenarios.expectations import missing, present
 from ai_platform.scenarios.scenario import Pin, read_folder
 from ai_platform.scenarios.shops import shop_of
-from ai_platform.scenarios.texts import missing, present
 
 
 def _written(folder: Path, text: str) -> Path:

@@ -5,11 +5,7 @@ import asyncio
 import pytest
 
 from gateway.application.dto.job_dto import JobDTO
-from gateway.application.services.jobs.name_check import (
-    JobNameChecker,
-    UnknownModel,
-    UnknownTemplate,
-)
+from gateway.application.services.jobs import JobNameChecker, UnknownModel, UnknownTemplate
 from llm_worker.application.ports.llm_settings import LLMSettingNames
 from shared.kernel.ids import TenantId, new_id
 

@@ -98,7 +98,7 @@ async def _redrive(
     path: Path | None, ids: Sequence[UUID], queue: str | None, kind: str | None
 ) -> int:
     from ai_platform.targets import find_target
-    from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS
+    from gateway.infrastructure.persistence.units_of_work import REDRIVE_HANDLERS
     from shared.messaging.dead_letters import AlreadyRedriven, find_dead_letter
     from shared.messaging.dead_letters import redrive as redrive_letter
 

@@ -213,7 +213,7 @@ def batch(
     from contextlib import ExitStack
 
     from ai_platform.jobs.batch import BatchCounts, BatchFiles, read_lines, run_batch
-    from ai_platform.jobs.progress import BatchProgress
+    from ai_platform.jobs.display import BatchProgress
 
     lines = read_lines(file)
     names = {"config_name": config, "template_name": template}

@@ -34,7 +34,7 @@ from commerce_agent.domain.entities.voucher import VoucherCodeTaken
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.role import Role
-from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
+from commerce_agent.infrastructure.persistence.catalogue.search import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -51,7 +51,7 @@ from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.media.folder import MediaFolder
-from shared.media.ownership import DEMO_FOLDER
+from shared.media.shop import DEMO_FOLDER
 from shared.persistence.database import Database
 from shared.security import api_keys
 from shared.security.crypto import KeyRing

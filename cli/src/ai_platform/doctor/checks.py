@@ -7,12 +7,14 @@ from pydantic import ValidationError
 
 from ai_platform.commands.arguments import settings_problem
 from ai_platform.doctor import machine, models, services
-from ai_platform.doctor.master_key import check_master_key
-from ai_platform.doctor.media import check_media
-from ai_platform.doctor.queues import check_queues
+from ai_platform.doctor.components import (
+    check_master_key,
+    check_media,
+    check_queues,
+    check_search,
+    check_transcription,
+)
 from ai_platform.doctor.report import Finding, State, failed, note, ok
-from ai_platform.doctor.search import check_search
-from ai_platform.doctor.transcription import check_transcription
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir
 from ai_platform.targets import serves_this_installation

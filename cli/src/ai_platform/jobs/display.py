@@ -1,15 +1,26 @@
-"""Terminal display of jobs."""
+"""Terminal display of jobs, and of the progress of a batch."""
 
 import sys
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Any
+from types import TracebackType
+from typing import Any, Self
 
 from rich.console import Console
 from rich.markup import escape
+from rich.progress import (
+    BarColumn,
+    MofNCompleteColumn,
+    Progress,
+    SpinnerColumn,
+    TextColumn,
+    TimeElapsedColumn,
+    TimeRemainingColumn,
+)
 from rich.status import Status
 from rich.table import Table
 
+from ai_platform.jobs.batch import BatchCounts
 from ai_platform.jobs.client import FINAL, JobsClient
 from ai_platform.terminal import new_console
 
@@ -172,3 +183,46 @@ def _one_line_result(job: Json, now: datetime) -> str:
     if job["status"] == "FAILED" and job["error"] is not None:
         return _error_text(job)
     return " ".join((job["result"] or "").split())
+
+
+class BatchProgress:
+    """A progress bar, hidden if standard error is not a terminal."""
+
+    def __init__(self, total: int, *, begun: int) -> None:
+        self._progress = Progress(
+            SpinnerColumn(),
+            BarColumn(bar_width=None, complete_style="green", finished_style="green"),
+            MofNCompleteColumn(),
+            TextColumn("[green]✓ {task.fields[completed_jobs]}[/] [red]{task.fields[failed]}[/]"),
+            TimeElapsedColumn(),
+            TextColumn("[dim]left[/]"),
+            TimeRemainingColumn(),
+            console=new_console(stderr=True),
+            disable=not sys.stderr.isatty(),
+        )
+        self._task = self._progress.add_task(
+            "jobs", total=total, completed=begun, completed_jobs=0, failed=""
+        )
+        if begun:
+            self._progress.console.print(f"[dim]{begun} of {total} were done before[/]")
+
+    def __enter__(self) -> Self:
+        self._progress.start()
+        return self
+
+    def __exit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
+    ) -> None:
+        self._progress.stop()
+
+    def show(self, tally: BatchCounts) -> None:
+        """Move the bar."""
+        self._progress.update(
+            self._task,
+            completed=tally.ended,
+            completed_jobs=tally.completed,
+            failed=f"✗ {tally.failed}" if tally.failed else "",
+        )

@@ -28,7 +28,7 @@ from commerce_agent.application.services.orders.order_service import OrderServic
 from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
-from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

@@ -1,15 +1,32 @@
 """Comparison of the database after a conversation with a scenario's expectations."""
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
 import asyncpg
 
 from ai_platform.scenarios.scenario import ExpectedCustomer, ExpectedOrder, ExpectedState
-from ai_platform.scenarios.texts import missing
 from shared.kernel.ids import TenantId
+
+
+def missing(wanted: Iterable[str], said: Sequence[str]) -> list[str]:
+    """Return the ``wanted`` patterns that match none of the texts."""
+    return [each for each in wanted if not any(_matches(each, text) for text in said)]
+
+
+def present(unwanted: Iterable[str], said: Sequence[str]) -> list[str]:
+    """Return the ``unwanted`` patterns that match any of the texts."""
+    return [each for each in unwanted if any(_matches(each, text) for text in said)]
+
+
+def _matches(wanted: str, text: str) -> bool:
+    if len(wanted) > 2 and wanted.startswith("/") and wanted.endswith("/"):
+        return re.search(wanted[1:-1], text, re.IGNORECASE | re.MULTILINE) is not None
+    return " ".join(wanted.lower().split()) in " ".join(text.lower().split())
+
 
 _CUSTOMER = """
     SELECT customers.id, customers.name, customers.address, conversations.owner

@@ -1,10 +1,13 @@
-"""The model that scenarios run with, where it is not one of the built-in configurations."""
+"""The model that scenarios run with, and its calls, tokens and cost."""
 
 import os
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import astuple, dataclass, replace
+from operator import add
 from pathlib import Path
 from typing import Final
+
+import asyncpg
 
 from ai_platform.errors import CommandFailed
 from ai_platform.scenarios.environment import ScenarioEnvironment
@@ -19,6 +22,7 @@ from llm_worker.infrastructure.persistence.llm_config_repository import (
     SqlLLMConfigRepository,
     load_llm_config,
 )
+from shared.kernel.ids import TenantId
 from shared.persistence.database import SystemRole, system_transaction
 from shared.persistence.unit_of_work import Transaction
 
@@ -71,3 +75,37 @@ async def find_model(
     if len({each.tenant_id for each in found.values()}) > 1:
         raise CommandFailed(f"Several shops have a model {name}. Add --shop: {', '.join(found)}")
     return replace(next(iter(found.values())), fallbacks=())
+
+
+_USAGE: Final = """
+    SELECT count(*), coalesce(sum((body ->> 'tokens_in')::bigint), 0),
+           coalesce(sum((body ->> 'tokens_out')::bigint), 0),
+           coalesce(sum((body ->> 'cost_nanos')::bigint), 0),
+           (SELECT count(*) FROM orders WHERE tenant_id = $1 AND number IS NOT NULL)
+    FROM turn_steps WHERE tenant_id = $1 AND kind = 'model' AND body ->> 'model' <> ''
+"""
+"""Steps that code wrote have no model and are not calls."""
+
+
+@dataclass(frozen=True, slots=True)
+class Usage:
+    """The model usage of one or more runs, and the orders that they placed."""
+
+    calls: int = 0
+    tokens_in: int = 0
+    tokens_out: int = 0
+    cost_nanos: int = 0
+    """Billionths of a US dollar. Cached tokens count at their own price."""
+    orders: int = 0
+
+    @classmethod
+    async def read(cls, owner: asyncpg.Connection, tenant_id: TenantId) -> "Usage":
+        [row] = await owner.fetch(_USAGE, tenant_id)
+        return cls(*map(int, row))
+
+    def __add__(self, other: "Usage") -> "Usage":
+        return Usage(*map(add, astuple(self), astuple(other)))
+
+    @property
+    def dollars(self) -> float:
+        return self.cost_nanos / 1e9

@@ -9,6 +9,7 @@ from typing import Final
 
 from ai_platform.demo.payments import draw_code
 from ai_platform.scenarios.environment import ScenarioEnvironment
+from ai_platform.scenarios.expectations import missing, present
 from ai_platform.scenarios.scenario import (
     CatalogueCart,
     Pays,
@@ -19,7 +20,6 @@ from ai_platform.scenarios.scenario import (
     Step,
 )
 from ai_platform.scenarios.staff import Staff, StaffActionFailed
-from ai_platform.scenarios.texts import missing, present
 from commerce_agent.application.ports.payments.stores import SandboxPaymentEnded
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction
 from gateway.application.ports.simulated_phone import SimulatedShop

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from rich.console import Console
 from rich.markup import escape
 
+from ai_platform.scenarios.models import Usage
 from ai_platform.scenarios.run import Result
-from ai_platform.scenarios.usage import Usage
 
 
 @dataclass(slots=True)

@@ -15,13 +15,12 @@ from ai_platform.embedded.environment import DATABASE
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.prepare import prepare_database
 from ai_platform.scenarios.environment import ScenarioEnvironment, open_environment
-from ai_platform.scenarios.expectations import ActualState, differences
+from ai_platform.scenarios.expectations import ActualState, differences, missing, present
+from ai_platform.scenarios.models import Usage
 from ai_platform.scenarios.play import ScenarioPlayer, TranscriptLine
 from ai_platform.scenarios.scenario import LoadedScenario
 from ai_platform.scenarios.shop_builder import ShopBuilder
 from ai_platform.scenarios.shops import shop_of
-from ai_platform.scenarios.texts import missing, present
-from ai_platform.scenarios.usage import Usage
 from llm_worker.domain.entities.llm_config import LLMConfig
 from shared.config.settings import DatabaseSettings
 from shared.persistence.roles import OWNER, RUNTIME

@@ -15,7 +15,7 @@ from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.value_objects.selling import SellingRules
-from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
+from commerce_agent.infrastructure.persistence.catalogue.search import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from gateway.application.ports.simulated_phone import SimulatedShop
 from llm_worker.domain.entities.llm_config import LLMConfig

@@ -48,8 +48,7 @@ from commerce_agent.application.services.inbound.outgoing_echoes import Outgoing
 from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
 from commerce_agent.application.services.knowledge.documents import DocumentImport
 from commerce_agent.application.services.knowledge.questions import QuestionService
-from commerce_agent.application.services.knowledge.search import KnowledgeSearch
-from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
+from commerce_agent.application.services.knowledge.search import EmbeddingUpdate, KnowledgeSearch
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -78,15 +77,17 @@ from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.documents.reader import IsolatedDocumentReader
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
 from commerce_agent.infrastructure.map_links import HttpMapLinkResolver
-from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.persistence.alerts.dispatch import SqlAlertDispatcher
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.channels.history import SqlRestoreGap
 from commerce_agent.infrastructure.persistence.conversations.locations import SqlLocationFinder
-from commerce_agent.infrastructure.persistence.knowledge.index import SqlKnowledgeIndex
-from commerce_agent.infrastructure.persistence.knowledge.vectors import SqlVectorStore
+from commerce_agent.infrastructure.persistence.knowledge.search import (
+    SqlKnowledgeIndex,
+    SqlVectorStore,
+)
 from commerce_agent.infrastructure.persistence.orders.queries import SqlOrderQueries
 from commerce_agent.infrastructure.persistence.sweeps import SqlSweeper
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork

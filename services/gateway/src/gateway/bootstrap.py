@@ -11,11 +11,11 @@ from sqlalchemy import text
 
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.infrastructure.embeddings import open_embedder, semantic_search
-from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.public_urls import PublicAddresses
 from gateway.application.services.defaults import DefaultChannel, DefaultPaymentAccount
-from gateway.application.services.jobs.watcher import AWAITED_JOB_TOPICS
+from gateway.application.services.jobs import AWAITED_JOB_TOPICS
 from gateway.application.services.readiness import ReadinessService
 from gateway.infrastructure.persistence.idempotency import SqlIdempotencyStore
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
@@ -23,11 +23,9 @@ from gateway.infrastructure.queue_health import QueueHealth
 from gateway.seeding import Seed, seeding
 from gateway.wiring import container
 from gateway.wiring.auth import build_auth
-from gateway.wiring.broadcasts import build_broadcasts
-from gateway.wiring.commerce import build_commerce
+from gateway.wiring.commerce import build_broadcasts, build_commerce, build_knowledge
 from gateway.wiring.conversations import build_conversations
 from gateway.wiring.jobs import build_jobs
-from gateway.wiring.knowledge import build_knowledge
 from gateway.wiring.resources import Resources
 from gateway.wiring.setup import build_shop_setup
 from gateway.wiring.webhooks import build_webhooks

@@ -10,8 +10,10 @@ import pytest_asyncio
 
 from commerce_agent.application.ports.catalogue import SearchResult
 from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
-from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
-from commerce_agent.infrastructure.persistence.catalogue.synonyms import SqlSearchSynonyms
+from commerce_agent.infrastructure.persistence.catalogue.search import (
+    SqlCatalogueSearch,
+    SqlSearchSynonyms,
+)
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import TenantId

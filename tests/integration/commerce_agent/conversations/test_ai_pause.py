@@ -6,7 +6,7 @@ import pytest
 
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
-from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
+from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.chat import ChatEnv
 

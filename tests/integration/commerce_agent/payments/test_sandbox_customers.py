@@ -9,7 +9,7 @@ import pytest_asyncio
 
 from commerce_agent.application.services.payments.payment_service import NoPaymentAccount
 from commerce_agent.domain.value_objects.payments import PaymentProvider
-from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from shared.config.settings import HttpSettings, PlatformSettings
 from shared.security.crypto import KeyRing
 from tests.support import rows

@@ -9,7 +9,7 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.payments.payment_service import NoPaymentAccount
 from commerce_agent.application.services.payments.sandbox_page import SandboxAction, SandboxPage
 from commerce_agent.domain.value_objects.payments import PaymentProvider
-from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from commerce_agent.infrastructure.payment.sandbox_client import notification
 from shared.config.settings import PlatformSettings
 from shared.security.crypto import KeyRing

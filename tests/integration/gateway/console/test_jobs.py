@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from gateway.application.services.llm.breakers import breakers_of
+from gateway.application.services.llm.configs import breakers_of
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.api_key import ApiKey
 from llm_worker.domain.value_objects.model_name import ModelName

@@ -15,8 +15,8 @@ import pytest_asyncio
 
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.services.job_service import JobUnitOfWork
-from gateway.application.services.jobs.status_reader import JobStatusReader
-from gateway.application.services.jobs.watcher import (
+from gateway.application.services.jobs import (
+    JobStatusReader,
     JobUpdate,
     JobWatcher,
     StatusUpdate,
@@ -30,7 +30,7 @@ from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.wiring.container import Container
 from shared.cache.memory import MemoryCache
 from shared.cache.open import open_cache
-from shared.cache.subscription import SubscriptionBuffer
+from shared.cache.port import SubscriptionBuffer
 from shared.config.settings import CacheSettings
 from shared.jobs import (
     ENDED,

@@ -15,9 +15,7 @@ import pytest_asyncio
 from commerce_agent.application.queries.page import BadCursor, BadLimit, encode_cursor
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.services.job_service import InvalidBatch, InvalidTimestamp, JobService
-from gateway.application.services.jobs.name_check import JobNameChecker
-from gateway.application.services.jobs.status_reader import JobStatusReader
-from gateway.application.services.jobs.submission import JobSubmissions
+from gateway.application.services.jobs import JobNameChecker, JobStatusReader, JobSubmissions
 from gateway.domain.entities.job import (
     IllegalJobTransition,
     InvalidJob,
@@ -36,7 +34,7 @@ from gateway.domain.value_objects.plain_json import InvalidData
 from gateway.domain.value_objects.prompt import InvalidPrompt
 from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.infrastructure.persistence.job_repository import SqlJobRepository, insert_jobs_directly
-from gateway.infrastructure.persistence.job_unit_of_work import SqlJobUnitOfWork
+from gateway.infrastructure.persistence.units_of_work import SqlJobUnitOfWork
 from llm_worker.infrastructure.persistence.llm_settings import load_setting_names
 from shared.cache.memory import MemoryCache
 from shared.jobs import topic

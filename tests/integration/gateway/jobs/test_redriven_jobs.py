@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
-from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS
+from gateway.infrastructure.persistence.units_of_work import REDRIVE_HANDLERS
 from llm_worker.infrastructure.persistence.jobs import SqlJobStore
 from shared.messaging.dead_letters import AlreadyRedriven, redrive
 from tests.support.fakes.fake_llm import FakeLlm

@@ -7,10 +7,10 @@ import pytest
 import pytest_asyncio
 from aiohttp import web
 
-from ai_platform.doctor.search import check_search
-from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
+from ai_platform.doctor.components import check_search
+from commerce_agent.application.services.knowledge.search import EmbeddingUpdate
 from commerce_agent.infrastructure.embeddings import open_embedder
-from commerce_agent.infrastructure.persistence.knowledge.vectors import SqlVectorStore
+from commerce_agent.infrastructure.persistence.knowledge.search import SqlVectorStore
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.config.settings import EmbeddingSettings
 from shared.persistence.database import open_database

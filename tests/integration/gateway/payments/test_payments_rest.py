@@ -5,7 +5,7 @@ from uuid import UUID
 
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.value_objects.ids import PaymentId
-from commerce_agent.infrastructure.payment.open import open_payment_gateways
+from commerce_agent.infrastructure.payment.payment_gateways import open_payment_gateways
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.ids import new_id
 from shared.persistence.database import open_database

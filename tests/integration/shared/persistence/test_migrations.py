@@ -27,7 +27,7 @@ from commerce_agent.infrastructure.persistence.orders import tables as order_tab
 from commerce_agent.infrastructure.persistence.payments import tables
 from commerce_agent.infrastructure.persistence.payments import tables as payment_tables
 from commerce_agent.infrastructure.persistence.reports import tables as report_tables
-from commerce_agent.infrastructure.persistence.tenants import tables as member_tables
+from commerce_agent.infrastructure.persistence.tenants import members as member_tables
 from commerce_agent.infrastructure.persistence.tickets import tables as ticket_tables
 from gateway.infrastructure.persistence import tables as gateway_tables
 from llm_worker.infrastructure.persistence import tables as llm_tables

@@ -13,8 +13,8 @@ from anthropic.resources.messages.messages import DEPRECATED_MODELS
 from genai_prices import Usage, calc_price
 from langchain_core.messages import AIMessage, HumanMessage
 
+from ai_platform.doctor.components import check_transcription
 from ai_platform.doctor.models import problems_of
-from ai_platform.doctor.transcription import check_transcription
 from gateway.application.services.setup.model_choice import PROVIDERS
 from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.model_name import ModelName

@@ -7,8 +7,7 @@ import pytest
 
 from shared.kernel.ids import new_id
 from shared.media.folder import MediaFolder
-from shared.media.ownership import may_choose, may_show
-from shared.media.shop import ShopMedia
+from shared.media.shop import ShopMedia, may_choose, may_show
 
 OWN, OTHER = new_id(), new_id()
 JPEG = b"\xff\xd8\xff\xe0 a photo"

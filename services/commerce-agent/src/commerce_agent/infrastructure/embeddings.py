@@ -12,8 +12,8 @@ import httpx2
 from pydantic import BaseModel, Field, FiniteFloat, ValidationError
 
 from commerce_agent.application.ports.knowledge import Embedder, EmbeddingFailed, Vector
-from commerce_agent.application.services.knowledge.semantic import SemanticSearch
-from commerce_agent.infrastructure.persistence.knowledge.vectors import SqlVectorStore
+from commerce_agent.application.services.knowledge.search import SemanticSearch
+from commerce_agent.infrastructure.persistence.knowledge.search import SqlVectorStore
 from shared.config.settings import EmbeddingSettings
 from shared.persistence.database import Database
 from shared.security.addresses import AddressRefused

@@ -1,8 +1,9 @@
-"""Shops, their catalogues, customers, orders and payments."""
+"""Builds the services of a shop: catalogue, orders, payments, broadcasts and knowledge."""
 
 import random
 from functools import partial
 
+from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.delivery import DeliverySettings, ShippingService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
@@ -10,6 +11,10 @@ from commerce_agent.application.services.imports.customer_service import Custome
 from commerce_agent.application.services.imports.options import ListKind
 from commerce_agent.application.services.imports.runner import SheetImport
 from commerce_agent.application.services.imports.wizard import ImportWizard
+from commerce_agent.application.services.knowledge.documents import DocumentService
+from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
+from commerce_agent.application.services.knowledge.questions import QuestionService
+from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
 from commerce_agent.application.services.orders.export import OrderExport
@@ -25,9 +30,11 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
+from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from commerce_agent.infrastructure.payment.sandbox_client import notification
+from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
 from commerce_agent.infrastructure.persistence.customers.queries import (
@@ -35,6 +42,8 @@ from commerce_agent.infrastructure.persistence.customers.queries import (
     SqlCustomerTimeline,
 )
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
+from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
+from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
 from commerce_agent.infrastructure.persistence.orders.queries import (
     SqlOrderOverviews,
     SqlOrderQueries,
@@ -48,9 +57,28 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from gateway.application.services.product_images import ProductImageService
-from gateway.wiring.container import CommerceServices
+from gateway.wiring.container import BroadcastServices, CommerceServices, KnowledgeServices
 from gateway.wiring.resources import Resources
 from shared.kernel.clock import utc_now
+
+
+def build_broadcasts(resources: Resources) -> BroadcastServices:
+    return BroadcastServices(
+        service=BroadcastService(partial(SqlUnitOfWork, resources.database)),
+        queries=SqlBroadcastQueries(resources.database),
+    )
+
+
+def build_knowledge(resources: Resources) -> KnowledgeServices:
+    database = resources.database
+    uow = partial(SqlUnitOfWork, database)
+    return KnowledgeServices(
+        entries=KnowledgeService(uow),
+        queries=SqlKnowledgeQueries(database),
+        search=KnowledgeSearch(SqlKnowledgeIndex(database), resources.semantic),
+        documents=DocumentService(uow),
+        questions=QuestionService(uow, CacheChangeNotifier(resources.cache)),
+    )
 
 
 def build_commerce(resources: Resources) -> CommerceServices:

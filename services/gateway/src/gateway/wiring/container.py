@@ -71,7 +71,7 @@ from commerce_agent.application.services.whatsapp_templates import (
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.value_objects.role import Viewer
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
-from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
+from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.customers.queries import SqlCustomerTimeline
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
@@ -97,9 +97,7 @@ from gateway.application.services.conversations.presence import Presence
 from gateway.application.services.conversations.reply_trace import ReplyTraceService
 from gateway.application.services.dead_letter_service import DeadLetterService
 from gateway.application.services.job_service import JobUnitOfWorkFactory
-from gateway.application.services.jobs.status_reader import JobStatusReader
-from gateway.application.services.jobs.submission import JobSubmissions
-from gateway.application.services.jobs.watcher import JobWatcher
+from gateway.application.services.jobs import JobStatusReader, JobSubmissions, JobWatcher
 from gateway.application.services.llm.agents import AgentConfigs
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates

@@ -36,7 +36,7 @@ from commerce_agent.domain.value_objects.role import Viewer
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
-from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
+from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from commerce_agent.infrastructure.persistence.conversations.queries import SqlConversationQueries
 from commerce_agent.infrastructure.persistence.follow_ups.queries import SqlFollowUpQueries
 from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpdeskQueries
@@ -50,8 +50,7 @@ from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WahaClientFactory, WhatsAppSessions
 from gateway.application.services.whatsapp.simulator import SimulatorService
 from gateway.infrastructure.persistence.event_stream import SqlEventStream
-from gateway.infrastructure.persistence.message_files import SqlMessageFiles
-from gateway.infrastructure.persistence.replies import SqlReplyTraceReader
+from gateway.infrastructure.persistence.messages import SqlMessageFiles, SqlReplyTraceReader
 from gateway.infrastructure.persistence.simulated_phones import SqlSimulatedPhones
 from gateway.wiring.container import ConversationServices, FollowUpServices, HelpdeskServices
 from gateway.wiring.resources import Resources

@@ -3,17 +3,20 @@
 from functools import partial
 
 from gateway.application.services.dead_letter_service import DeadLetterService
-from gateway.application.services.jobs.name_check import JobNameChecker
-from gateway.application.services.jobs.status_reader import JobStatusReader
-from gateway.application.services.jobs.submission import JobSubmissions
-from gateway.application.services.jobs.watcher import JobWatcher
+from gateway.application.services.jobs import (
+    JobNameChecker,
+    JobStatusReader,
+    JobSubmissions,
+    JobWatcher,
+)
 from gateway.application.services.llm.agents import AgentConfigs
 from gateway.application.services.llm.configs import LLMConfigs
 from gateway.application.services.llm.templates import PromptTemplates
 from gateway.infrastructure.cache.job_cache import JobCache
 from gateway.infrastructure.persistence.job_repository import insert_jobs_directly
-from gateway.infrastructure.persistence.job_unit_of_work import REDRIVE_HANDLERS, SqlJobUnitOfWork
-from gateway.infrastructure.persistence.llm_unit_of_work import (
+from gateway.infrastructure.persistence.units_of_work import (
+    REDRIVE_HANDLERS,
+    SqlJobUnitOfWork,
     SqlLLMUnitOfWork,
     open_llm_settings_unit_of_work,
 )

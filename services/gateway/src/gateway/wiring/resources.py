@@ -3,7 +3,7 @@
 import asyncio
 from dataclasses import dataclass
 
-from commerce_agent.application.services.knowledge.semantic import SemanticSearch
+from commerce_agent.application.services.knowledge.search import SemanticSearch
 from commerce_agent.infrastructure.payment.payment_gateways import StoredPaymentGateways
 from gateway.application.public_urls import PublicAddresses
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers

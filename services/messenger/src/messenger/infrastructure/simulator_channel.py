@@ -9,7 +9,7 @@ from sqlalchemy import text
 from sqlalchemy.dialects.postgresql import insert
 
 from messenger.domain import OutgoingMessage
-from messenger.infrastructure.attachments import path_of
+from messenger.infrastructure.media import path_of
 from shared.cache.port import Cache
 from shared.channels.errors import SendUnknown
 from shared.kernel.errors import Unavailable

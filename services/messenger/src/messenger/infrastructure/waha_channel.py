@@ -10,14 +10,8 @@ from typing import Any
 import httpx2
 
 from messenger.domain import OutgoingMessage
-from messenger.infrastructure.attachments import (
-    JPEG,
-    MediaNotSupported,
-    mimetype_of,
-    path_of,
-    point_of,
-)
 from messenger.infrastructure.images import needs_rgb, to_jpeg
+from messenger.infrastructure.media import JPEG, MediaNotSupported, mimetype_of, path_of, point_of
 from shared.channels.errors import NotSent, SessionNotReady
 from shared.channels.events import MessageEvent
 from shared.channels.json_fields import Unreadable

@@ -13,7 +13,7 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
     VirtualAccountRefund,
 )
-from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
+from commerce_agent.application.services.notifications.send import how_to_pay
 from commerce_agent.domain.value_objects.payments import PaymentCode
 from commerce_agent.infrastructure.payment.qr_images import StoredQrImages
 from shared.media.folder import MediaFolder

@@ -2,8 +2,7 @@
 
 import pytest
 
-from commerce_agent.domain.services.delivery.address_words import is_place_only
-from commerce_agent.domain.services.delivery.places import find_places
+from commerce_agent.domain.services.delivery.places import find_places, is_place_only
 from commerce_agent.domain.services.delivery.rules import (
     AmbiguousPlace,
     Area,

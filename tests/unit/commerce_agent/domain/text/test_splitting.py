@@ -8,8 +8,12 @@ import regex
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from commerce_agent.domain.services.text.graphemes import last_boundary
-from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH, MAX_PARTS, split_message
+from commerce_agent.domain.services.text.splitting import (
+    MAX_PART_LENGTH,
+    MAX_PARTS,
+    last_boundary,
+    split_message,
+)
 
 
 def _squeezed(text: str) -> str:

@@ -23,7 +23,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 from shared.kernel.errors import Conflict
-from shared.media.ownership import first_image
+from shared.media.shop import first_image
 
 MAX_PRODUCTS = 8
 """More products in one reply read like a price list; the customer can ask for the rest."""

@@ -15,8 +15,7 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
-from commerce_agent.application.agent_tools.order_facts import order_fact
-from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
+from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK, order_fact
 from commerce_agent.application.ports.delivery import (
     CourierKeyRefused,
     CouriersUnavailable,
@@ -29,11 +28,11 @@ from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.domain.entities.order import NotForSale, Order
 from commerce_agent.domain.services.customer_texts import delivery as texts
 from commerce_agent.domain.services.customer_texts.orders import basket_text
-from commerce_agent.domain.services.delivery.couriers import Tracking
-from commerce_agent.domain.services.delivery.offer import (
+from commerce_agent.domain.services.delivery.couriers import (
     NoShippingRate,
     ServiceUnclear,
     ShippingOffer,
+    Tracking,
 )
 from commerce_agent.domain.services.delivery.routes import OutsideDeliveryArea, PlaceUnclear
 from commerce_agent.domain.services.delivery.rules import OutsideArea

@@ -11,13 +11,13 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
-from commerce_agent.application.agent_tools.order_facts import order_fact
+from commerce_agent.application.agent_tools.order_results import order_fact
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     ProviderRefused,
     ProviderUnavailable,
 )
-from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
+from commerce_agent.application.services.notifications.send import how_to_pay
 from commerce_agent.application.services.payments.payment_service import (
     NoPaymentAccount,
     PaymentService,

@@ -6,8 +6,7 @@ from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.broadcast import Broadcast
-from commerce_agent.domain.services.broadcasts.allowance import Allowance
-from commerce_agent.domain.services.broadcasts.limits import Health, Reach
+from commerce_agent.domain.services.broadcasts.limits import Allowance, Health, Reach
 from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.ids import BroadcastId, CustomerId
 from shared.kernel.ids import ChannelId, ConversationId, SendId

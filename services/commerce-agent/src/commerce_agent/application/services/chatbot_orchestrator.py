@@ -14,7 +14,7 @@ from commerce_agent.application.agent_tools.delivery import ShippingTools
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.helpdesk import HandOverTools, HelpdeskTools
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
-from commerce_agent.application.agent_tools.order_facts import CURRENT_ORDERS, CurrentOrders
+from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS, CurrentOrders
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
 from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW, SaleOverview
@@ -38,7 +38,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
-from commerce_agent.domain.services.delivery.offer import NoShippingRate
+from commerce_agent.domain.services.delivery.couriers import NoShippingRate
 from commerce_agent.domain.value_objects.custom_tool import CustomToolNotFound
 from llm_worker.application.ports.llm_settings import (
     LLMSettingsSource,

@@ -24,13 +24,14 @@ from commerce_agent.domain.entities.ticket import TicketDraft
 from commerce_agent.domain.services.delivery.couriers import (
     BadCourierAccount,
     CourierAccount,
+    NoShippingRate,
     Rate,
     RateProvider,
+    ShippingOffer,
     Tracking,
     collecting_cash,
     split_tracking,
 )
-from commerce_agent.domain.services.delivery.offer import NoShippingRate, ShippingOffer
 from commerce_agent.domain.services.delivery.routes import (
     courier_destination,
     find_fallback,

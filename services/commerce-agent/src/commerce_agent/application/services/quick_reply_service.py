@@ -22,7 +22,7 @@ from commerce_agent.domain.services.text.template_variables import fill
 from commerce_agent.domain.value_objects.ids import QuickReplyId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
-from shared.media.ownership import may_show
+from shared.media.shop import may_show
 
 
 class ReplyIncomplete(Conflict):

@@ -23,7 +23,7 @@ from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import CurrencyMismatch, Money
-from shared.media.ownership import may_choose
+from shared.media.shop import may_choose
 
 
 class ProductNotFound(NotFound):

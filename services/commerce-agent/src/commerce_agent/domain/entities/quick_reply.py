@@ -10,7 +10,7 @@ from commerce_agent.domain.value_objects.text import BadText, lines, optional_li
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
-from shared.media.ownership import may_choose
+from shared.media.shop import may_choose
 
 _SHORTCUT: Final = re.compile(r"/[a-z0-9][a-z0-9_-]{0,31}")
 _SHORTCUT_AND_TEXT: Final = re.compile(

@@ -17,7 +17,7 @@ from langgraph.graph.state import CompiledStateGraph
 
 from commerce_agent.application.agent_tools.confirmation import unconfirming_tap
 from commerce_agent.application.agent_tools.context import ToolExecutor, ToolOutcome
-from commerce_agent.application.agent_tools.order_facts import CURRENT_ORDERS
+from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentOutcome,
     Block,
@@ -45,14 +45,16 @@ from commerce_agent.domain.services.text.blocks import (
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.infrastructure.llm import journal_view as view
-from commerce_agent.infrastructure.llm.cart_step import cart_step
+from commerce_agent.infrastructure.llm.code_steps import (
+    cart_step,
+    is_answered_by_block,
+    proof_step,
+    safety_step,
+)
 from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrls, build_messages
 from commerce_agent.infrastructure.llm.draft_check import DraftCheck, is_bare_refusal
-from commerce_agent.infrastructure.llm.model_errors import agent_error
-from commerce_agent.infrastructure.llm.model_usage import with_usage
+from commerce_agent.infrastructure.llm.model_results import agent_error, with_usage
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
-from commerce_agent.infrastructure.llm.proof_steps import is_answered_by_block, proof_step
-from commerce_agent.infrastructure.llm.safety_steps import safety_step
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM

@@ -1,6 +1,9 @@
-"""Create the right provider client for a payment account."""
+"""Opens the payment providers, and the client of each of a shop's accounts."""
 
+from collections.abc import AsyncIterator
+from contextlib import aclosing, asynccontextmanager
 from dataclasses import dataclass
+from functools import partial
 from typing import assert_never
 from urllib.parse import urlsplit
 
@@ -17,9 +20,15 @@ from commerce_agent.infrastructure.payment.default_gateway import PaymentClient,
 from commerce_agent.infrastructure.payment.midtrans_client import MidtransClient
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.sandbox_client import SandboxClient
+from commerce_agent.infrastructure.payment.sandbox_payments import SqlSandboxPayments
 from commerce_agent.infrastructure.payment.xendit_client import XenditClient
 from commerce_agent.infrastructure.payment.xendit_payments_client import XenditPaymentsClient
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.config.settings import PlatformSettings
+from shared.kernel.clock import utc_now
 from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.security.crypto import KeyRing
 
 
 def _is_public_https(url: str) -> bool:
@@ -105,3 +114,32 @@ class StoredPaymentGateways:
 
     async def open(self, tenant_id: TenantId, account_id: PaymentAccountId) -> PaymentGateway:
         return self.providers.connect(await self.accounts.keys_of(tenant_id, account_id))
+
+
+_PROVIDER_HOSTS = (
+    "app.midtrans.com:443",
+    "api.midtrans.com:443",
+    "app.sandbox.midtrans.com:443",
+    "api.sandbox.midtrans.com:443",
+    "api.xendit.co:443",
+)
+"""No shop chooses these, so HTTPS_PROXY gets them by name, also where there is no local DNS."""
+
+
+@asynccontextmanager
+async def open_payment_gateways(
+    settings: PlatformSettings, database: Database, keys: KeyRing
+) -> AsyncIterator[StoredPaymentGateways]:
+    """Open the payment gateways, and close their connections on exit."""
+    async with aclosing(ProviderHttp([*settings.payment_hosts, *_PROVIDER_HOSTS])) as http:
+        yield StoredPaymentGateways(
+            accounts=PaymentAccountService(partial(SqlUnitOfWork, database), keys, utc_now),
+            providers=PaymentProviders(
+                http=http,
+                sandbox=SqlSandboxPayments(database),
+                base_url=settings.http.base_url,
+                midtrans_server=settings.payments.midtrans_server_url,
+                xendit_server=settings.payments.xendit_server_url,
+            ),
+            has_sandbox=settings.http.simulator_enabled,
+        )

@@ -95,13 +95,13 @@ from commerce_agent.infrastructure.persistence.catalogue.repository import SqlPr
 from commerce_agent.infrastructure.persistence.catalogue.stock import SqlStock
 from commerce_agent.infrastructure.persistence.channels.history import SqlChannelHistory
 from commerce_agent.infrastructure.persistence.channels.repository import SqlChannelRepository
+from commerce_agent.infrastructure.persistence.conversations.inbox import (
+    SqlNoteRepository,
+    SqlParticipants,
+)
 from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.conversations.messages import SqlMessageStore
-from commerce_agent.infrastructure.persistence.conversations.note_repository import (
-    SqlNoteRepository,
-)
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import SqlSendStore
-from commerce_agent.infrastructure.persistence.conversations.participants import SqlParticipants
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
 )
@@ -117,8 +117,10 @@ from commerce_agent.infrastructure.persistence.inbound.intake import SqlIntake
 from commerce_agent.infrastructure.persistence.inbound.out_of_order_events import (
     SqlOutOfOrderEventStore,
 )
-from commerce_agent.infrastructure.persistence.knowledge.questions import SqlUnansweredQuestions
-from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
+from commerce_agent.infrastructure.persistence.knowledge.repository import (
+    SqlKnowledgeRepository,
+    SqlUnansweredQuestions,
+)
 from commerce_agent.infrastructure.persistence.notifications import SqlNotificationTemplateStore
 from commerce_agent.infrastructure.persistence.orders.repository import SqlOrderRepository
 from commerce_agent.infrastructure.persistence.payments.account_repository import (
@@ -131,7 +133,7 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
     SqlPaymentRepository,
 )
 from commerce_agent.infrastructure.persistence.tables import customers as customer_rows
-from commerce_agent.infrastructure.persistence.tenants.member_repository import SqlMemberRepository
+from commerce_agent.infrastructure.persistence.tenants.members import SqlMemberRepository
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRepository
 from commerce_agent.infrastructure.persistence.tickets.boards import (
     SqlTicketBoardRepository,

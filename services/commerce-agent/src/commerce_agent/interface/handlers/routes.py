@@ -14,7 +14,7 @@ from commerce_agent.application.services.inbound.attachments import AttachmentDo
 from commerce_agent.application.services.inbound.history_backfill import HistoryBackfillService
 from commerce_agent.application.services.inbound.voice_notes import VoiceNoteTranscription
 from commerce_agent.application.services.knowledge.documents import DocumentImport
-from commerce_agent.application.services.knowledge.semantic import EmbeddingUpdate
+from commerce_agent.application.services.knowledge.search import EmbeddingUpdate
 from commerce_agent.application.services.notifications.orders import OrderNotifier
 from commerce_agent.application.services.orders.reservation_expiry import ReservationExpiry
 from commerce_agent.application.services.payments.delayed_instructions import DelayedInstructions

@@ -22,8 +22,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId
 from gateway.application.dto.job_dto import JobDTO, JobStatusDTO
 from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.services.job_service import JobUnitOfWorkFactory
-from gateway.application.services.jobs.submission import JobSubmissions
-from gateway.application.services.jobs.watcher import JobWatcher
+from gateway.application.services.jobs import JobSubmissions, JobWatcher
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.domain.entities.job import IllegalJobTransition
 from gateway.domain.value_objects.job_id import JobId

@@ -6,7 +6,9 @@ from dataclasses import dataclass
 import structlog
 from sqlalchemy import text
 
-from commerce_agent.application.services.payments.account_secrets import PaymentAccountSecrets
+from commerce_agent.application.services.payments.payment_account_service import (
+    PaymentAccountSecrets,
+)
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.entities.tenant import TenantNotFound

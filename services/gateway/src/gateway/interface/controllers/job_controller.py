@@ -13,9 +13,14 @@ from pydantic import BeforeValidator
 from gateway.application.dto.job_dto import BatchDTO, JobStatusDTO
 from gateway.application.ports.idempotency import StoredResponse
 from gateway.application.services.job_service import JobUnitOfWorkFactory
-from gateway.application.services.jobs.status_reader import JobStatusReader
-from gateway.application.services.jobs.submission import JobSubmissions
-from gateway.application.services.jobs.watcher import JobUpdate, JobWatcher, StatusUpdate, TextReset
+from gateway.application.services.jobs import (
+    JobStatusReader,
+    JobSubmissions,
+    JobUpdate,
+    JobWatcher,
+    StatusUpdate,
+    TextReset,
+)
 from gateway.crm.dependencies import CallerTenant, Service, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.repositories.job_repository import JobFilter

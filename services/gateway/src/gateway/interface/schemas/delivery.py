@@ -6,8 +6,12 @@ from typing import Annotated
 
 from pydantic import Field, SecretStr
 
-from commerce_agent.domain.services.delivery.couriers import COURIERS, ParcelStatus, RateProvider
-from commerce_agent.domain.services.delivery.offer import ShippingOffer
+from commerce_agent.domain.services.delivery.couriers import (
+    COURIERS,
+    ParcelStatus,
+    RateProvider,
+    ShippingOffer,
+)
 from commerce_agent.domain.services.delivery.rules import (
     MAX_ENTRIES,
     MAX_ZONES,

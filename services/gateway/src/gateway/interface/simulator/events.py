@@ -17,7 +17,7 @@ from gateway.crm.dependencies import get_container
 from gateway.interface.errors import errors
 from gateway.interface.simulator.access import Shop
 from gateway.wiring.container import Container
-from shared.cache.subscription import SubscriptionBuffer
+from shared.cache.port import SubscriptionBuffer
 from shared.kernel.errors import Unavailable
 
 router = APIRouter(tags=["simulator"])

@@ -20,8 +20,12 @@ from commerce_agent.domain.entities.broadcast import (
 from commerce_agent.domain.entities.channel import Channel
 from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
 from commerce_agent.domain.services.alias_rules import phone_address
-from commerce_agent.domain.services.broadcasts.allowance import Allowance
-from commerce_agent.domain.services.broadcasts.limits import Reach, SendingLimits, sending_limits
+from commerce_agent.domain.services.broadcasts.limits import (
+    Allowance,
+    Reach,
+    SendingLimits,
+    sending_limits,
+)
 from commerce_agent.domain.services.broadcasts.texts import validate_text
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.ids import BroadcastId, ReplyId

@@ -12,7 +12,7 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
 from commerce_agent.domain.services.broadcasts.texts import recipient_values, render_text
 from commerce_agent.domain.services.customer_texts.system import language_of
-from shared.media.ownership import first_image
+from shared.media.shop import first_image
 
 _MAX_CAPTION_LENGTH: Final = 1024
 

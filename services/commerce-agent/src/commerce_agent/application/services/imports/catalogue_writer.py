@@ -35,7 +35,7 @@ from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict, Detail, DomainError
 from shared.kernel.ids import TenantId
-from shared.media.ownership import may_choose
+from shared.media.shop import may_choose
 
 COLUMNS: Final = Columns.of(PRODUCTS, *PRODUCTS.aliases)
 _PRODUCT_FIELDS: Final = frozenset({"name", "category", "description", "images"})

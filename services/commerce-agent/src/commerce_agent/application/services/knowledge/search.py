@@ -1,14 +1,114 @@
-"""Hybrid search in the shop's knowledge: BM25, fused with embeddings if there is a model."""
+"""Search in the shop's knowledge: BM25, fused with embeddings if there is a model for them."""
 
+import asyncio
+import time
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Final
 
-from commerce_agent.application.ports.knowledge import Corpus, KnowledgeIndex, PassageKey
-from commerce_agent.application.services.knowledge.semantic import SemanticSearch
+import structlog
+
+from commerce_agent.application.ports.knowledge import (
+    Corpus,
+    Embedder,
+    EmbeddingFailed,
+    KnowledgeIndex,
+    PassageKey,
+    VectorStore,
+)
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.knowledge import ranking
 from commerce_agent.domain.services.knowledge.terms import query_words
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from shared.kernel.ids import TenantId
+from shared.messaging.port import Claim, Postpone
+
+QUERY_TIMEOUT_SECONDS: Final = 2.0
+OUTAGE_PAUSE_SECONDS: Final = 30.0
+"""After a failure, searches skip the model for this long instead of each waiting for it."""
+_UPDATE_INTERVAL_SECONDS: Final = 300.0
+_PASSAGES_PER_RUN: Final = 256
+_PASSAGES_PER_CALL: Final = 32
+"""The default limit of Hugging Face's Text Embeddings Inference; other servers take more."""
+_RETRY_DELAY: Final = timedelta(minutes=2)
+
+log = structlog.get_logger()
+
+
+class SemanticSearch:
+    """Finds passages by their embeddings. One per process."""
+
+    def __init__(
+        self,
+        embedder: Embedder,
+        store: VectorStore,
+        *,
+        monotonic: Callable[[], float] = time.monotonic,
+    ) -> None:
+        self._embedder = embedder
+        self._store = store
+        self._monotonic = monotonic
+        self._paused_until = 0.0
+        self._next_update: dict[TenantId, float] = {}
+
+    async def similarities(
+        self, tenant_id: TenantId, corpus: Corpus, query: str, *, also: Sequence[PassageKey] = ()
+    ) -> dict[PassageKey, float]:
+        """Score the nearest passages and those in ``also``; empty without model or pgvector."""
+        if self._monotonic() < self._paused_until or not await self._store.is_available():
+            return {}
+        await self._request_update(tenant_id)
+        try:
+            async with asyncio.timeout(QUERY_TIMEOUT_SECONDS):
+                [vector] = await self._embedder.embed([query])
+        except (EmbeddingFailed, TimeoutError) as error:
+            log.warning("search_without_embeddings", cause=str(error) or "timeout")
+            self._paused_until = self._monotonic() + OUTAGE_PAUSE_SECONDS
+            return {}
+        return await self._store.nearest(tenant_id, corpus, self._embedder.model, vector, also=also)
+
+    async def _request_update(self, tenant_id: TenantId) -> None:
+        """Catch up with product changes, a new model or a restore, in shops that search."""
+        if self._monotonic() >= self._next_update.get(tenant_id, 0.0):
+            self._next_update[tenant_id] = self._monotonic() + _UPDATE_INTERVAL_SECONDS
+            await self._store.request_update(tenant_id)
+
+
+class EmbeddingUpdate:
+    """Handles ``search.embed``. Without an embedding model or pgvector it does nothing."""
+
+    def __init__(
+        self, uow: UnitOfWorkFactory, store: VectorStore, embedder: Embedder | None
+    ) -> None:
+        self._uow = uow
+        self._store = store
+        self._embedder = embedder
+
+    async def handle(self, claim: Claim) -> None:
+        """Embed some of the shop's pending texts. Raises `Postpone` if more remain."""
+        try:
+            if await self.update(claim.tenant_id):
+                raise Postpone(timedelta(0))
+        except EmbeddingFailed as error:
+            log.warning("embedding_postponed", tenant=claim.tenant_id, cause=error.detail)
+            raise Postpone(_RETRY_DELAY) from error
+        async with self._uow(claim.tenant_id) as uow:
+            uow.tx.finish_with_commit(claim)
+            await uow.commit()
+
+    async def update(self, tenant_id: TenantId) -> bool:
+        """Embed one batch and return whether more may remain. Raises `EmbeddingFailed`."""
+        if self._embedder is None or not await self._store.is_available():
+            return False
+        model = self._embedder.model
+        pending = await self._store.pending(tenant_id, model, limit=_PASSAGES_PER_RUN)
+        for start in range(0, len(pending), _PASSAGES_PER_CALL):
+            batch = pending[start : start + _PASSAGES_PER_CALL]
+            vectors = await self._embedder.embed([each.text for each in batch])
+            await self._store.put(tenant_id, model, dict(zip(batch, vectors, strict=True)))
+        return len(pending) == _PASSAGES_PER_RUN
+
 
 MAX_QUERY_LENGTH: Final = 1000
 MAX_RESULTS: Final = 50

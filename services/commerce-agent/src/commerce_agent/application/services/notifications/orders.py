@@ -10,9 +10,9 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.channels import RestoreGap
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.services.notifications.send import (
     customer_values,
+    how_to_pay,
     notify,
     template_part,
 )

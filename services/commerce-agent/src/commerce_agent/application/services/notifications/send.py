@@ -4,12 +4,17 @@ from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.ports.payments.stores import qr_image_path
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import FilledTemplate
 from commerce_agent.domain.services.customer_texts.order_notifications import name_or_default
+from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
+from commerce_agent.domain.services.customer_texts.payments import PaymentInstructions, code_text
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
@@ -18,6 +23,20 @@ from commerce_agent.domain.value_objects.whatsapp_templates import ServiceWindow
 from shared.channels.choices import MAX_BODY_LENGTH, Choices
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import ChannelId, ConversationId, SendId, new_id
+
+
+def how_to_pay(
+    order: Order, payment: Payment, language: str, *, timezone: str, now: datetime
+) -> PaymentInstructions:
+    """Return the text and, for QRIS, the image for a payment that has been issued."""
+    until = clock_text(payment.closes_at, timezone=timezone, now=now)
+    if payment.code is None:
+        text = pay_text(order, language, amount=payment.amount, url=payment.url, until=until)
+        return PaymentInstructions(text)
+    text = code_text(order, payment, language, until=until)
+    if payment.is_virtual_account:
+        return PaymentInstructions(text)
+    return PaymentInstructions(text, qr_image_path(payment.tenant_id, payment.code))
 
 
 class NothingToSend(Invalid):

@@ -12,8 +12,8 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
 from commerce_agent.application.services.notifications.orders import send_notice
+from commerce_agent.application.services.notifications.send import how_to_pay
 from commerce_agent.application.services.payments.escalations import (
     escalate_no_way_to_pay,
     resolve_missing_account,

@@ -24,7 +24,7 @@ from commerce_agent.domain.value_objects.payments import (
 )
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-from shared.media.ownership import may_show
+from shared.media.shop import may_show
 
 
 @dataclass(frozen=True, slots=True)

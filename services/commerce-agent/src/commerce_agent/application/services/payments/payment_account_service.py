@@ -4,6 +4,7 @@ import secrets
 from collections.abc import Iterable
 from dataclasses import dataclass
 from itertools import chain, count
+from typing import Final
 
 from commerce_agent.application.ports.payments.accounts import AccountKeys, PaymentGateways
 from commerce_agent.application.ports.payments.gateway import (
@@ -11,17 +12,13 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderRefused,
     ProviderUnavailable,
 )
-from commerce_agent.application.services.payments.account_secrets import (
-    SECRET_KEY,
-    WEBHOOK_SECRET,
-    PaymentAccountSecrets,
-)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.payment_account import (
     BadPaymentAccount,
     PaymentAccount,
     PaymentAccountNameTaken,
 )
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
@@ -29,7 +26,44 @@ from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
-from shared.security.crypto import KeyRing
+from shared.security.crypto import KeyRing, TenantCipher
+
+TABLE: Final = "payment_accounts"
+SECRET_KEY: Final = "secret_key_ciphertext"  # noqa: S105 - a column's name
+WEBHOOK_SECRET: Final = "webhook_secret_ciphertext"  # noqa: S105 - a column's name
+
+
+@dataclass(frozen=True, slots=True)
+class PaymentAccountSecrets:
+    """Encrypts and decrypts the secret columns of the ``payment_accounts`` table."""
+
+    cipher: TenantCipher
+
+    @classmethod
+    def of(cls, tenant: Tenant, keys: KeyRing) -> "PaymentAccountSecrets":
+        """Create the cipher for a tenant. Raises `DecryptionFailed` if the master key is wrong."""
+        return cls(keys.tenant(tenant.id, tenant.wrapped_key))
+
+    def seal(self, secret: str, *, column: str, account_id: PaymentAccountId) -> bytes:
+        return self.cipher.seal(secret, table=TABLE, column=column, row=account_id)
+
+    def opened(self, account: PaymentAccount) -> AccountKeys:
+        """Decrypt the account's keys. Raises `DecryptionFailed` for another key, row or column."""
+        return AccountKeys(
+            tenant_id=account.tenant_id,
+            account_id=account.id,
+            provider=account.provider,
+            is_production=account.is_production,
+            secret_key=self._decrypt(account.secret_key_ciphertext, SECRET_KEY, account.id),
+            webhook_secret=None
+            if account.webhook_secret_ciphertext is None
+            else self._decrypt(account.webhook_secret_ciphertext, WEBHOOK_SECRET, account.id),
+            uses_invoices=account.uses_invoices,
+        )
+
+    def _decrypt(self, ciphertext: bytes, column: str, account_id: PaymentAccountId) -> str:
+        return self.cipher.open(ciphertext, table=TABLE, column=column, row=account_id)
+
 
 SANDBOX_NAME = "Sandbox"
 

@@ -8,8 +8,7 @@ from zoneinfo import ZoneInfo
 from babel.dates import format_datetime, format_timedelta
 from babel.numbers import format_decimal
 
-from commerce_agent.domain.services.delivery.couriers import COURIERS, Rate, Tracking
-from commerce_agent.domain.services.delivery.offer import ShippingOffer
+from commerce_agent.domain.services.delivery.couriers import COURIERS, Rate, ShippingOffer, Tracking
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.text.money_format import format_money

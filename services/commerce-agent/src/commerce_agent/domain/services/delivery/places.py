@@ -1,15 +1,11 @@
 """Works out which places a free-text address can mean."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from typing import Final
 
-from commerce_agent.domain.services.delivery.address_words import (
-    AddressWords,
-    Mention,
-    is_place_only,
-    read_address,
-)
 from commerce_agent.domain.services.delivery.regions import (
     Level,
     Region,
@@ -17,7 +13,130 @@ from commerce_agent.domain.services.delivery.regions import (
     districts_with,
     name_key,
     postal_codes,
+    regions_named,
 )
+
+_MAX_NAME_WORDS: Final = 5
+_TITLES: Final = {
+    **dict.fromkeys(("provinsi", "prov"), Level.PROVINCE),
+    **dict.fromkeys(("kota", "kotamadya", "kodya", "kabupaten", "kab"), Level.CITY),
+    **dict.fromkeys(("kecamatan", "kec", "distrik"), Level.DISTRICT),
+    **dict.fromkeys(("kelurahan", "kel", "desa"), Level.VILLAGE),
+}
+_NAME_FOLLOWS: Final = re.compile(
+    r"jl|jln|jalan|gg|gang|komp|kompleks?|perum|perumahan|cluster|apartemen|gedung|hotel|toko|ruko"
+    r"|warung|rm|makan|kampus|universitas|bank|dekat|deket|depan|samping|sebelah|seberang|belakang"
+    r"|arah|patokan|bukan|near|opposite|not|nama|penerima|pak|bapak|bu|ibu"
+)
+"""Words that begin the name of a street, a building or a person."""
+_FILLERS: Final = frozenset({"raya", "terusan", "ke", "di", "to", "in", "daerah", "kak", "ya"})
+_HOUSE_NUMBER: Final = re.compile(r"no|nomor|[1-9]\d{0,3}")
+_POSTAL_CODE: Final = re.compile(r"(?<![\d+-])(?<!no )(?<!no\. )[1-9]\d{4}(?![\d-])")
+
+
+@dataclass(frozen=True, slots=True)
+class Mention:
+    """A name in an address, and the regions that have it."""
+
+    name: str
+    regions: tuple[Region, ...]
+    has_title: bool = False
+    """True after a word such as "Kota" or "Kec."."""
+    stands_alone: bool = False
+    """True if no other word is next to it."""
+
+
+@dataclass(frozen=True, slots=True)
+class AddressWords:
+    mentions: tuple[Mention, ...]
+    other_names: frozenset[str]
+    """Every other sequence of words, joined. Some may name villages."""
+    postal_code: str
+
+
+def read_address(address: str) -> AddressWords:
+    """Read an address from left to right."""
+    text = re.sub(r"https?://\S+|['’]", "", address.lower())
+    parts = [re.findall(r"[a-z]+|\d+", each) for each in re.split(r"[,;\n()]| - ", text)]
+    runs = [run for part in parts for run in _runs(part)]
+    mentions = [each for run in runs for each in _mentions(run)]
+    if not any(each.regions[0].level <= Level.CITY for each in mentions):
+        mentions += [each for part in parts for each in _city_after_street(part)]
+    names = {"".join(run[at : at + n]) for run in runs for at in range(len(run)) for n in (1, 2, 3)}
+    codes = _POSTAL_CODE.findall(text)
+    return AddressWords(
+        tuple(mentions),
+        frozenset(names - {each.name for each in mentions}),
+        codes[-1] if codes else "",
+    )
+
+
+def is_place_only(text: str) -> bool:
+    """Check that a text names only regions or a postal code, such as "Kec. Coblong, Bandung"."""
+    words = re.findall(r"[a-z]+|\d+", _POSTAL_CODE.sub("", text.lower()))
+    if any(each.isdecimal() or _NAME_FOLLOWS.fullmatch(each) for each in words):
+        return False
+    found = read_address(text)
+    return bool(found.postal_code) or any(e.has_title or e.stands_alone for e in found.mentions)
+
+
+def _runs(words: Sequence[str]) -> Iterator[list[str]]:
+    """Yield the sequences of words that are left without street names and numbers."""
+    run: list[str] = []
+    is_name = False
+    for word in words:
+        if _HOUSE_NUMBER.fullmatch(word) and run and run[0] not in _TITLES:
+            run = []  # a street without "Jl.": "Setiabudi 100"
+        ends_name = word.isdecimal() or word in ("no", "rt", "rw") or word in _TITLES
+        begins_name = bool(_NAME_FOLLOWS.fullmatch(word)) and run[-1:] not in (["kec"], ["kel"])
+        if (ends_name or begins_name) and run:
+            yield run
+            run = []
+        is_name = begins_name or (is_name and not ends_name)
+        is_filler = word in _FILLERS and not run
+        if word in _TITLES or not (is_name or ends_name or is_filler):
+            run.append(word)
+    if run:
+        yield run
+
+
+def _mentions(run: Sequence[str]) -> Iterator[Mention]:
+    """Yield the longest region names in a run. A title restricts the name after it."""
+    title = run[0] if run[0] in _TITLES else ""
+    at = 0
+    while at < len(run):
+        for end in range(min(len(run), at + _MAX_NAME_WORDS), at, -1):
+            name, is_titled = "".join(run[at:end]), bool(title) and at == 1
+            regions = [e for e in regions_named(name) if not is_titled or _has_title(e, title)]
+            if regions and name not in _TITLES:
+                is_alone = at == 0 and _FILLERS.issuperset(run[end:])
+                yield Mention(name, tuple(regions), is_titled, is_alone)
+                at = end - 1
+                break
+        at += 1
+
+
+def _has_title(region: Region, title: str) -> bool:
+    if _TITLES[title] is not Level.CITY:
+        return region.level is _TITLES[title]
+    if region.code == "31":  # people write "Kota Jakarta" for the province
+        return True
+    is_regency = region.name.startswith("Kabupaten")
+    return region.level is Level.CITY and is_regency == title.startswith("kab")
+
+
+def _city_after_street(words: Sequence[str]) -> Iterator[Mention]:
+    """Yield the city that ends a street name without a number or comma: "Jl. Dago Bandung"."""
+    if not words or words[0] not in ("jl", "jln", "jalan", "gg", "gang"):
+        return
+    name = [each for each in words[1:] if each not in _FILLERS]
+    if any(_NAME_FOLLOWS.fullmatch(each) for each in name):
+        return
+    for at in range(1, len(name)):
+        key = "".join(name[at:])
+        if cities := [each for each in regions_named(key) if each.level <= Level.CITY]:
+            yield Mention(key, tuple(cities))
+            return
 
 
 @dataclass(frozen=True, slots=True, order=True)

@@ -6,7 +6,21 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from enum import IntEnum
 
-from commerce_agent.domain.services.text.graphemes import last_boundary
+import regex
+
+_CLUSTER = regex.compile(r"\X")
+
+
+def last_boundary(text: str, start: int, end: int) -> int:
+    """Return the last boundary in ``(start, end]``, or ``end`` if there is none."""
+    return max(_boundaries(text, start, end), default=end)
+
+
+def _boundaries(text: str, start: int, end: int) -> list[int]:
+    # the character after `end` decides whether a cluster ends there
+    ends = (cluster.end() for cluster in _CLUSTER.finditer(text, start, end + 1))
+    return [position for position in ends if position <= end]
+
 
 MAX_PART_LENGTH = 4096
 """WhatsApp's limit on the length of a message, in characters."""

@@ -33,7 +33,7 @@ from commerce_agent.infrastructure.persistence.alerts.tables import (
     alert_senders,
     push_subscriptions,
 )
-from commerce_agent.infrastructure.persistence.tenants.tables import memberships
+from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database

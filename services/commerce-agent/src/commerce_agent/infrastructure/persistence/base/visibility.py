@@ -28,7 +28,7 @@ from sqlalchemy import (
 from commerce_agent.domain.value_objects.role import Viewer, Visibility
 from commerce_agent.infrastructure.persistence.helpdesk.tables import participants
 from commerce_agent.infrastructure.persistence.tables import conversations
-from commerce_agent.infrastructure.persistence.tenants.tables import memberships
+from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from shared.persistence.metadata import metadata
 
 _NO_TEAM: Final[ColumnElement[str]] = literal_column("''")

@@ -9,8 +9,12 @@ from sqlalchemy import CursorResult, TextClause, text
 
 from commerce_agent.application.ports.broadcasts import AudienceCount, ChannelLoad, WaitingRecipient
 from commerce_agent.domain.entities.broadcast import Broadcast
-from commerce_agent.domain.services.broadcasts.allowance import Allowance
-from commerce_agent.domain.services.broadcasts.limits import FAILURE_SAMPLE, Health, Reach
+from commerce_agent.domain.services.broadcasts.limits import (
+    FAILURE_SAMPLE,
+    Allowance,
+    Health,
+    Reach,
+)
 from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.ids import BroadcastId, CustomerId
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES

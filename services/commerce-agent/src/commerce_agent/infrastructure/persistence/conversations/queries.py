@@ -46,7 +46,7 @@ from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
-from commerce_agent.infrastructure.persistence.conversations.note_repository import to_note
+from commerce_agent.infrastructure.persistence.conversations.inbox import to_note
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes
 from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, NEEDS_PERSON_SQL
 from commerce_agent.infrastructure.persistence.turns.snapshot import MESSAGE_ORDER_SQL

@@ -16,8 +16,10 @@ from commerce_agent.application.queries.page import (
 from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, KnowledgeEntry
 from commerce_agent.domain.services.knowledge.personal_details import find_personal_details
 from commerce_agent.domain.value_objects.ids import KnowledgeId
-from commerce_agent.infrastructure.persistence.knowledge.questions import STAFF_REPLIES
-from commerce_agent.infrastructure.persistence.knowledge.repository import SqlKnowledgeRepository
+from commerce_agent.infrastructure.persistence.knowledge.repository import (
+    STAFF_REPLIES,
+    SqlKnowledgeRepository,
+)
 from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_entries,
     knowledge_questions,

@@ -1,11 +1,13 @@
-"""SQL storage for knowledge entries and their passages."""
+"""SQL storage for knowledge entries, their passages and unanswered questions."""
 
 from collections.abc import Sequence
 from typing import Final
 
 from sqlalchemy import ColumnElement, RowMapping, Table, delete, exists, insert, select, text
+from sqlalchemy import text as sql
 from sqlalchemy.ext.asyncio import AsyncConnection
 
+from commerce_agent.application.ports.knowledge import AskedQuestion, QuestionNotFound
 from commerce_agent.domain.entities.knowledge import (
     EntryKind,
     EntryNotFound,
@@ -13,7 +15,7 @@ from commerce_agent.domain.entities.knowledge import (
     KnowledgeEntry,
 )
 from commerce_agent.domain.services.knowledge.passages import Passage
-from commerce_agent.domain.value_objects.ids import KnowledgeId
+from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
@@ -25,7 +27,7 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_terms,
     knowledge_uploads,
 )
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId, new_id
 
 _INSERT_PASSAGES: Final = text(
     """
@@ -125,3 +127,53 @@ def _to_entry(row: RowMapping) -> KnowledgeEntry:
 _ENTRIES: Final = AggregateMapping(
     table=knowledge_entries, to_row=_to_row, from_row=_to_entry, missing=EntryNotFound
 )
+
+
+STAFF_REPLIES: Final = """
+    SELECT body FROM sends WHERE tenant_id = :tenant AND conversation_id = q.conversation_id
+      AND kind = 'staff' AND created_at >= q.asked_at
+      AND NOT is_generated AND media->>'type' IS DISTINCT FROM 'template'
+"""
+"""What staff typed to the customer after the question ``q``."""
+
+# the caller holds the conversation's lock
+_ADD: Final = sql(
+    """
+    INSERT INTO knowledge_questions (tenant_id, id, conversation_id, question, topic)
+    SELECT :tenant, :id, :conversation, :question, :topic
+    WHERE NOT EXISTS (SELECT FROM knowledge_questions WHERE tenant_id = :tenant
+                      AND conversation_id = :conversation AND topic = :topic)
+    RETURNING id
+    """
+)
+_TAKE: Final = sql(
+    f"""
+    WITH q AS (
+        DELETE FROM knowledge_questions WHERE tenant_id = :tenant AND topic = (
+            SELECT topic FROM knowledge_questions WHERE tenant_id = :tenant AND id = :id)
+        RETURNING *
+    )
+    SELECT conversation_id, question,
+           asked_at > platform_now() - interval '3 days' AND NOT EXISTS ({STAFF_REPLIES})
+    FROM q ORDER BY id <> :id
+    """  # noqa: S608 - constants
+)
+
+
+class SqlUnansweredQuestions:
+    """SQL implementation of `UnansweredQuestions`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def add(self, conversation_id: ConversationId, text: str, *, topic: str) -> bool:
+        values = {"id": new_id(), "conversation": conversation_id, "question": text, "topic": topic}
+        added = await self._connection.scalar(_ADD, {"tenant": self._tenant_id, **values})
+        return added is not None
+
+    async def take(self, question_id: QuestionId) -> Sequence[AskedQuestion]:
+        rows = await self._connection.execute(_TAKE, {"tenant": self._tenant_id, "id": question_id})
+        if asked := [AskedQuestion(*row) for row in rows]:
+            return asked
+        raise QuestionNotFound

@@ -8,7 +8,7 @@ from typing import Final
 
 from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
-from commerce_agent.infrastructure.persistence.follow_ups.facts import FOLLOW_UP_FIGURES
+from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import ACTIVITY
 

@@ -15,8 +15,7 @@ from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
 )
-from commerce_agent.application.services.notifications.how_to_pay import how_to_pay
-from commerce_agent.application.services.notifications.send import split_into_parts
+from commerce_agent.application.services.notifications.send import how_to_pay, split_into_parts
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.domain.entities.conversation import ConversationNotFound
@@ -31,7 +30,7 @@ from gateway.domain.entities.api_key import Caller
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
-from shared.media.ownership import first_image
+from shared.media.shop import first_image
 
 
 class ChatOfColleague(Conflict):

@@ -1,20 +1,21 @@
-"""Management and testing of a tenant's LLM configurations."""
+"""A shop's model configurations, their circuit breakers, and the model that checks replies."""
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from typing import Final
 
 import orjson
 
 from commerce_agent.application.queries.page import Page
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from gateway.application.ports.llm_work import (
     LLMSettingsUnitOfWork,
     LLMSettingsUnitOfWorkFactory,
     LLMUnitOfWorkFactory,
 )
-from gateway.application.services.llm.breakers import ModelBreaker, breakers_of
 from gateway.application.services.llm.pagination import newest_first_key, paginate_by_key
 from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_config import KeyNotAllowed, LLMConfig
@@ -23,10 +24,45 @@ from llm_worker.domain.repositories.llm_config_repository import (
     LLMConfigVersion,
 )
 from llm_worker.interface.handlers import probe_handler
+from shared.breakers import read_snapshots
 from shared.cache.port import Cache
-from shared.kernel.errors import Conflict, Invalid, Unavailable
+from shared.kernel.errors import Conflict, Detail, Invalid, Unavailable
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Queue, Task
+
+_STATES: Final = ("unused", "closed", "half_open", "open")
+"""From best to worst. ``unused``: no running worker has called the model."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ModelBreaker:
+    """A model's worst state among the workers. Counts are left out: tenants may share a key."""
+
+    config_name: str
+    model: str
+    state: str
+    cause: str | None
+    retry_in_seconds: float | None
+
+
+async def breakers_of(cache: Cache, configs: Iterable[LLMConfig]) -> list[ModelBreaker]:
+    """Return the state of each of these models."""
+    snapshots = [each for worker in await read_snapshots(cache) for each in worker.breakers]
+    found = []
+    for config in configs:
+        own = [each for each in snapshots if each.name.startswith(config.breaker_prefix)]
+        worst = max(own, key=lambda each: _STATES.index(each.state), default=None)
+        found.append(
+            ModelBreaker(
+                config_name=config.name,
+                model=str(config.model),
+                state=worst.state if worst else "unused",
+                cause=worst.cause if worst and worst.state != "closed" else None,
+                retry_in_seconds=worst.retry_in_seconds if worst else None,
+            )
+        )
+    return found
+
 
 PROBE_TIMEOUT = timedelta(seconds=30)
 _POLL_INTERVAL = timedelta(seconds=0.5)
@@ -185,3 +221,28 @@ async def _save(work: LLMSettingsUnitOfWork, config: LLMConfig) -> LLMConfig:
 
 def _same_address(one: LLMConfig, other: LLMConfig) -> bool:
     return (one.provider, one.base_url) == (other.provider, other.base_url)
+
+
+class BadCheckingModel(Invalid):
+    code = "bad_checking_model"
+    message = "This model cannot check replies."
+
+
+async def choose_checking_model(
+    tenants: TenantService, models: LLMConfigs, tenant_id: TenantId, name: str | None
+) -> None:
+    """Switch the check on with the named model configuration, or off with ``None``.
+
+    Raises:
+        BadCheckingModel: the shop has no such active model, or it is the offline model.
+    """
+    if name is not None:
+        try:
+            config = await models.get(tenant_id, name)
+        except LLMConfigNotFound as error:
+            raise BadCheckingModel(
+                Detail("There is no active model named %(name)s.", name=name)
+            ) from error
+        if not config.provider.is_remote:
+            raise BadCheckingModel("The offline demo model cannot check replies.")
+    await tenants.set_checking_model(tenant_id, name)

@@ -9,7 +9,7 @@ from pydantic import Field, NaiveDatetime
 
 from commerce_agent.application.ports.delivery import NotTrackable
 from commerce_agent.application.services.orders.staff_orders import NewOrder
-from commerce_agent.domain.services.delivery.offer import ShippingOffer
+from commerce_agent.domain.services.delivery.couriers import ShippingOffer
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.phone import BadPhone

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from commerce_agent.application.services.tenants import AiBehaviour
 from commerce_agent.domain.entities.tenant import Tone
-from gateway.application.services.llm.checking_model import BadCheckingModel, choose_checking_model
+from gateway.application.services.llm.configs import BadCheckingModel, choose_checking_model
 from gateway.application.services.setup.model_choice import PROVIDERS, provider_of
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on

@@ -6,8 +6,7 @@ from fastapi import APIRouter, Depends
 from pydantic import Field
 
 from commerce_agent.application.services.tenants import TenantService
-from gateway.application.services.llm.checking_model import choose_checking_model
-from gateway.application.services.llm.configs import LLMConfigs
+from gateway.application.services.llm.configs import LLMConfigs, choose_checking_model
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute

@@ -11,7 +11,7 @@ from commerce_agent.application.queries.tenant_queries import TenantQueries, Ten
 from commerce_agent.application.services.conversations.ai_pause import AiPauseService
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus
 from commerce_agent.domain.value_objects.ids import LabelId, OrderId, ProductId
-from commerce_agent.infrastructure.persistence.conversations.inbox_queries import SqlInboxQueries
+from commerce_agent.infrastructure.persistence.conversations.inbox import SqlInboxQueries
 from gateway.application.services.conversations.outreach import Outreach
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope

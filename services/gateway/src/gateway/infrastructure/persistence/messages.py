@@ -1,13 +1,15 @@
-"""Lookup of the file attached to an inbound or outbound message."""
+"""Lookup of a message's attached file, and of the reply that it belongs to."""
 
 from collections.abc import Mapping
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import text
+from sqlalchemy import select, text
 
+from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.tables import sends
 from shared.persistence.unit_of_work import Transaction
 
 _FILE = text(
@@ -33,3 +35,19 @@ class SqlMessageFiles:
         async with Transaction(self._database, tenant_id) as tx:
             found: Mapping[str, Any] | None = await tx.connection.scalar(_FILE, parameters)
         return found
+
+
+class SqlReplyTraceReader:
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def find(
+        self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
+    ) -> ReplyId | None:
+        """Return the reply id of an outbound message in this conversation."""
+        in_chat = (sends.c.tenant_id == tenant_id) & (sends.c.conversation_id == conversation_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            reply = await tx.connection.scalar(
+                select(sends.c.reply_id).where(in_chat, sends.c.id == bubble)
+            )
+        return None if reply is None else ReplyId(reply)

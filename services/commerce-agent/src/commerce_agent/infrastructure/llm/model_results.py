@@ -1,6 +1,14 @@
-"""Translating a failed model call for the turn: wait, or hand over to staff."""
+"""Translates a model call's errors and usage into the terms of a turn."""
 
-from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured, AgentUnavailable
+from collections.abc import Sequence
+from dataclasses import replace
+
+from commerce_agent.application.ports.turns.shop_agent import (
+    AgentMisconfigured,
+    AgentUnavailable,
+    ModelResponseStep,
+)
+from llm_worker.application.dto.processing_dto import Attempt, RunRecord
 from llm_worker.infrastructure.llm.errors import ModelCallFailed, ModelRequestInvalid
 from llm_worker.infrastructure.llm.fallback import permanent_cause
 from shared.kernel.errors import DomainError, Unavailable
@@ -21,4 +29,20 @@ def agent_error(error: DomainError) -> AgentUnavailable:
         "\n".join(error.data.get("failures", [error.detail]))[:_MAX_DETAIL_LENGTH],
         cause=cause.code,
         may_pass=cause.code in _UNCLEAR,
+    )
+
+
+def with_usage(attempts: Sequence[Attempt], step: ModelResponseStep) -> ModelResponseStep:
+    """Add the usage and failures of all attempts. Failed attempts are billed too."""
+    used = RunRecord(attempts=list(attempts))
+    return replace(
+        step,
+        tokens_in=used.tokens_in,
+        tokens_out=used.tokens_out,
+        cost_nanos=used.cost_nanos,
+        failures=tuple(
+            f"{attempt.config_name}: {attempt.outcome}"
+            for attempt in attempts
+            if attempt.outcome != "ok"
+        ),
     )

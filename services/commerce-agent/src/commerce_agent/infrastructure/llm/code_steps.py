@@ -1,4 +1,4 @@
-"""The steps that code takes for an allergy or safety question, before any model sees it."""
+"""The steps of a turn that code takes without the model: carts, proofs and safety questions."""
 
 from collections.abc import Sequence
 from typing import Final
@@ -7,6 +7,7 @@ import orjson
 
 from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
 from commerce_agent.application.ports.turns.shop_agent import (
+    CustomerMessageStep,
     JournalStep,
     ModelResponseStep,
     ToolRequest,
@@ -14,10 +15,43 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH
 from commerce_agent.domain.services.intents.safety import is_safety_question
-from commerce_agent.domain.services.text.message_text import without_quote
+from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF, without_quote
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import SEARCH_KNOWLEDGE
+from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT
+
+
+def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
+    """Return the step if the customer's latest cart has not been taken yet."""
+    carts = [each for each in steps if isinstance(each, CustomerMessageStep) and each.cart]
+    if not carts:
+        return None
+    request = ToolRequest(id=f"cart{len(carts)}", name="create_order", args={"source": "cart"})
+    if any(isinstance(each, ModelResponseStep) and request in each.tool_calls for each in steps):
+        return None
+    return ModelResponseStep(text="", tool_calls=(request,))
+
+
+_CHECK_STEP: Final = ModelResponseStep(
+    text="", tool_calls=(ToolRequest(id="proof", name=CHECK_PAYMENT, args={}),)
+)
+
+
+def proof_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
+    """Return the status check whose block tells the customer that staff will look at the proof."""
+    has_proof = any(each.content_type == PAYMENT_PROOF for each in view.customer_messages(steps))
+    is_due = has_proof and not view.called_tool_since_last_message(steps, CHECK_PAYMENT)
+    return _CHECK_STEP if is_due else None
+
+
+def is_answered_by_block(steps: Sequence[JournalStep]) -> bool:
+    """Check that the customer sent nothing but proofs, so that the reply needs no model."""
+    return all(
+        each.content_type == PAYMENT_PROOF and not each.words
+        for each in view.customer_messages(steps)
+    ) and any(each.is_owed for each in view.blocks(steps))
+
 
 _REASON: Final = {
     "id": "Pertanyaan alergi atau keamanan",

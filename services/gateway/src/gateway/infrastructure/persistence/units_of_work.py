@@ -1,14 +1,21 @@
-"""SQL units of work for LLM configs, prompt templates, agents and budgets."""
+"""The units of work for LLM jobs and for model settings."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Mapping
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
 from dataclasses import dataclass
+from datetime import timedelta
 from types import TracebackType
-from typing import Self
+from typing import Final, Self
 
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from gateway.application.ports.llm_work import LLMSettingsUnitOfWork
+from gateway.application.services.job_service import JobService
+from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, JobNotFinished
+from gateway.domain.value_objects.job_id import JobId
+from gateway.infrastructure.cache.job_cache import JobCache
+from gateway.infrastructure.messaging.rabbitmq_publisher import RabbitMQPublisher
+from gateway.infrastructure.persistence.job_repository import SqlJobRepository
 from gateway.infrastructure.persistence.tenant_ciphers import TenantCiphers
 from llm_worker.infrastructure.persistence.agent_config_repository import SqlAgentConfigRepository
 from llm_worker.infrastructure.persistence.llm_budget_repository import SqlLLMBudgetRepository
@@ -16,10 +23,81 @@ from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMCo
 from llm_worker.infrastructure.persistence.prompt_template_repository import (
     SqlPromptTemplateRepository,
 )
+from shared.cache.memory import MemoryCache
+from shared.cache.port import Cache
+from shared.jobs import RUN
 from shared.kernel.ids import TenantId
+from shared.messaging.dead_letters import RedriveHandler
 from shared.messaging.port import Task
 from shared.persistence.database import Database, SystemRole, commit, connection
 from shared.persistence.unit_of_work import Transaction
+
+
+class SqlJobUnitOfWork:
+    """One transaction for jobs, events and tasks. Exiting without `commit` rolls back.
+
+    async with SqlJobUnitOfWork(database, cache, tenant_id, ttl=...) as work:
+        accepted = await work.jobs.submit_job(dto)
+        await work.commit()
+    """
+
+    jobs: JobService
+
+    def __init__(
+        self,
+        database: Database,
+        cache: Cache,
+        tenant_id: TenantId,
+        *,
+        ttl: timedelta,
+        default_max_retries: int = DEFAULT_MAX_RETRIES,
+    ) -> None:
+        self._tx = Transaction(database, tenant_id)
+        self._cache = JobCache(cache, tenant_id, ttl)
+        self._default_max_retries = default_max_retries
+
+    async def __aenter__(self) -> Self:
+        await self._tx.__aenter__()
+        self.jobs = _service(self._tx, self._cache, self._default_max_retries)
+        return self
+
+    async def __aexit__(
+        self,
+        kind: type[BaseException] | None,
+        error: BaseException | None,
+        trace: TracebackType | None,
+    ) -> None:
+        await self._tx.__aexit__(kind, error, trace)
+
+    async def commit(self) -> None:
+        """Commit, then notify the jobs' watchers."""
+        await self._tx.commit()
+        await self._cache.tell()
+
+
+def _service(
+    tx: Transaction, cache: JobCache, default_max_retries: int = DEFAULT_MAX_RETRIES
+) -> JobService:
+    return JobService(
+        SqlJobRepository(tx),
+        RabbitMQPublisher(tx),
+        cache,
+        SqlLLMBudgetRepository(tx.connection, tx.tenant_id),
+        default_max_retries=default_max_retries,
+    )
+
+
+async def _redrive_job(tx: Transaction, key: str) -> None:
+    job_id = JobId.parse(key)
+    cache = JobCache(MemoryCache(), tx.tenant_id, timedelta(0))  # a new job has no watchers yet
+    try:
+        await _service(tx, cache).retry_job(job_id)
+    except JobNotFinished:  # a worker dead-lettered an unreadable task without failing the job
+        await RabbitMQPublisher(tx).publish_task(job_id)
+
+
+REDRIVE_HANDLERS: Final[Mapping[str, RedriveHandler]] = {RUN: _redrive_job}
+"""A dead-lettered job has failed, which is final, so a redrive creates a new job."""
 
 
 class SqlLLMUnitOfWork:

@@ -1,0 +1,181 @@
+"""SQL for the staff inbox: counts, mentions, participants, drafts and notes."""
+
+from collections.abc import Collection, Mapping, Sequence, Set
+from dataclasses import replace
+from typing import Any
+
+from sqlalchemy import RowMapping, delete, select, text, update
+from sqlalchemy.dialects.postgresql import insert
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.queries.conversation_queries import (
+    MAX_COUNT,
+    ConversationFilter,
+    InboxView,
+)
+from commerce_agent.domain.entities.note import Note, NoteNotFound
+from commerce_agent.domain.value_objects.ids import UserId
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
+from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.conversations.filters import (
+    filter_condition,
+    search_sql,
+)
+from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes, participants
+from shared.kernel.ids import ConversationId, TenantId
+from shared.persistence.database import Database
+from shared.persistence.metadata import NOW
+from shared.persistence.unit_of_work import Transaction
+
+_COUNT = """(SELECT count(*) FROM (
+    SELECT FROM visible_conversations conversations
+    WHERE tenant_id = :tenant AND {which} LIMIT {most}) AS capped)"""
+
+
+class SqlInboxQueries:
+    """Counts the conversations that the viewer may see, each count up to `MAX_COUNT`."""
+
+    def __init__(self, database: Database, visibility: VisibilityFilter = EVERYTHING) -> None:
+        self._database = database
+        self._visibility = visibility
+
+    async def needs_person(self, tenant_id: TenantId) -> int:
+        """Count the conversations that wait for staff."""
+        [count] = await self._count(tenant_id, [ConversationFilter(needs_person=True)])
+        return count
+
+    async def model_failures(self, tenant_id: TenantId) -> int:
+        """Count those of them that wait because no model answered."""
+        waiting, values = filter_condition(ConversationFilter(needs_person=True))
+        count = _COUNT.format(which=f"{waiting} AND trouble IS NOT NULL", most=MAX_COUNT)
+        statement = self._visibility.query(f"SELECT {count}")
+        async with Transaction(self._database, tenant_id) as tx:
+            return int(await tx.connection.scalar(statement, {"tenant": tenant_id, **values}))
+
+    async def counts(
+        self, tenant_id: TenantId, which: ConversationFilter, member_id: UserId | None
+    ) -> Mapping[InboxView, int]:
+        """Count the matches of a filter in each view. Without a member, `MINE` is left out."""
+        views = [view for view in InboxView if member_id or view is not InboxView.MINE]
+        filters = [view.narrow(replace(which, text=None), member_id) for view in views]
+        return dict(zip(views, await self._count(tenant_id, filters, which.text), strict=True))
+
+    async def unread_mentions(self, tenant_id: TenantId, member_id: UserId) -> Set[ConversationId]:
+        """Return the conversations in which a note mentions the member, who has not looked yet."""
+        query = select(participants.c.conversation_id).filter_by(
+            tenant_id=tenant_id, member_id=member_id, has_unread_mention=True
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            return frozenset(await tx.connection.scalars(query))
+
+    async def _count(
+        self, tenant_id: TenantId, filters: list[ConversationFilter], search: str | None = None
+    ) -> list[int]:
+        """Count several filters in one statement, which runs a text search only once."""
+        values: dict[str, Any] = {"tenant": tenant_id}
+        ctes, found, counts = [], "", []
+        if search:
+            ids, search_values = search_sql(search)
+            values |= search_values
+            ctes.append(text(ids).columns().cte("found").prefix_with("MATERIALIZED"))
+            found = " AND id = ANY (CAST((TABLE found) AS uuid[]))"
+        for each in filters:
+            condition, filter_values = filter_condition(each)
+            values |= filter_values
+            counts.append(_COUNT.format(which=condition + found, most=MAX_COUNT))
+        statement = self._visibility.query(f"SELECT {', '.join(counts)}").add_cte(*ctes)
+        async with Transaction(self._database, tenant_id) as tx:
+            return list((await tx.connection.execute(statement, values)).one())
+
+
+class SqlParticipants:
+    """SQL implementation of `Participants`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+
+    async def join(
+        self, conversation_id: ConversationId, members: Collection[UserId], *, actor: str
+    ) -> Sequence[UserId]:
+        if not members:
+            return []
+        rows = [
+            self._key(conversation_id, member) | {"added_by": actor}
+            for member in sorted(set(members))
+        ]
+        new = insert(participants).values(rows).on_conflict_do_nothing()
+        joined = await self._connection.execute(new.returning(participants.c.member_id))
+        return [UserId(member) for member in joined.scalars()]
+
+    async def set_unread_mention(
+        self, conversation_id: ConversationId, members: Collection[UserId], *, unread: bool
+    ) -> None:
+        if members:
+            await self._connection.execute(
+                update(participants)
+                .filter_by(tenant_id=self._tenant_id, conversation_id=conversation_id)
+                .where(participants.c.member_id.in_(members))
+                .values(has_unread_mention=unread)
+            )
+
+    async def leave(self, conversation_id: ConversationId, member_id: UserId) -> bool:
+        key = self._key(conversation_id, member_id)
+        result = await self._connection.execute(delete(participants).filter_by(**key))
+        return result.rowcount == 1
+
+    async def keep_draft(
+        self, conversation_id: ConversationId, member_id: UserId, text: str
+    ) -> None:
+        key = self._key(conversation_id, member_id)
+        if not text:
+            await self._connection.execute(delete(drafts).filter_by(**key))
+            return
+        statement = insert(drafts).values(**key, body=text)
+        await self._connection.execute(
+            statement.on_conflict_do_update(
+                index_elements=list(key), set_={"body": text, "updated_at": NOW}
+            )
+        )
+
+    def _key(self, conversation_id: ConversationId, member_id: UserId) -> dict[str, object]:
+        return {
+            "tenant_id": self._tenant_id,
+            "conversation_id": conversation_id,
+            "member_id": member_id,
+        }
+
+
+class SqlNoteRepository(OneRowRepository[Note]):
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _NOTES)
+
+
+def _to_row(note: Note) -> Row:
+    return {
+        "conversation_id": note.conversation_id,
+        "author": note.author,
+        "body": note.text,
+        "mentions": list(note.mentions),
+        "created_at": note.created_at,
+    }
+
+
+def to_note(row: RowMapping) -> Note:
+    return Note(
+        id=row["id"],
+        tenant_id=row["tenant_id"],
+        conversation_id=row["conversation_id"],
+        author=row["author"],
+        text=row["body"],
+        created_at=row["created_at"],
+        mentions=tuple(row["mentions"]),
+        version=row["version"],
+    )
+
+
+_NOTES = AggregateMapping(table=notes, to_row=_to_row, from_row=to_note, missing=NoteNotFound)

@@ -1,0 +1,381 @@
+"""Accepting LLM jobs, and reading and waiting for their status."""
+
+import asyncio
+import secrets
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any, TypeAlias
+
+import orjson
+
+from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
+from gateway.application.ports.cache_client import CacheClient
+from gateway.application.services.job_service import InvalidBatch, JobUnitOfWorkFactory
+from gateway.application.ttl_cache import TtlCache
+from gateway.domain.entities.job import DEFAULT_MAX_RETRIES, InvalidJob, Job, JobNotFound, Pipeline
+from gateway.domain.value_objects.job_id import JobId
+from llm_worker.application.ports.llm_settings import LLMSettingNames
+from shared.cache.port import Cache, SubscriptionBuffer
+from shared.jobs import ENDED, job_topic_pattern, progress_topic, topic
+from shared.kernel.batcher import MAX_BATCH_SIZE, Batcher
+from shared.kernel.clock import Clock, utc_now
+from shared.kernel.errors import DomainError, Invalid, Unavailable
+from shared.kernel.ids import TenantId, new_id_numbers
+from shared.security.addresses import AllowedHosts
+
+_CACHE_TTL = timedelta(seconds=10)
+
+LLMNamesLoader: TypeAlias = Callable[[TenantId], Awaitable[LLMSettingNames]]
+
+
+class UnknownModel(Invalid):
+    code = "unknown_llm_config"
+    message = "There is no model of this name."
+
+
+class UnknownTemplate(Invalid):
+    code = "unknown_prompt_template"
+    message = "There is no published template of this name."
+
+
+class JobNameChecker:
+    """Per-process name check with a cache.
+
+    A miss reloads, so a new name works at once. A name that was deleted meanwhile is caught by the
+    worker.
+    """
+
+    def __init__(self, read: LLMNamesLoader) -> None:
+        self._names: TtlCache[TenantId, LLMSettingNames] = TtlCache(read, ttl=_CACHE_TTL)
+
+    async def check(self, tenant_id: TenantId, dto: JobDTO) -> None:
+        """Raise `UnknownModel` or `UnknownTemplate`; ``data['field']`` names the field."""
+        if _unknown(dto, await self._names.get(tenant_id)) is None:
+            return
+        unknown = _unknown(dto, await self._names.get_newer(tenant_id, timedelta(0)))
+        if unknown is not None:
+            raise unknown
+
+
+def _unknown(dto: JobDTO, names: LLMSettingNames) -> Invalid | None:
+    if dto.config_name not in names.models:
+        return UnknownModel(field="config_name")
+    # in the multi-agent pipeline each agent has its own template
+    if dto.pipeline is Pipeline.SINGLE and dto.template_name not in names.templates:
+        return UnknownTemplate(field="template_name")
+    return None
+
+
+# Job submission. Concurrent submissions for one tenant share a transaction.
+
+JobInserter: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
+"""Commits new jobs, their events and their tasks in one statement.
+
+Returns false, and writes nothing, if the tenant's budget has to be checked first.
+"""
+
+
+class JobSubmissions:
+    """Per-process entry point for new jobs. Each job is accepted or rejected on its own.
+
+    A job that arrives alone goes through `JobService.submit_job`. Jobs that arrive together are
+    inserted by one statement, or by `JobService.submit_jobs` if one is invalid or a budget applies.
+    """
+
+    def __init__(
+        self,
+        open_work: JobUnitOfWorkFactory,
+        names: JobNameChecker,
+        accept_freely: JobInserter,
+        *,
+        default_max_retries: int = DEFAULT_MAX_RETRIES,
+        now: Clock = utc_now,
+        callback_hosts: AllowedHosts | None = None,
+    ) -> None:
+        self._callback_hosts = callback_hosts
+        self._insert_jobs = accept_freely
+        self._default_max_retries = default_max_retries
+        self._now = now
+        self._open_work = open_work
+        self._names = names
+        self._batcher: Batcher[TenantId, JobDTO, JobStatusDTO] = Batcher(self._submit)
+
+    async def submit(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO:
+        """Submit a job. It is committed when this returns.
+
+        Raises: as `JobNameChecker.check` and `JobService.submit_job`.
+        """
+        await self._check(tenant_id, dto)
+        return await self._batcher.submit(tenant_id, dto)
+
+    async def submit_batch(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO], metadata: Mapping[str, Any]
+    ) -> BatchDTO:
+        """Submit jobs atomically. They are committed when this returns.
+
+        Raises: as `JobService.submit_batch`; an unknown model or template is an `InvalidBatch`.
+        """
+        for index, dto in enumerate(dtos):
+            try:
+                await self._check(tenant_id, dto)
+            except Invalid as error:
+                raise InvalidBatch.by(error, index) from error
+        async with self._open_work(tenant_id) as work:
+            batch = await work.jobs.submit_batch(dtos, metadata)
+            await work.commit()
+        return batch
+
+    async def _check(self, tenant_id: TenantId, dto: JobDTO) -> None:
+        hosts = self._callback_hosts
+        if dto.callback_url and hosts and (reason := hosts.refusal(dto.callback_url)):
+            raise InvalidJob(reason, field="callback_url")
+        await self._names.check(tenant_id, dto)
+
+    async def _submit(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+    ) -> Sequence[JobStatusDTO | Exception]:
+        if len(dtos) > 1:
+            try:
+                return await self._insert_directly(tenant_id, dtos) or await self._submit_many(
+                    tenant_id, dtos
+                )
+            except DomainError:  # the tenant's budget or the database: it applies to all of them
+                raise
+            except Exception:  # noqa: BLE001, S110 - submitting them one by one finds the cause
+                pass
+        return [await self._submit_one(tenant_id, dto) for dto in dtos]
+
+    async def _insert_directly(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+    ) -> Sequence[JobStatusDTO]:
+        """Insert all jobs in one statement, or none if one is invalid or a budget applies."""
+        at, retries = self._now(), self._default_max_retries
+        try:
+            jobs = [dto.job(tenant_id, at=at, default_max_retries=retries) for dto in dtos]
+        except Invalid:
+            return ()
+        accepted = await self._insert_jobs(tenant_id, jobs)
+        return [JobStatusDTO.of(job) for job in jobs] if accepted else ()
+
+    async def _submit_many(
+        self, tenant_id: TenantId, dtos: Sequence[JobDTO]
+    ) -> Sequence[JobStatusDTO | Exception]:
+        async with self._open_work(tenant_id) as work:
+            results = await work.jobs.submit_jobs(dtos)
+            await work.commit()
+        return results
+
+    async def _submit_one(self, tenant_id: TenantId, dto: JobDTO) -> JobStatusDTO | Exception:
+        try:
+            async with self._open_work(tenant_id) as work:
+                status = await work.jobs.submit_job(dto)
+                await work.commit()
+        except Exception as error:  # noqa: BLE001 - the batcher raises it in the submitter's task
+            return error
+        return status
+
+
+# Job status reads. Concurrent reads for one tenant share a query.
+
+
+class JobStatusReader:
+    """Per-process status reader. It never holds a database connection while it calls the cache."""
+
+    def __init__(
+        self, open_work: JobUnitOfWorkFactory, cache_of: Callable[[TenantId], CacheClient]
+    ) -> None:
+        self._open_work = open_work
+        self._cache_of = cache_of
+        # reading a hundred jobs costs little more than reading one
+        self._batcher: Batcher[TenantId, JobId, JobStatusDTO] = Batcher(
+            self._read_batch, small=MAX_BATCH_SIZE
+        )
+
+    async def get(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
+        """Return the job's status, from the cache if it has finished. Raises `JobNotFound`."""
+        cache = self._cache_of(tenant_id)
+        job = await cache.get(job_id)
+        if job is None:
+            job = await self.get_uncached(tenant_id, job_id)
+            if job.status.is_final:
+                await cache.set(job)
+        return job
+
+    async def get_uncached(self, tenant_id: TenantId, job_id: JobId) -> JobStatusDTO:
+        """Return the status from the database, for a job that was unfinished a moment ago."""
+        return await self._batcher.submit(tenant_id, job_id)
+
+    async def _read_batch(
+        self, tenant_id: TenantId, job_ids: Sequence[JobId]
+    ) -> Sequence[JobStatusDTO | Exception]:
+        async with self._open_work(tenant_id) as work:
+            found = await work.jobs.find_jobs(job_ids)
+        return [found.get(job_id) or JobNotFound() for job_id in job_ids]
+
+
+# Long polling and streaming of job status.
+#
+# The cache's pub/sub wakes the waiter, and polling the row every two seconds covers a cache outage.
+# No database connection is held while waiting, and concurrent polls share a query.
+
+POLL_INTERVAL = timedelta(seconds=2)
+_ID_SUFFIX_BITS = 16
+_ID_SUFFIX = secrets.randbits(_ID_SUFFIX_BITS)
+"""Suffix of the ids of jobs that this process waits for from submission.
+
+If another process picks the same suffix, both only receive some extra messages.
+"""
+AWAITED_JOB_TOPICS = job_topic_pattern(f"{_ID_SUFFIX:04x}")
+"""Topic pattern that stays subscribed, because subscribing per job is expensive."""
+
+
+@dataclass(frozen=True, slots=True)
+class StatusUpdate:
+    """The job's current status. Short-lived statuses may be skipped."""
+
+    job: JobStatusDTO
+
+    @property
+    def stamp(self) -> str:
+        return status_event_id(self.job)
+
+
+@dataclass(frozen=True, slots=True)
+class TextReset:
+    """Signal to discard the text streamed so far, because another attempt has started."""
+
+    run: int
+    attempt: int
+
+
+@dataclass(frozen=True, slots=True)
+class TextDelta:
+    """The next piece of an attempt's streamed text."""
+
+    run: int
+    attempt: int
+    text: str
+
+
+JobUpdate: TypeAlias = StatusUpdate | TextReset | TextDelta
+
+
+def status_event_id(job: JobStatusDTO) -> str:
+    """Return an id for the job's state. A job has each status at most once per run."""
+    return f"{job.run}-{job.status}"
+
+
+class JobWatcher:
+    """Watcher of job progress. Setting ``stopping`` at shutdown ends the waits early."""
+
+    def __init__(
+        self,
+        looks: JobStatusReader,
+        cache: Cache,
+        stopping: asyncio.Event,
+        poll: timedelta = POLL_INTERVAL,
+    ) -> None:
+        self._status_reader = looks
+        self._cache = cache
+        self._stopping = stopping
+        self._poll = poll
+
+    def new_id(self) -> JobId:
+        """Return an id for a job that will be awaited. It matches `AWAITED_JOB_TOPICS`."""
+        [number] = new_id_numbers(1)
+        return JobId(int=number >> _ID_SUFFIX_BITS << _ID_SUFFIX_BITS | _ID_SUFFIX)
+
+    def subscribe(
+        self, tenant_id: TenantId, job_id: JobId
+    ) -> AbstractAsyncContextManager[SubscriptionBuffer]:
+        """Subscribe to a job's notifications, for `until_ended`."""
+        return self._cache.subscribe(topic(tenant_id, job_id))
+
+    async def until_ended(
+        self,
+        tenant_id: TenantId,
+        job: JobStatusDTO,
+        within: timedelta,
+        heard: SubscriptionBuffer | None = None,
+    ) -> JobStatusDTO:
+        """Wait until the job finishes or ``within`` has passed, and return its status.
+
+        An outage does not raise, because the job was already accepted. Pass ``heard``, a
+        subscription opened before ``job`` was read, to save one query.
+        """
+        if job.status.is_final or within <= timedelta(0):
+            return job
+        deadline = asyncio.get_running_loop().time() + within.total_seconds()
+        if heard is not None:
+            return await self._until_ended(tenant_id, job, deadline, heard)
+        async with self.subscribe(tenant_id, job.job_id) as heard:
+            job = await self._refresh(tenant_id, job)
+            return await self._until_ended(tenant_id, job, deadline, heard)
+
+    async def _until_ended(
+        self,
+        tenant_id: TenantId,
+        job: JobStatusDTO,
+        deadline: float,
+        subscription: SubscriptionBuffer,
+    ) -> JobStatusDTO:
+        loop = asyncio.get_running_loop()
+        while (
+            not (job.status.is_final or self._stopping.is_set()) and (now := loop.time()) < deadline
+        ):
+            message = await subscription.next(min(timedelta(seconds=deadline - now), self._poll))
+            notification = {} if message is None else orjson.loads(message)
+            if notification.get("ended", {}).keys() == ENDED:
+                return job.completed(notification["run"], notification["ended"])
+            job = await self._refresh(tenant_id, job)
+        return job
+
+    async def stream_updates(
+        self, tenant_id: TenantId, job: JobStatusDTO, *, seen: str | None, lasting: timedelta
+    ) -> AsyncIterator[JobUpdate]:
+        """Stream a job's status changes and text until it finishes or ``lasting`` has passed.
+
+        The current status comes first, unless its id equals ``seen``. The final status is always
+        sent.
+        """
+        loop = asyncio.get_running_loop()
+        deadline = loop.time() + lasting.total_seconds()
+        discarded: tuple[int, int] | None = None
+        topics = topic(tenant_id, job.job_id), progress_topic(tenant_id, job.job_id)
+        async with self._cache.subscribe(*topics) as subscription:
+            while True:
+                job = await self._refresh(tenant_id, job)
+                if status_event_id(job) != seen or job.status.is_final:
+                    seen = status_event_id(job)
+                    yield StatusUpdate(job)
+                while True:
+                    if job.status.is_final or loop.time() >= deadline or self._stopping.is_set():
+                        return
+                    message = await subscription.next(self._poll)
+                    text = None if message is None else _parse_text_update(message)
+                    if text is None:
+                        break
+                    if text.run < job.run or (text.run, text.attempt) == discarded:
+                        continue
+                    if subscription.missed:  # messages were dropped, so the text has a gap
+                        subscription.missed = False
+                        discarded = (text.run, text.attempt)
+                        text = TextReset(*discarded)
+                    yield text
+
+    async def _refresh(self, tenant_id: TenantId, known: JobStatusDTO) -> JobStatusDTO:
+        try:
+            return await self._status_reader.get_uncached(tenant_id, known.job_id)
+        except Unavailable:  # keep watching through a database restart
+            return known
+
+
+def _parse_text_update(message: bytes) -> TextReset | TextDelta | None:
+    notification = orjson.loads(message)
+    if notification["type"] == "delta":
+        return TextDelta(notification["run"], notification["attempt"], notification["text"])
+    if notification["type"] == "reset":
+        return TextReset(notification["run"], notification["attempt"])
+    return None
