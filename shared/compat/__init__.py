@@ -16,6 +16,7 @@ from types import ModuleType
 from typing import Any, Final
 
 _TABLE: Final = json.loads(Path(__file__).with_name("aliases.json").read_bytes())
+_RELEASED: Final = "shared.compat.released."
 MOVED_MODULES: Final[Mapping[str, str]] = _TABLE["modules"]
 RENAMED: Final[Mapping[str, Mapping[str, str]]] = _TABLE["names"]
 _OLD_PACKAGES: Final = frozenset(
@@ -103,8 +104,9 @@ class RenamedMember:
 
 
 def _warn(old: str, new: str) -> None:
+    advice = "the platform no longer uses it" if new.startswith(_RELEASED) else f"use {new}"
     # `warnings` skips the import system's own frames, so this points at the caller
-    warnings.warn(f"{old} is deprecated; use {new}", DeprecationWarning, stacklevel=3)
+    warnings.warn(f"{old} is deprecated; {advice}", DeprecationWarning, stacklevel=3)
 
 
 sys.meta_path.insert(0, _AliasFinder())

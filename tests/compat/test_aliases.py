@@ -38,3 +38,16 @@ def test_an_old_program_runs_with_warnings_that_name_the_replacement():
 def test_an_unknown_name_is_still_an_error():
     with pytest.raises(AttributeError, match="has no attribute 'Missing'"):
         _ = importlib.import_module("shared.kernel.batcher").Missing
+
+
+def test_modules_of_a_package_that_is_gone_or_merged_still_import():
+    program = (
+        "import commerce_agent.application.services.discounts.voucher_service as gone\n"
+        "from commerce_agent.application.tasks import turns\n"
+        "from commerce_agent.application.tasks.orders import expiry_task\n"
+        "from commerce_agent.application import tasks\n"
+        "from commerce_agent.application.services import vouchers\n"
+        "assert gone is vouchers and turns is tasks and expiry_task is tasks.expiry_task\n"
+    )
+    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
+    assert result.returncode == 0, result.stderr
