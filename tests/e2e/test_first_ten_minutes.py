@@ -148,7 +148,7 @@ async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm):
             assert [each for each in troubles if "422" not in each] == []
 
             assert (await page.request.get(link)).status == 404
-            again = await asyncio.to_thread(ai_platform, "setup-link", "--data-dir", str(tmp_path))
+            again = ai_platform("setup-link", "--data-dir", str(tmp_path))
             assert (await page.request.get(again.stdout.strip())).status == 200
-        audit = await asyncio.to_thread(ai_platform, "audit", "--data-dir", str(tmp_path))
+        audit = ai_platform("audit", "--data-dir", str(tmp_path))
         assert audit.returncode == 0, audit.stdout
