@@ -70,6 +70,8 @@ def _add_old_names(module: ModuleType, names: Mapping[str, str]) -> None:
             other_module, _, new = names[name].rpartition(":")
             _warn(f"{module.__name__}.{name}", f"{other_module or module.__name__}.{new}")
             return getattr(importlib.import_module(other_module) if other_module else module, new)
+        if name == "__all__":  # for ``import *``
+            return [each for each in (*vars(module), *names) if each[0] != "_" and "." not in each]
         if own_getattr is not None:
             return own_getattr(name)
         raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")

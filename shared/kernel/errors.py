@@ -32,15 +32,22 @@ class Detail(str):
         return cls.restore(message_id % texts if texts else message_id, message_id, texts)
 
     @classmethod
-    def restore(cls, detail: str, message_id: str, values: dict[str, str]) -> Self:
+    def of(cls, text: str) -> Self:
+        """Return a detail as it is, and any other text as its own id."""
+        return text if isinstance(text, cls) else cls(text)
+
+    @classmethod
+    def restore(cls, detail: str, message_id: str, values: dict[str, Any]) -> Self:
         """Rebuild a detail from its `parts`. Earlier releases stored no id and no values."""
         self = str.__new__(cls, detail)
-        self.message_id, self.values = message_id or detail, values
+        self.message_id = message_id or detail
+        self.values = {k: cls.restore(**v) if isinstance(v, dict) else v for k, v in values.items()}
         return self
 
     def parts(self) -> dict[str, Any]:
         """Return what must be stored to translate the text later."""
-        return {"detail": str(self), "message_id": self.message_id, "values": self.values}
+        values = {k: v.parts() if isinstance(v, Detail) else v for k, v in self.values.items()}
+        return {"detail": str(self), "message_id": self.message_id, "values": values}
 
 
 class DomainError(Exception):
@@ -56,7 +63,7 @@ class DomainError(Exception):
             cls.message = cls.__doc__.strip().split("\n")[0]
 
     def __init__(self, detail: str = "", /, **data: Any) -> None:
-        self.detail = detail if isinstance(detail, Detail) else Detail(detail or self.message)
+        self.detail = Detail.of(detail or self.message)
         self.data = data
         super().__init__(self.detail)
 

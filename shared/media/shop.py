@@ -1,4 +1,8 @@
-"""The media store as one shop sees it. Services reach files only through this."""
+"""The media store as one shop sees it. Services reach files only through this.
+
+A shop's files are in the folder named by its id. Files in no shop's folder belong to the
+installation: the demo's images, and any that an operator has put there.
+"""
 
 import re
 from collections.abc import Iterable
@@ -8,11 +12,6 @@ from uuid import UUID
 
 from shared.media.folder import MediaStore
 from shared.media.kinds import image_type, is_private
-
-# Which files a shop may use, decided by their paths alone.
-#
-# A shop's files are in the folder named by its id. Files in no shop's folder belong to the
-# installation: the demo's images, and any that an operator has put there.
 
 DEMO_FOLDER: Final = "demo"
 
@@ -56,9 +55,6 @@ def _is_plain(path: str) -> bool:
         and not {"\\", ":"} & set(path)
         and not {"", ".", ".."} & set(path.split("/"))
     )
-
-
-# The media store as one shop sees it. Services reach files only through this module.
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,11 +27,6 @@ class WahaUnauthorized(Forbidden):
     message = "WAHA rejected the API key."
 
 
-# Definite failures that the GOWS engine reports as HTTP 500.
-#
-# WAHA returns 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``.
-# The same body echoes the request, so only the matched cause may enter an error or a log.
-
 _REJECTED: Final = re.compile(r"server returned error (4[0-9]{2})\b")
 _NO_ACCOUNT: Final = re.compile(r"no LID found for")
 _UNKNOWN_MESSAGE: Final = re.compile(
@@ -46,7 +41,11 @@ _DEFAULT_ADVICE: Final = "If every message fails like this, restart the session.
 
 
 def send_refusal(answer: Any) -> str | None:
-    """Return why WhatsApp refused a send, or ``None`` if the 500 leaves the outcome open."""
+    """Return why WhatsApp refused a send, or ``None`` if the 500 leaves the outcome open.
+
+    WAHA returns 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``.
+    The same body echoes the request, so only the matched cause may enter an error or a log.
+    """
     cause = _cause(answer)
     if found := _REJECTED.search(cause):
         advice = _ADVICE.get(found[1], _DEFAULT_ADVICE)

@@ -51,3 +51,22 @@ def test_modules_of_a_package_that_is_gone_or_merged_still_import():
     )
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True)
     assert result.returncode == 0, result.stderr
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_a_star_import_gives_the_old_names_too():
+    names = {}
+    exec("from shared.kernel.batcher import *", names)
+    assert names["Gathered"] is names["Batcher"]
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_released_classes_keep_their_relations():
+    container = importlib.import_module("gateway.container")
+    assert issubclass(container.Container, container.AuthServices)
+    visibility = importlib.import_module(
+        "commerce_agent.infrastructure.persistence.base.visibility"
+    )
+    assert visibility.VisibilityFilter() == visibility.EVERYTHING
+    assert visibility.VisibilityFilter("false") != visibility.EVERYTHING
+    assert visibility.EVERYTHING.condition == "true"

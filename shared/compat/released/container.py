@@ -27,6 +27,10 @@ class _Released(type):
         current = vars(cls).get("_current", ())
         return isinstance(instance, current) or super().__instancecheck__(instance)
 
+    def __subclasscheck__(cls, subclass: type) -> bool:
+        current = vars(cls).get("_current", ())
+        return issubclass(subclass, current) or super().__subclasscheck__(subclass)
+
 
 def _with_defaults(current: type) -> type:
     """Return a subclass in which every service is optional, including those added later."""

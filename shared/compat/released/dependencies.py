@@ -19,7 +19,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.delivery import ShippingService
+from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.label_service import LabelService
@@ -124,7 +124,7 @@ get_quick_reply_service = provider(QuickReplyService)
 get_readiness = provider(ReadinessService)
 get_reply_traces = provider(ReplyTraceService)
 get_setup_services = provider(SetupServices)
-get_shipping_service = provider(ShippingService)
+get_shipping_service = provider(DeliveryService)
 get_staff_service = provider(StaffService)
 get_tenant_queries = provider(TenantQueries)
 get_tenant_service = provider(TenantService)
@@ -193,7 +193,7 @@ Sandbox = Service[SandboxPage]
 Search = Service[CatalogueSearch]
 Sessions = Service[WhatsAppSessions]
 Setup = Service[SetupServices]
-Shipping = Service[ShippingService]
+Shipping = Service[DeliveryService]
 SigningSecrets = Service[WebhookSecrets]
 Staff = Service[StaffService]
 Submissions = Service[JobSubmissions]

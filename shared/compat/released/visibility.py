@@ -12,7 +12,7 @@ from commerce_agent.infrastructure.persistence.tables import conversations
 
 
 def _condition(self: VisibilityFilter) -> str:
-    return f"({self.allows(conversations)})"
+    return "true" if self == EVERYTHING else f"({self.allows(conversations)})"
 
 
 condition = property(_condition)

@@ -365,6 +365,7 @@ PATHS: dict[str, tuple[Callable[[str], object], int]] = {
     "WhatsApp's marks": (to_whatsapp, MAX_COMPLETION_CHARACTERS),
     "reply check": (_as_reply, MAX_DRAFT_LENGTH),
     "name of a product": (lambda text: _as_reply(text, product=text), 200),
+    # the tools' schemas allow shorter texts than this
     "note": (lambda text: is_harmless(text, text, currency="IDR"), MAX_DRAFT_LENGTH),
     "bubbles": (split_message, 20_000),
     "log": (lambda text: redact(None, "", {"event": "x", "detail": text}), 10_000),

@@ -9,7 +9,7 @@ It follows https://biteship.com/en/docs/api, including the documented error code
 import math
 from functools import partial
 
-from commerce_agent.application.services.delivery import DeliverySettings, ShippingService
+from commerce_agent.application.services.delivery import DeliveryService, DeliverySettings
 from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -27,7 +27,7 @@ def sandbox_shipping(database, keys):
     """The shipping service for an agent under test, whose shops use the sandbox."""
     uow = partial(SqlUnitOfWork, database)
     gateways = HttpCourierGateways(ProviderHttp(()), has_sandbox=True)
-    return ShippingService(uow, DeliverySettings(uow, keys, gateways))
+    return DeliveryService(uow, DeliverySettings(uow, keys, gateways))
 
 
 class FakeBiteship(FakeServer):

@@ -82,6 +82,19 @@ def test_a_row_error_is_translated_after_the_parser_and_the_store(indonesian, tm
     assert error_text(stored) == "5% muncul dua kali."
 
 
+def test_a_nested_cause_is_translated_after_the_store(indonesian):
+    cause = Detail(TWICE, name=Detail(TWICE, name="5%"))
+    codec = TypeAdapter(RowError)
+    stored = codec.validate_json(codec.dump_json(RowError.of(2, BadCell(cause))))
+    assert error_text(stored) == "5% muncul dua kali. muncul dua kali."
+
+
+def test_a_detail_that_a_subclass_assigns_becomes_a_row_error():
+    error = BadCell()
+    error.detail = "100% wrong"
+    assert RowError.of(2, error).detail == "100% wrong"
+
+
 def test_the_command_prints_a_row_error_as_rest_does():
     report = ImportReport(applied=False, faults=[RowError.of(2, BadCell(Detail(TWICE, name="5%")))])
     assert report_as_json(report)["faults"] == [

@@ -38,7 +38,7 @@ from commerce_agent.application.services.conversations.inbox_service import Inbo
 from commerce_agent.application.services.conversations.order_follow_up import OrderFollowUp
 from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.delivery import DeliverySettings, ShippingService
+from commerce_agent.application.services.delivery import DeliveryService, DeliverySettings
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.inbound.attachments import AttachmentDownloader
 from commerce_agent.application.services.inbound.customer_messages import CustomerMessageIngestor
@@ -345,7 +345,7 @@ async def _open_agent(
             SqlLLMSettingsSource(database, keys),
             lambda executors: CRMLangGraphRunner(models.caller, executors, media=media),
             embedder=embedder,
-            shipping=ShippingService(uow, DeliverySettings(uow, keys, couriers)),
+            shipping=DeliveryService(uow, DeliverySettings(uow, keys, couriers)),
             media=media,
             tool_caller=CustomToolCaller(uow, keys, endpoints),
         )
@@ -358,7 +358,7 @@ def shop_agent(
     setups: LLMSettingsSource,
     build_runner: Callable[[Mapping[str, ToolExecutor]], AgentRunner],
     embedder: Embedder | None = None,
-    shipping: ShippingService | None = None,
+    shipping: DeliveryService | None = None,
     media: MediaStore | None = None,
     tool_caller: CustomToolCaller | None = None,
 ) -> ShopAgent:

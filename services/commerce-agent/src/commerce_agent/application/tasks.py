@@ -1,4 +1,7 @@
-"""The commerce agent's queue tasks. Their handlers are in ``services``."""
+"""The commerce agent's queue tasks. Their handlers are in ``services``.
+
+An e-mail's task is encrypted, because it can hold a password link.
+"""
 
 from base64 import b64decode, b64encode
 from collections.abc import Iterator, Mapping
@@ -43,12 +46,11 @@ def turn_task(conversation_id: ConversationId, *, available_at: datetime | None 
     )
 
 
-# Queue task for conversation timers. The sweep enqueues it when a timer is due.
-
 CLOCK_TASK: Final = "conversation.clock"
 
 
 def timer_task(conversation_id: ConversationId) -> Task:
+    """Build the task that the sweep enqueues when a conversation's timer is due."""
     return Task(queue=Queue.CRM_TASKS, kind=CLOCK_TASK, key=str(conversation_id))
 
 
@@ -189,13 +191,14 @@ def clock_task(ticket: TimedTicket) -> Task:
     )
 
 
-# Queue task for follow-ups. The sweep enqueues it when one is due or its product is back.
-
 DUE_FOLLOW_UP_TASK: Final = "follow_up.due"
 
 
 def due_follow_up_task(follow_up_id: UUID) -> Task:
-    """Build the task. Its low priority lets customers' messages be stored and answered first."""
+    """Build the task. Its low priority lets customers' messages be stored and answered first.
+
+    Build the task that the sweep enqueues when a follow-up is due or its product is back.
+    """
     return Task(queue=Queue.CRM_TASKS, kind=DUE_FOLLOW_UP_TASK, key=str(follow_up_id), priority=-1)
 
 
@@ -291,8 +294,6 @@ class Alert:
             reason=Attention(payload["reason"]) if payload.get("reason") else None,
         )
 
-
-# The queue task that sends an e-mail. It is encrypted, because it can hold a password link.
 
 EMAIL_TASK: Final = "email.send"
 

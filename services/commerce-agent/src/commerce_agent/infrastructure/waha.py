@@ -1,4 +1,7 @@
-"""Adapters that query a channel's WAHA server and download its attachments."""
+"""Adapters that query a channel's WAHA server and download its attachments.
+
+They never send.
+"""
 
 import base64
 from collections.abc import AsyncIterator, Sequence
@@ -28,8 +31,6 @@ from shared.security.outbound import open_client
 from shared.waha.client import WahaClient
 from shared.waha.contents import media_path
 from shared.waha.errors import WahaRefused
-
-# WAHA lookups for the commerce agent: identities, history and state. It never sends.
 
 _API_KEY_HEADER: Final = "X-Api-Key"
 

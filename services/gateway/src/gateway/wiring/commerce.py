@@ -5,7 +5,7 @@ from functools import partial
 
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.delivery import DeliverySettings, ShippingService
+from commerce_agent.application.services.delivery import DeliveryService, DeliverySettings
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ListKind
@@ -124,7 +124,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
         voucher_queries=SqlVoucherQueries(database),
         order_adjustments=OrderAdjustmentService(uow),
         staff_orders=StaffOrderService(uow),
-        shipping=ShippingService(uow, DeliverySettings(uow, resources.keys, couriers)),
+        shipping=DeliveryService(uow, DeliverySettings(uow, resources.keys, couriers)),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),
         manual_payments=manual_payments,
         payment_settings=PaymentSettingsService(uow),

@@ -25,7 +25,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.conversations.inbox_service import InboxService
 from commerce_agent.application.services.custom_tools import CustomToolCaller, CustomToolService
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.delivery import ShippingService
+from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     FollowUpService,
     FollowUpSettings,
@@ -251,7 +251,7 @@ class CommerceServices:
     voucher_queries: SqlVoucherQueries
     order_adjustments: OrderAdjustmentService
     staff_orders: StaffOrderService
-    shipping: ShippingService
+    shipping: DeliveryService
     payments: PaymentService
     manual_payments: ManualPaymentService
     payment_settings: PaymentSettingsService

@@ -1,4 +1,7 @@
-"""Agent tools for delivery: rates before an order, the choice of a courier, and tracking."""
+"""Agent tools for delivery: rates before an order, the choice of a courier, and tracking.
+
+Each result has a block, so that no model has to word a fee.
+"""
 
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
@@ -22,7 +25,7 @@ from commerce_agent.application.ports.delivery import (
     TrackingNotFound,
 )
 from commerce_agent.application.queries.product_queries import ProductQueries
-from commerce_agent.application.services.delivery import Item, ShippingQuoteNeeded, ShippingService
+from commerce_agent.application.services.delivery import DeliveryService, Item, ShippingQuoteNeeded
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.domain.entities.order import NotForSale, Order
@@ -49,8 +52,6 @@ from commerce_agent.domain.value_objects.replies import (
     TurnFacts,
 )
 from shared.kernel.errors import DomainError
-
-# Results of the shipping tools. Each has a block, so that no model has to word a fee.
 
 SHIPPING_BLOCK: Final = "shipping"
 _MAX_NAMED_PLACES: Final = 8
@@ -169,8 +170,8 @@ _STAFF_QUESTION: Final = {
 
 
 @dataclass(frozen=True, slots=True)
-class ShippingTools:
-    shipping: ShippingService
+class DeliveryTools:
+    shipping: DeliveryService
     customer_orders: CustomerOrders
     products: ProductQueries
     questions: QuestionService | None = None

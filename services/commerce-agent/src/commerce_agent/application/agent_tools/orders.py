@@ -14,7 +14,7 @@ from commerce_agent.application.agent_tools.confirmation import (
 )
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
-from commerce_agent.application.agent_tools.delivery import ShippingTools
+from commerce_agent.application.agent_tools.delivery import DeliveryTools
 from commerce_agent.application.agent_tools.destination import (
     DeliveryResolver,
     fits_recap,
@@ -86,7 +86,7 @@ class OrderTools:
     products: ProductQueries
     destinations: DeliveryResolver
     consent: ProposedConsent = field(default_factory=ProposedConsent)
-    shipping: ShippingTools | None = None
+    shipping: DeliveryTools | None = None
 
     async def create_order(self, context: AgentContext) -> None:
         """Raises `Fenced`."""

@@ -1,4 +1,7 @@
-"""Ports for a channel's WhatsApp server, Meta's API, and the recovery of missed messages."""
+"""Ports for a channel's WhatsApp server, Meta's API, and the recovery of missed messages.
+
+Those that reach a server are never called inside a transaction.
+"""
 
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
@@ -14,8 +17,6 @@ from commerce_agent.domain.services.customer_texts.order_notifications import No
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.errors import Invalid, NotFound
 from shared.kernel.ids import ChannelId, TenantId
-
-# Port for querying a channel's WhatsApp server. Never called inside a transaction.
 
 
 class NoHistory(Invalid):
@@ -59,9 +60,6 @@ class ChannelServers(Protocol):
         ...
 
 
-# Port for downloading attachments from a channel. Never called inside a transaction.
-
-
 class FileGone(NotFound):
     code = "file_gone"
     message = "The file is no longer on the channel's server, or it is too large."
@@ -98,9 +96,6 @@ class ChannelFilesByKind:
         return await self.adapters[channel.kind].fetch(tenant, channel, wanted)
 
 
-# Port for setting up a Cloud API number at Meta. Never called inside a transaction.
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NumberCheck:
     """The result of testing a number's settings at Meta."""
@@ -130,9 +125,6 @@ class CloudNumbers(Protocol):
     async def register(self, tenant: Tenant, channel: Channel, pin: str) -> None:
         """Register the number for the Cloud API. Raises `MetaRefused`."""
         ...
-
-
-# Port for the templates that Meta holds for a number. Never called inside a transaction.
 
 
 class TemplateCatalog(Protocol):

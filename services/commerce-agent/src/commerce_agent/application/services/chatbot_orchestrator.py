@@ -10,7 +10,7 @@ from commerce_agent.application.agent_tools.context import ToolExecutor
 from commerce_agent.application.agent_tools.custom_tools import CALL_CUSTOM_TOOL, CustomToolExecutor
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.customers import CustomerTools
-from commerce_agent.application.agent_tools.delivery import ShippingTools
+from commerce_agent.application.agent_tools.delivery import DeliveryTools
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.helpdesk import HandOverTools, HelpdeskTools
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
@@ -32,7 +32,7 @@ from commerce_agent.application.services.conversations.conversation_service impo
 )
 from commerce_agent.application.services.custom_tools import CustomToolCaller
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.delivery import ShippingService
+from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -77,7 +77,7 @@ class ChatbotOrchestrator:
         conversations: ConversationService,
         knowledge: KnowledgeTools | None = None,
         stock_requests: StockRequestService | None = None,
-        shipping: ShippingService | None = None,
+        shipping: DeliveryService | None = None,
         tool_caller: CustomToolCaller | None = None,
     ) -> None:
         self._llm_settings = setups
@@ -89,7 +89,7 @@ class ChatbotOrchestrator:
         self._payments = PaymentTools(payments, customer_orders)
         questions = knowledge.questions if knowledge else None
         self._shipping = (
-            ShippingTools(shipping, customer_orders, products, questions) if shipping else None
+            DeliveryTools(shipping, customer_orders, products, questions) if shipping else None
         )
         self._orders = OrderTools(
             orders=orders,

@@ -1,4 +1,7 @@
-"""A shop's custom tools: managing them, and calling one with a signed request."""
+"""A shop's custom tools: managing them, and calling one with a signed request.
+
+They are stored with the tenant, which every turn reads.
+"""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -27,8 +30,6 @@ from shared.kernel.ids import TenantId, new_id
 from shared.security.addresses import is_plain_url
 from shared.security.crypto import KeyRing
 from shared.security.signatures import new_standard_secret, standard_signature
-
-# Management of a shop's custom tools. They are stored with the tenant, which every turn reads.
 
 SECRET_COLUMN: Final = {"table": "tenants", "column": "custom_tools.secret"}
 AUTH_COLUMN: Final = {"table": "tenants", "column": "custom_tools.auth"}

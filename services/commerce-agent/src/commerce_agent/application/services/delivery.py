@@ -232,7 +232,7 @@ _MIN_DECLARED_VALUE: Final = 1000
 
 
 @dataclass(frozen=True, slots=True)
-class ShippingService:
+class DeliveryService:
     """Couriers are asked outside transactions. A quote is checked again whenever it is charged."""
 
     uow: UnitOfWorkFactory

@@ -1,4 +1,9 @@
-"""Vouchers: managing them, and their use on an order."""
+"""Vouchers: managing them, and their use on an order.
+
+The functions run inside the caller's transaction. A use is not stored separately: it is a placed
+order with the voucher. It is therefore released by whatever expires or cancels the order, and
+follows its customer in a merge.
+"""
 
 from collections.abc import Callable
 from dataclasses import dataclass, replace
@@ -70,12 +75,6 @@ class VoucherService:
 async def _require_products(uow: UnitOfWork, terms: VoucherTerms) -> None:
     for product_id in sorted(terms.discount.product_ids):
         await uow.products.get(product_id)
-
-
-# The steps of a voucher on an order, each inside the caller's transaction.
-#
-# A use is not stored separately: it is a placed order with the voucher. It is therefore released by
-# whatever expires or cancels the order, and follows its customer in a merge.
 
 
 async def apply_voucher(uow: UnitOfWork, order: Order, code: str, *, at: datetime) -> None:

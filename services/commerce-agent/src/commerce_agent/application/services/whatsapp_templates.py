@@ -1,4 +1,7 @@
-"""WhatsApp templates: managing them, and sending one in a chat outside its 24-hour window."""
+"""WhatsApp templates: managing them, and sending one in a chat outside its 24-hour window.
+
+Meta's list is the truth, and the table is a copy of it.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -47,8 +50,6 @@ from shared.kernel.errors import Conflict
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 from shared.messaging.port import Claim
 from shared.whatsapp_cloud.errors import MetaRefused, MetaUnavailable
-
-# Management of WhatsApp templates. Meta's list is the truth, and the table is a copy of it.
 
 log = structlog.get_logger()
 

@@ -2,6 +2,9 @@
 
 A provider that rejects one schema rejects every model call of the shop. Only a conservative subset
 of JSON Schema 2020-12 is therefore accepted. It has no ``$ref``, so nothing is ever fetched.
+
+A result never becomes a text of the shop, an order or a product in the turn's facts. It therefore
+cannot support a discount, a payment, a total or a price.
 """
 
 import re
@@ -147,11 +150,6 @@ def _to_json(value: Mapping[str, Any], max_bytes: int) -> str | None:
 def _path(parts: Iterable[str | int]) -> str:
     return ".".join(map(str, parts))
 
-
-# Reads a custom tool's response as untrusted data, and decides what a reply may state from it.
-#
-# A result never becomes a text of the shop, an order or a product in the turn's facts. It therefore
-# cannot support a discount, a payment, a total or a price.
 
 _MAX_RESULT_DEPTH: Final = 12
 _CODE: Final = re.compile(r"[A-Za-z0-9][A-Za-z0-9_/-]{0,40}")

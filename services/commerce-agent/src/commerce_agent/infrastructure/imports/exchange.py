@@ -75,7 +75,7 @@ def write_report(folder: Path, report: FileReport) -> None:
 
 
 def write_error(folder: Path, error: Invalid) -> None:
-    result = {"error": error.code, "detail": error.detail.parts(), "data": error.data}
+    result = {"error": error.code, "detail": Detail.of(error.detail).parts(), "data": error.data}
     (folder / _RESULT).write_bytes(orjson.dumps(result))
 
 

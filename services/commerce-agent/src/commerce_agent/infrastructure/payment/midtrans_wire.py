@@ -1,4 +1,8 @@
-"""Midtrans's requests and responses, and their translation."""
+"""Midtrans's requests and responses, and their translation.
+
+Status responses and notifications share one format. The sandbox provider produces it too, so it
+exercises this code.
+"""
 
 import hmac
 from collections.abc import Mapping
@@ -22,10 +26,6 @@ from commerce_agent.infrastructure.payment.wire import (
     read_text,
 )
 from shared.kernel.money import Money
-
-# Parse Midtrans status responses and notifications, which share one format.
-#
-# The sandbox provider produces the same format, so it exercises this code.
 
 JAKARTA: Final = timezone(timedelta(hours=7))
 """The time zone of Midtrans timestamps, which carry no offset."""

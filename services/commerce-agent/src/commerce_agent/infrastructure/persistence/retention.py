@@ -1,4 +1,8 @@
-"""Removal of expired data, shop by shop and in short transactions."""
+"""Removal of expired data, shop by shop and in short transactions.
+
+Every statement may use ``:tenant`` and ``:before``. The conditions repeat the predicates of the
+partial indexes ``ix_*_retention``, so that the planner can use them.
+"""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -20,11 +24,6 @@ from shared.persistence.database import (
     system_transaction,
 )
 from shared.persistence.unit_of_work import Transaction
-
-# The kinds of data that retention removes: which rows have expired, and what removal means.
-#
-# Every statement may use ``:tenant`` and ``:before``. The conditions repeat the predicates of the
-# partial indexes ``ix_*_retention``, so that the planner can use them.
 
 # ruff: noqa: S608 - the statements are built from constants
 

@@ -12,8 +12,6 @@ from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.domain.entities.api_key import Scope
 from shared.kernel.ids import TenantId
 
-# Storage interfaces for staff accounts, sessions and login throttling. See also `Member`.
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Membership:

@@ -1,4 +1,7 @@
-"""The writing help for staff in a conversation."""
+"""The writing help for staff in a conversation.
+
+It only returns text: it sends nothing and changes no conversation.
+"""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -173,8 +176,6 @@ def _failure(job: JobStatusDTO) -> AssistantFailed:
             return AssistantFailed("The AI provider refuses to work on this text.", cause=cause)
     return AssistantFailed(cause=cause)
 
-
-# The staff assistant. It only returns text: it sends nothing and changes no conversation.
 
 _MAX_MESSAGES: Final = 100
 _MAX_MESSAGE_LENGTH: Final = 2000

@@ -1,4 +1,9 @@
-"""Accepting LLM jobs, and reading and waiting for their status."""
+"""Accepting LLM jobs, and reading and waiting for their status.
+
+Concurrent submissions of one tenant share a transaction, and concurrent reads share a query. The
+cache's pub/sub wakes a waiter, and polling the row every two seconds covers a cache outage. No
+database connection is held while waiting.
+"""
 
 import asyncio
 import secrets
@@ -67,8 +72,6 @@ def _unknown(dto: JobDTO, names: LLMSettingNames) -> Invalid | None:
         return UnknownTemplate(field="template_name")
     return None
 
-
-# Job submission. Concurrent submissions for one tenant share a transaction.
 
 JobInserter: TypeAlias = Callable[[TenantId, Sequence[Job]], Awaitable[bool]]
 """Commits new jobs, their events and their tasks in one statement.
@@ -177,9 +180,6 @@ class JobSubmissions:
         return status
 
 
-# Job status reads. Concurrent reads for one tenant share a query.
-
-
 class JobStatusReader:
     """Per-process status reader. It never holds a database connection while it calls the cache."""
 
@@ -214,11 +214,6 @@ class JobStatusReader:
             found = await work.jobs.find_jobs(job_ids)
         return [found.get(job_id) or JobNotFound() for job_id in job_ids]
 
-
-# Long polling and streaming of job status.
-#
-# The cache's pub/sub wakes the waiter, and polling the row every two seconds covers a cache outage.
-# No database connection is held while waiting, and concurrent polls share a query.
 
 POLL_INTERVAL = timedelta(seconds=2)
 _ID_SUFFIX_BITS = 16

@@ -1,4 +1,8 @@
-"""SQL storage for the simulator's phones and their messages."""
+"""SQL storage for the simulator's phones and their messages.
+
+Besides its own two tables it reads, but never writes, the shop's tables to report a message's
+state. It uses plain SQL to avoid depending on their code.
+"""
 
 import base64
 from collections.abc import AsyncIterator, Mapping, Sequence
@@ -141,11 +145,6 @@ CHAT_VERSION = text(
     """
 )
 
-
-# The simulator's storage in PostgreSQL.
-#
-# Besides its own two tables it reads, but never writes, the shop's tables to report a message's
-# state. It uses plain SQL to avoid depending on their code.
 
 _ANSWERED = frozenset({"ai", "person"})
 

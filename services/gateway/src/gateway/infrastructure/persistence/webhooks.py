@@ -1,4 +1,7 @@
-"""SQL that finds the channel or payment account behind a webhook's address."""
+"""SQL that finds the channel or payment account behind a webhook's address.
+
+Secrets are decrypted in memory only.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -64,9 +67,6 @@ def _secrets(
         except DecryptionFailed:  # skip only this secret; other channels still work
             log.error("webhook_secret_undecipherable", channel_id=str(channel_id), column=column)
     return tuple(secrets)
-
-
-# Webhook endpoints of payment accounts. Secrets are decrypted in memory only.
 
 
 @dataclass(frozen=True, slots=True)

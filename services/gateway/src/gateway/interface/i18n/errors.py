@@ -64,7 +64,7 @@ def invalid_value_message(problem: dict[str, Any]) -> str:
 
 
 def _translate(text: str, of_code: Mapping[str, str]) -> str | None:
-    detail = text if isinstance(text, Detail) else Detail(text)
+    detail = Detail.of(text)
     template = of_code.get(detail.message_id) or messages_in(None).get(detail.message_id)
     if template is None or not detail.values:
         return template

@@ -1,4 +1,10 @@
-"""Parsing of model output, whole or streamed, into clean text and tool calls."""
+"""Parsing of model output, whole or streamed, into clean text and tool calls.
+
+OpenAI-compatible servers vary: reasoning and tool calls may appear inside the text, and arguments
+may be an object, ``"null"`` or double-encoded JSON. ``Completion.text`` never contains reasoning or
+raw tool call JSON. A `Completion` is always safe to store: it has no NUL characters, lone
+surrogates or oversized integers.
+"""
 
 import json
 import re
@@ -15,13 +21,6 @@ from llm_worker.infrastructure.llm.errors import ModelUnavailable
 if TYPE_CHECKING:
     from langchain_core.messages import AIMessage
 
-
-# Parsing of model output into clean text and tool calls.
-#
-# OpenAI-compatible servers vary: reasoning and tool calls may appear inside the text, and arguments
-# may be an object, ``"null"`` or double-encoded JSON. ``Completion.text`` never contains reasoning
-# or raw tool call JSON. A `Completion` is always safe to store: it has no NUL characters, lone
-# surrogates or oversized integers.
 
 MAX_COMPLETION_CHARACTERS = 100_000
 _MAX_JSON_VALUES = 64
@@ -343,14 +342,12 @@ def _json_values(text: str) -> Iterator[Any]:
     raise ValueError("arguments are not valid JSON")
 
 
-# Assembly of stream chunks into one message.
-#
-# LangChain's ``whole + chunk`` is not used: it rebuilds the message for every chunk, retains unused
-# reasoning, and sums token counts that some servers report as running totals.
-
-
 class StreamedCompletion:
-    """Accumulates text up to the length limit, and tool calls only if tools were offered."""
+    """Accumulates text up to the length limit, and tool calls only if tools were offered.
+
+    LangChain's ``whole + chunk`` is not used: it rebuilds the message for every chunk, retains
+    unused reasoning, and sums token counts that some servers report as running totals.
+    """
 
     def __init__(self, *, has_tools: bool) -> None:
         self._has_tools = has_tools

@@ -2,6 +2,10 @@
 
 Nothing is imported from a provider's SDK: its classes are recognised by the attributes and names
 they share, so a process that uses one provider never loads the other's.
+
+Providers wrap the same facts differently: ``{"error": {"message": …}}``, ``{"error": "…"}``
+(Ollama), a list of errors (Gemini), ``{"detail": …}`` (vLLM), or another provider's body as text
+(OpenRouter).
 """
 
 import json
@@ -17,12 +21,6 @@ from llm_worker.infrastructure.llm.response_validator import InvalidResponse
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import DomainError, Invalid, Unavailable
 from shared.kernel.retry_after import read_retry_after
-
-# Reading a provider's error response: its status, its text, its delay, and a message for staff.
-#
-# Providers wrap the same facts differently: ``{"error": {"message": …}}``, ``{"error": "…"}``
-# (Ollama), a list of errors (Gemini), ``{"detail": …}`` (vLLM), or another provider's body as text
-# (OpenRouter).
 
 RETRY_AFTER_CAP = timedelta(minutes=10)
 MAX_MESSAGE_LENGTH = 300

@@ -4,16 +4,15 @@ from langchain_core.messages import BaseMessage, SystemMessage
 
 from llm_worker.domain.entities.llm_config import LLMConfig
 
-# System prompts with a cacheable prefix.
-#
-# Providers bill a repeated prompt prefix at a fraction of the price. OpenAI detects it
-# automatically; Anthropic needs a marker at its end.
-
 _PREFIX_LENGTH = "lasts"
 
 
 def system_message(lasting: str, changing: str) -> SystemMessage:
-    """Join a cacheable prefix and a changing suffix. The prefix length is local metadata."""
+    """Join a cacheable prefix and a changing suffix. The prefix length is local metadata.
+
+    Providers bill a repeated prompt prefix at a fraction of the price. OpenAI detects it
+    automatically; Anthropic needs a marker at its end.
+    """
     return SystemMessage(lasting + changing, additional_kwargs={_PREFIX_LENGTH: len(lasting)})
 
 

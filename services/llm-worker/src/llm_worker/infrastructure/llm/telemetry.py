@@ -1,4 +1,7 @@
-"""Metrics and trace spans of model calls. They hold no prompt or answer."""
+"""Metrics and trace spans of model calls. They hold no prompt or answer.
+
+Labels hold model names and error codes, never API keys.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -12,8 +15,6 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.value_objects.prices import TokenUsage
 from shared.observability import tracing
 from shared.observability.meters import Histogram
-
-# Prometheus metrics of model calls. Labels hold model names and error codes, never API keys.
 
 CIRCUIT_STATE = Gauge(
     "llm_circuit_state",

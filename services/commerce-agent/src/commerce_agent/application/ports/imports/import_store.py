@@ -41,7 +41,7 @@ class ImportFailure:
     detail: str
     data: dict[str, Any] = field(default_factory=dict)
     message_id: str = field(default="", compare=False)
-    values: dict[str, str] = field(default_factory=dict, compare=False)
+    values: dict[str, Any] = field(default_factory=dict, compare=False)
     """With ``message_id``, the parts of the error's `Detail`."""
 
 

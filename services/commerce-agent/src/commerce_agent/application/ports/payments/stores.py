@@ -1,4 +1,7 @@
-"""Ports that store provider responses, proofs, QRIS images, reconciliations and sandbox data."""
+"""Ports that store provider responses, proofs, QRIS images, reconciliations and sandbox data.
+
+Business code never reads the sandbox's records: it uses a `PaymentGateway`, as for any provider.
+"""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -139,11 +142,6 @@ class ReconciliationStore(Protocol):
     async def close(self, day: date) -> None:
         """Mark the day as reconciled."""
         ...
-
-
-# Port for the sandbox provider's own payment records.
-#
-# Business code never reads them: it uses a `PaymentGateway`, as for any provider.
 
 
 class NoSandboxPayment(NotFound):

@@ -1,4 +1,7 @@
-"""Ports that store turns and their journals, and load what a turn needs."""
+"""Ports that store turns and their journals, and load what a turn needs.
+
+Losing a cached history is harmless.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -147,9 +150,6 @@ class TurnSnapshotReader(Protocol):
     async def sees_pictures(self, llm_config_name: str) -> bool:
         """Check whether this model configuration accepts images."""
         ...
-
-
-# Port for caching a conversation's history between turns. Losing an entry is harmless.
 
 
 @dataclass(frozen=True, slots=True)

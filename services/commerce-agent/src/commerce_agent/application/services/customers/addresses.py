@@ -1,4 +1,7 @@
-"""Resolves WhatsApp addresses to a customer, and changes a customer's number. Callers commit."""
+"""Resolves WhatsApp addresses to a customer, and changes a customer's number. Callers commit.
+
+The messenger reads a conversation's address when it sends, so queued and resent messages follow.
+"""
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
@@ -15,10 +18,6 @@ from commerce_agent.domain.services.alias_rules import (
     phone_addresses,
 )
 from shared.kernel.ids import TenantId
-
-# Changes of a customer's number. Callers commit.
-#
-# The messenger reads a conversation's address when it sends, so queued and resent messages follow.
 
 
 async def apply_edited_phone(uow: UnitOfWork, customer: Customer) -> None:

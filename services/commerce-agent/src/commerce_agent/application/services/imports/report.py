@@ -2,9 +2,9 @@
 
 from collections import defaultdict
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Any, Final
 
-from shared.kernel.errors import DomainError
+from shared.kernel.errors import Detail, DomainError
 
 MAX_WARNING_ROWS: Final = 20
 
@@ -19,13 +19,13 @@ class RowError:
     code: str
     detail: str
     message_id: str = field(default="", compare=False)
-    values: dict[str, str] = field(default_factory=dict, compare=False)
+    values: dict[str, Any] = field(default_factory=dict, compare=False)
     """With ``message_id``, the parts of the error's `Detail`."""
 
     @classmethod
     def of(cls, row: int, error: DomainError, column: str = "") -> "RowError":
         named = column or str(error.data.get("field", ""))
-        return cls(row=row, column=named, code=error.code, **error.detail.parts())
+        return cls(row=row, column=named, code=error.code, **Detail.of(error.detail).parts())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

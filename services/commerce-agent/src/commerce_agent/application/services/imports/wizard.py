@@ -24,7 +24,7 @@ from commerce_agent.application.services.imports.catalogue_service import Catalo
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ImportOptions, ListKind
 from commerce_agent.application.services.imports.runner import ImportReport
-from shared.kernel.errors import DomainError, TooMany, Unavailable
+from shared.kernel.errors import Detail, DomainError, TooMany, Unavailable
 from shared.kernel.ids import TenantId, new_id
 
 log = structlog.get_logger()
@@ -125,7 +125,9 @@ class ImportWizard:
             state = ImportState.PREVIEWED if is_preview else ImportState.DONE
             run = replace(run, state=state, report=work.result())
         except DomainError as error:
-            failure = ImportFailure(error.code, data=dict(error.data), **error.detail.parts())
+            failure = ImportFailure(
+                error.code, data=dict(error.data), **Detail.of(error.detail).parts()
+            )
             run = replace(run, state=ImportState.FAILED, failure=failure)
         except Exception:  # nobody awaits this task; the run shows as interrupted
             log.exception("import_crashed", tenant=str(run.tenant_id))

@@ -1,4 +1,7 @@
-"""Messages that code answers instead of the model: opt-outs, marketing consent and ratings."""
+"""Messages that code answers instead of the model: opt-outs, marketing consent and ratings.
+
+Code reads a rating so that the model never takes it for a quantity.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -33,8 +36,6 @@ from commerce_agent.domain.value_objects.contact import ConsentSource, StopReque
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.events import MessageEvent
 from shared.kernel.ids import new_id
-
-# Answers to rating questions. Code reads them, so the model never takes one for a quantity.
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,4 +1,7 @@
-"""Requests to stop messages: typed, tapped, spoken or made in WhatsApp's own settings."""
+"""Requests to stop messages: typed, tapped, spoken or made in WhatsApp's own settings.
+
+They apply whoever owns the chat.
+"""
 
 from datetime import datetime
 from uuid import uuid5
@@ -19,8 +22,6 @@ from commerce_agent.domain.services.intents.stop_request import parse_stop_reque
 from commerce_agent.domain.value_objects.contact import StopRequest
 from commerce_agent.domain.value_objects.ids import MessageId, ReplyId
 from shared.channels.events import MarketingPreferenceEvent, MessageEvent
-
-# Requests to stop messages: typed, tapped or spoken. They apply whoever owns the chat.
 
 
 def read_stop_request(event: MessageEvent) -> StopRequest | None:

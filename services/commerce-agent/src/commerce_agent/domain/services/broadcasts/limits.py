@@ -1,4 +1,8 @@
-"""How fast and to whom a number may broadcast, within Meta's limit, and when it must stop."""
+"""How fast and to whom a number may broadcast, within Meta's limit, and when it must stop.
+
+Meta counts the different customers who got a message outside their 24-hour window, over the last 24
+hours and all numbers of a business.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -10,11 +14,6 @@ from commerce_agent.domain.entities.broadcast import BroadcastDraft, PauseReason
 from commerce_agent.domain.entities.channel import Channel
 from shared.channels.capabilities import UNLIMITED, Capabilities
 from shared.kernel.errors import Detail, Invalid
-
-# Meta's messaging limit, and the part of it that broadcasts may use.
-#
-# Meta counts the different customers who got a message outside their 24-hour window, over the last
-# 24 hours and all numbers of a business.
 
 STARTING_LIMIT: Final = 250
 """The limit of a new business. It is assumed until Meta has been asked."""

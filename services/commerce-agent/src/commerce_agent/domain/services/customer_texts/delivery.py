@@ -1,4 +1,7 @@
-"""Localized texts about delivery: its details, fees and rates, questions and tracking."""
+"""Localized texts about delivery: its details, fees and rates, questions and tracking.
+
+An order's actual fee is calculated only by `pricing`.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
@@ -178,10 +181,6 @@ def _duration(rate: Rate, language: str) -> str:
 def _words(language: str) -> dict[str, str]:
     return _TEXTS.get(language, _TEXTS["id"])
 
-
-# Localized description of a shop's shipping fees, for customers who ask before ordering.
-#
-# An order's actual fee is calculated only by `pricing`.
 
 _FEE_TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
     "id": {

@@ -6,10 +6,6 @@ from typing import Final
 
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
-# Detection of explicit requests for staff, such as the "minta staf" that templates suggest.
-#
-# Only wordings that can mean nothing else are matched. Everything vaguer is left to the model.
-
 _STAFF: Final = (
     r"(?:staff?|admin|cs|operator|manusia|orang asli|customer (?:service|support)|human(?: being)?"
     r"|(?:real|live) (?:person|human|agent)|agent)(?: ?nya)?"
@@ -41,6 +37,8 @@ def asks_for_staff(messages: Sequence[str]) -> bool:
     """Check whether one of the customer's unanswered messages asks for a person.
 
     A bare "admin" counts only when nothing else was written: before a question it is a greeting.
+
+    Only wordings that can mean nothing else are matched. Everything vaguer is left to the model.
     """
     texts = [visible_text(each).lower() for each in messages]
     if _ONE_WORD.fullmatch(_words(" ".join(texts))):

@@ -4,11 +4,18 @@ import re
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.services.reply_check.scan import scan
-from commerce_agent.domain.value_objects.replies import FactKind
+from commerce_agent.domain.services.reply_check.links import (
+    ContactKind,
+    find_addresses,
+    find_long_numbers,
+)
+from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
 _ORDER_NUMBER: Final = re.compile(r"\b\d*[A-Z][A-Z0-9]*-\d{4}-\d{4,}\b", re.IGNORECASE)
 _PAYMENT_LINK: Final = re.compile(r"midtrans|xendit|xen\.to|\b(?:pay|payment|checkout|invoice)s?\b")
+_RUPIAH: Final = re.compile(r"\b(?:Rp|IDR)\.? ?[\d.,]+", re.IGNORECASE)
+_MIN_DIGITS: Final = 9
+"""More than a date or "08.00-17.00" has."""
 
 
 class PersonalDetail(StrEnum):
@@ -20,13 +27,14 @@ class PersonalDetail(StrEnum):
 
 def find_personal_details(text: str) -> list[PersonalDetail]:
     """List the kinds of detail that a text contains."""
-    values = scan(text, "IDR")  # amounts are only skipped, so any currency will do
-    numbers = {each.kind for each in values.long_numbers}
-    links = [each.value for each in values.links]
+    text = visible_text(text)
+    rest, order_numbers = _ORDER_NUMBER.subn(" ", _RUPIAH.sub(" ", text))
+    numbers = {each.kind for each in find_long_numbers(rest) if len(each.value) >= _MIN_DIGITS}
+    links = [each.value for each in find_addresses(text)]
     found = {
-        PersonalDetail.ORDER_NUMBER: bool(_ORDER_NUMBER.search(values.text)),
-        PersonalDetail.PHONE_NUMBER: FactKind.PHONE in numbers,
+        PersonalDetail.ORDER_NUMBER: order_numbers > 0,
+        PersonalDetail.PHONE_NUMBER: ContactKind.PHONE in numbers,
         PersonalDetail.PAYMENT_LINK: any(map(_PAYMENT_LINK.search, links)),
-        PersonalDetail.ACCOUNT_NUMBER: FactKind.ACCOUNT in numbers,
+        PersonalDetail.ACCOUNT_NUMBER: ContactKind.ACCOUNT in numbers,
     }
-    return [detail for detail, is_found in found.items() if is_found]
+    return [detail for detail, is_there in found.items() if is_there]

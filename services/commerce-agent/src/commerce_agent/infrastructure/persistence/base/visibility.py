@@ -47,6 +47,13 @@ class VisibilityFilter:
             condition = and_(text(f"({condition})").bindparams(**self.values))
         self._condition = condition
 
+    def __eq__(self, other: object) -> bool:
+        return (
+            isinstance(other, VisibilityFilter)
+            and self.values == other.values
+            and self._condition.compare(other._condition)
+        )
+
     @classmethod
     def by(cls, viewer: Viewer | None) -> "VisibilityFilter":
         """Build the filter for a viewer. ``None`` sees everything."""

@@ -1,4 +1,11 @@
-"""Search of knowledge passages in SQL: BM25 ranking, and embeddings compared with pgvector."""
+"""Search of knowledge passages in SQL: BM25 ranking, and embeddings compared with pgvector.
+
+Vectors are stored as ``real[]`` and cast to ``vector`` in the query. The schema and backups are
+then the same with and without the extension, and for models of any dimension.
+
+A search has two stages, as in pgvector's binary quantization: the Hamming distance of the signs
+picks candidates from the index alone, and the exact cosine distance ranks them.
+"""
 
 import math
 import time
@@ -126,14 +133,6 @@ class SqlKnowledgeIndex:
             for row in rows
         }
 
-
-# Embeddings in PostgreSQL, compared with pgvector.
-#
-# Vectors are stored as ``real[]`` and cast to ``vector`` in the query. The schema and backups are
-# then the same with and without the extension, and for models of any dimension.
-#
-# A search has two stages, as in pgvector's binary quantization: the Hamming distance of the signs
-# picks candidates from the index alone, and the exact cosine distance ranks them.
 
 CANDIDATES: Final = 100
 _RECHECK_SECONDS: Final = 60.0

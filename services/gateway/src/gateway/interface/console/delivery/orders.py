@@ -33,7 +33,7 @@ class DeliveryDetailsForm(FormModel):
     ) -> tuple[NewOrder, ShippingOffer | None]:
         """Add the recipient, the time and a quote for the chosen or else the cheapest service.
 
-        Raises `FieldError`, and as `ShippingService.offer` does.
+        Raises `FieldError`, and as `DeliveryService.offer` does.
         """
         time = self.scheduled_for and self.scheduled_for.replace(
             tzinfo=ZoneInfo(view.shop.timezone)

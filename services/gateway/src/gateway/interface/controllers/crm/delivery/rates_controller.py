@@ -6,7 +6,7 @@ from fastapi import APIRouter, Depends
 
 from commerce_agent.application.ports.delivery import NotTrackable
 from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.services.delivery import ShippingService
+from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.delivery.couriers import Tracking
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
@@ -32,7 +32,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 
 @router.post("/shipping-rates", responses=errors(503))
 async def estimate_shipping(
-    body: RateRequest, tenant: Reader, shipping: Service[ShippingService]
+    body: RateRequest, tenant: Reader, shipping: Service[DeliveryService]
 ) -> RatesResponse:
     """Get the shipping rates for an address and a weight, without an order.
 
@@ -49,7 +49,7 @@ async def list_order_shipping_rates(
     order_id: OrderId,
     tenant: Reader,
     orders: Service[OrderQueries],
-    shipping: Service[ShippingService],
+    shipping: Service[DeliveryService],
 ) -> RatesResponse:
     """Get the shipping rates for an order's address and weight."""
     return RatesResponse.of(await shipping.offer_for(await orders.get(tenant, order_id)))
@@ -63,7 +63,7 @@ async def set_order_shipping_service(
     body: ServiceChoice,
     tenant: Writer,
     orders: Service[OrderQueries],
-    shipping: Service[ShippingService],
+    shipping: Service[DeliveryService],
 ) -> Order:
     """Get a quote for one courier service and save it with a draft order.
 
@@ -81,7 +81,7 @@ async def get_order_tracking(
     order_id: OrderId,
     tenant: Reader,
     orders: Service[OrderQueries],
-    shipping: Service[ShippingService],
+    shipping: Service[DeliveryService],
 ) -> Tracking:
     """Ask the courier where an order's parcel is.
 

@@ -4,7 +4,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends
 
-from commerce_agent.application.services.delivery import ShippingService
+from commerce_agent.application.services.delivery import DeliveryService
 from commerce_agent.domain.services.delivery.couriers import CourierAccount
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -25,7 +25,7 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))]
 
 @router.get("/delivery-rules")
 async def get_delivery_rules(
-    tenant: Reader, shipping: Service[ShippingService]
+    tenant: Reader, shipping: Service[DeliveryService]
 ) -> DeliveryRulesBody:
     """Get the delivery area, the zones and the lead time."""
     return DeliveryRulesBody.of(await shipping.settings.get(tenant))
@@ -33,7 +33,7 @@ async def get_delivery_rules(
 
 @router.put("/delivery-rules")
 async def set_delivery_rules(
-    body: DeliveryRulesBody, tenant: Writer, shipping: Service[ShippingService]
+    body: DeliveryRulesBody, tenant: Writer, shipping: Service[DeliveryService]
 ) -> DeliveryRulesBody:
     """Replace the delivery rules. Confirmed orders keep their fees.
 
@@ -44,7 +44,7 @@ async def set_delivery_rules(
 
 @router.get("/courier-account", response_model=CourierAccountResponse | None)
 async def get_courier_account(
-    tenant: Reader, shipping: Service[ShippingService]
+    tenant: Reader, shipping: Service[DeliveryService]
 ) -> CourierAccount | None:
     """Get the account for courier rates, without its key; `null` if there is none."""
     return (await shipping.settings.get(tenant)).account
@@ -52,7 +52,7 @@ async def get_courier_account(
 
 @router.put("/courier-account", response_model=CourierAccountResponse, responses=errors(503))
 async def set_courier_account(
-    body: CourierAccountBody, tenant: Writer, shipping: Service[ShippingService]
+    body: CourierAccountBody, tenant: Writer, shipping: Service[DeliveryService]
 ) -> CourierAccount:
     """Connect Biteship or the sandbox. Returns 422 `courier_key_refused` for a wrong key."""
     return await shipping.settings.connect(
@@ -65,6 +65,6 @@ async def set_courier_account(
 
 
 @router.delete("/courier-account", status_code=204)
-async def delete_courier_account(tenant: Writer, shipping: Service[ShippingService]) -> None:
+async def delete_courier_account(tenant: Writer, shipping: Service[DeliveryService]) -> None:
     """Stop using courier rates and tracking, and delete the key."""
     await shipping.settings.disconnect(tenant)

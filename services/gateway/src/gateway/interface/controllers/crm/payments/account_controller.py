@@ -28,8 +28,6 @@ from gateway.interface.schemas.common import (
 )
 from shared.kernel.ids import TenantId
 
-# Request and response schemas for payment accounts. Keys are write-only.
-
 _KEY = "The Midtrans server key, the Xendit secret key, or any text for the sandbox. Write-only."
 _WEBHOOK = (
     "For Xendit, the webhook verification token; its webhooks are rejected without it. For "
