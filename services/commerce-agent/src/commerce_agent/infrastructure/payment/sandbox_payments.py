@@ -23,6 +23,7 @@ from commerce_agent.infrastructure.persistence.payments.tables import sandbox_pa
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
 from shared.persistence.database import Database, SystemRole, database_now, system_transaction
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -162,23 +163,13 @@ def _to_payment(row: Mapping[Any, Any]) -> SandboxPayment:
     changed_at: datetime = row["changed_at"]
     if state.can_be_paid and row["closes_at"] <= row["now"]:  # expiry is computed on read
         state, changed_at = SandboxState.EXPIRED, row["closes_at"]
-    return SandboxPayment(
-        id=row["id"],
-        tenant_id=TenantId(row["tenant_id"]),
-        account_id=PaymentAccountId(row["account_id"]),
-        code=row["code"],
-        reference=row["reference"],
+    return from_row(
+        SandboxPayment,
+        row,
         amount=Money(row["amount"], unit),
         items=[_to_item(item, unit) for item in row["items"]],
-        description=row["description"],
-        shop=row["shop"],
-        language=row["language"],
-        timezone=row["timezone"],
-        return_url=row["return_url"],
-        closes_at=row["closes_at"],
         state=state,
         paid=None if row["paid"] is None else Money(row["paid"], unit),
-        refunds=row["refunds"],
         changed_at=changed_at,
     )
 

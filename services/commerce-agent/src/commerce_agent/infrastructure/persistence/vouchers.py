@@ -54,6 +54,7 @@ from commerce_agent.infrastructure.persistence.orders.pricing_rows import discou
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 from shared.persistence.unit_of_work import Transaction
 
@@ -158,32 +159,15 @@ class SqlVoucherRepository(OneRowRepository[Voucher]):
 
 
 def _to_row(voucher: Voucher) -> Row:
-    terms = voucher.terms
-    return {
-        "code": voucher.code,
-        "discount": discount_row(terms.discount),
-        "starts_at": terms.starts_at,
-        "ends_at": terms.ends_at,
-        "max_uses": terms.max_uses,
-        "max_uses_per_customer": terms.max_uses_per_customer,
-        "active": terms.active,
-    }
+    discount = discount_row(voucher.terms.discount)
+    return to_row(
+        voucher.terms, vouchers, but=("created_at",), code=voucher.code, discount=discount
+    )
 
 
 def to_voucher(row: RowMapping) -> Voucher:
-    return Voucher(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        code=row["code"],
-        terms=VoucherTerms(
-            discount=to_discount(row["discount"]),
-            starts_at=row["starts_at"],
-            ends_at=row["ends_at"],
-            max_uses=row["max_uses"],
-            max_uses_per_customer=row["max_uses_per_customer"],
-            active=row["active"],
-        ),
-        version=row["version"],
+    return from_row(
+        Voucher, row, terms=from_row(VoucherTerms, row, discount=to_discount(row["discount"]))
     )
 
 

@@ -32,6 +32,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from shared.kernel.ids import ChannelId, TenantId
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 whatsapp_templates = Table(
@@ -77,36 +78,27 @@ class SqlWhatsAppTemplateRepository(OneRowRepository[WhatsAppTemplate]):
 
 
 def _to_row(template: WhatsAppTemplate) -> Row:
-    return {
-        "channel_id": template.channel_id,
-        "name": template.name,
-        "language": template.language,
-        "category": template.category.value,
-        "status": template.status.value,
-        "reason": template.reason,
-        "native_id": template.native_id,
-        "content": asdict(template.content),
-        "fields": dict(template.fields),
-        "notification": template.notification and template.notification.value,
-    }
+    return to_row(
+        template,
+        whatsapp_templates,
+        but=("created_at",),
+        category=template.category.value,
+        status=template.status.value,
+        content=asdict(template.content),
+        fields=dict(template.fields),
+        notification=template.notification and template.notification.value,
+    )
 
 
 def _from_row(row: RowMapping) -> WhatsAppTemplate:
     content = row["content"]
-    return WhatsAppTemplate(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        channel_id=row["channel_id"],
-        name=row["name"],
-        language=row["language"],
+    return from_row(
+        WhatsAppTemplate,
+        row,
         category=TemplateCategory(row["category"]),
         status=TemplateStatus(row["status"]),
-        reason=row["reason"],
-        native_id=row["native_id"],
         content=TemplateContent(**content | {"buttons": tuple(content["buttons"])}),
-        fields=row["fields"],
         notification=NotificationKind(row["notification"]) if row["notification"] else None,
-        version=row["version"],
     )
 
 

@@ -10,6 +10,7 @@ from gateway.infrastructure.persistence.tables import api_keys
 from shared.kernel.errors import NotFound, Unauthorized
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.mapping import from_row
 from shared.persistence.metadata import NOW
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
@@ -63,16 +64,7 @@ class SqlApiKeyStore:
                 return None
             if row.usable:
                 await connection.execute(_NOTE_USE, {"id": row.id})
-        return StoredKey(
-            id=row.id,
-            name=row.name,
-            tenant_id=row.tenant_id,
-            tenant_slug=row.slug,
-            tenant_active=row.tenant_active,
-            digest=row.digest,
-            scopes=tuple(row.scopes),
-            usable=row.usable,
-        )
+        return from_row(StoredKey, row._mapping, tenant_slug=row.slug, scopes=tuple(row.scopes))
 
     async def add(self, key: NewApiKey) -> None:
         row = {

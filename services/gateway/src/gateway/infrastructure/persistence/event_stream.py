@@ -16,6 +16,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import tickets
 from gateway.application.ports.event_stream import StreamCursor, StreamEvent
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import domain_events
 from shared.persistence.unit_of_work import Transaction
 
@@ -65,14 +66,7 @@ class SqlEventStream:
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(statement, parameters)).all()
         return [
-            StreamEvent(
-                place=StreamCursor(row.tx, row.id),
-                name=row.name,
-                body=row.body,
-                occurred_at=row.occurred_at,
-                hidden=row.hidden,
-            )
-            for row in rows
+            from_row(StreamEvent, row._mapping, place=StreamCursor(row.tx, row.id)) for row in rows
         ]
 
     async def is_seen(

@@ -18,6 +18,7 @@ from gateway.domain.entities.second_factor import TwoFactorIsOff
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _FIND_ACCOUNT = text(
@@ -159,14 +160,7 @@ class SqlSessions:
             active=rows[0].active,
             locked_for=rows[0].locked,
             memberships=[
-                Membership(
-                    user_id=row.id,
-                    tenant_id=row.tenant_id,
-                    tenant_slug=row.slug,
-                    password_hash=row.password_hash,
-                    name=row.name,
-                    has_second_factor=row.has_second_factor,
-                )
+                from_row(Membership, row._mapping, user_id=row.id, tenant_slug=row.slug)
                 for row in rows
                 if row.tenant_id is not None
             ],
@@ -280,19 +274,12 @@ async def _session(connection: AsyncConnection, digest: bytes) -> Session | None
     row = (await connection.execute(_FIND, {"digest": digest})).one_or_none()
     if row is None:
         return None
-    return Session(
-        user_id=UserId(row.user_id),
-        name=row.name,
+    return from_row(
+        Session,
+        row._mapping,
         role=Role(row.role),
-        team=row.team,
         sees=Visibility(row.sees),
-        tenant_id=TenantId(row.tenant_id),
         tenant_slug=row.slug,
-        tenant_name=row.tenant_name,
-        ends_at=row.ends_at,
-        email=row.email,
         language=Language(row.language) if row.language else None,
         agent_rights=frozenset(right for right in Right if right in row.agent_rights),
-        is_confirmed=row.is_confirmed,
-        must_set_up_two_factor=row.must_set_up_two_factor,
     )

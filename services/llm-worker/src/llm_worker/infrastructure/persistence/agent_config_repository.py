@@ -12,6 +12,7 @@ from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.published import Found, Key, PublishedRows
 from llm_worker.infrastructure.persistence.tables import agent_configs
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_row, to_row
 
 
 class SqlAgentConfigRepository:
@@ -43,13 +44,12 @@ class SqlAgentConfigRepository:
     async def save(self, agent: AgentConfig, *, publish: bool = True) -> AgentConfig:
         if agent.tenant_id != self._tenant_id:
             raise PlatformRowsAreReadOnly
-        values = {
-            "llm_config_name": agent.llm_config_name,
-            "template_name": agent.template_name,
-            "temperature": None if agent.temperature is None else float(agent.temperature),
-            "max_tokens": agent.max_tokens,
-            "max_retries": agent.max_retries,
-        }
+        values = to_row(
+            agent,
+            agent_configs,
+            but=("name", "type", "active", "created_at"),
+            temperature=None if agent.temperature is None else float(agent.temperature),
+        )
         return _entity(await self._rows.add(_key(agent.name, agent.type), values, publish=publish))
 
     async def publish(self, name: str, kind: AgentType, version: int) -> None:
@@ -82,15 +82,9 @@ def _entity(row: Found) -> AgentConfig:
     temperature = row["temperature"]
     if row["type"] not in list(AgentType):
         raise InvalidAgentConfig(f"{row['type']} is not a known agent type")
-    return AgentConfig(
-        name=row["name"],
+    return from_row(
+        AgentConfig,
+        row,
         type=AgentType(row["type"]),
-        template_name=row["template_name"],
-        tenant_id=None if row["tenant_id"] is None else TenantId(row["tenant_id"]),
-        llm_config_name=row["llm_config_name"],
         temperature=None if temperature is None else Temperature(temperature),
-        max_tokens=row["max_tokens"],
-        max_retries=row["max_retries"],
-        version=row["version"],
-        active=row["active"],
     )

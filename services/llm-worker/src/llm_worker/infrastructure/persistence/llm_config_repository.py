@@ -32,6 +32,7 @@ from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.tables import llm_configs
 from shared.kernel.errors import Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import tenants
 from shared.security.crypto import KeyRing, TenantCipher
 
@@ -224,31 +225,19 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
 
 def _with_key(row: Row[Any], key: ApiKey | None) -> LLMConfig:
     has_temperature = row.temperature is not None and not row.omit_temperature
-    return LLMConfig(
-        name=row.name,
+    return from_row(
+        LLMConfig,
+        row._mapping,
         provider=_parse_enum(ProviderType, row.provider, "provider"),
         model=ModelName(row.model),
-        tenant_id=None if row.tenant_id is None else TenantId(row.tenant_id),
-        base_url=row.base_url,
-        api_key_env=row.api_key_env,
         api_key=key,
         temperature=Temperature(row.temperature) if has_temperature else None,
         reasoning_effort=row.reasoning_effort
         and _parse_enum(ReasoningEffort, row.reasoning_effort, "reasoning effort"),
         preset=row.preset and _parse_enum(Preset, row.preset, "preset"),
-        max_tokens=row.max_tokens,
         timeout=None if row.timeout_seconds is None else timedelta(seconds=row.timeout_seconds),
-        active=row.active,
-        min_answer_length=row.min_answer_length,
-        price_in_per_million=row.price_in_per_million,
-        price_out_per_million=row.price_out_per_million,
-        price_cache_read_per_million=row.price_cache_read_per_million,
-        price_cache_write_per_million=row.price_cache_write_per_million,
         fallbacks=tuple(row.fallbacks),
         structured_output=_parse_enum(StructuredOutput, row.structured_output, "structured output"),
-        context_tokens=row.context_tokens,
-        sees_images=row.sees_images,
-        version=row.version,
     )
 
 
@@ -264,26 +253,17 @@ def _parse_enum(kind: type[_Choice], name: str, noun: str) -> _Choice:
 
 def _columns(config: LLMConfig) -> dict[str, Any]:
     timeout = config.timeout
-    return {
-        "tenant_id": config.tenant_id,
-        "name": config.name,
-        "provider": config.provider.value,
-        "model": str(config.model),
-        "base_url": config.base_url,
-        "api_key_env": config.api_key_env,
-        "temperature": None if config.temperature is None else float(config.temperature),
-        "reasoning_effort": config.reasoning_effort,
-        "preset": config.preset,
-        "max_tokens": config.max_tokens,
-        "timeout_seconds": None if timeout is None else timeout.total_seconds(),
-        "active": config.active,
-        "min_answer_length": config.min_answer_length,
-        "price_in_per_million": config.price_in_per_million,
-        "price_out_per_million": config.price_out_per_million,
-        "price_cache_read_per_million": config.price_cache_read_per_million,
-        "price_cache_write_per_million": config.price_cache_write_per_million,
-        "fallbacks": list(config.fallbacks),
-        "structured_output": config.structured_output.value,
-        "context_tokens": config.context_tokens,
-        "sees_images": config.sees_images,
-    }
+    return to_row(
+        config,
+        llm_configs,
+        but=("api_key_ciphertext", "created_at", "omit_temperature"),
+        tenant_id=config.tenant_id,
+        provider=config.provider.value,
+        model=str(config.model),
+        temperature=None if config.temperature is None else float(config.temperature),
+        reasoning_effort=config.reasoning_effort,
+        preset=config.preset,
+        timeout_seconds=None if timeout is None else timeout.total_seconds(),
+        fallbacks=list(config.fallbacks),
+        structured_output=config.structured_output.value,
+    )

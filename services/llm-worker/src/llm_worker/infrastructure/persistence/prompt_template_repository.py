@@ -14,6 +14,7 @@ from llm_worker.infrastructure.persistence.invalid_rows import Loaded, load_rows
 from llm_worker.infrastructure.persistence.published import Found, PublishedRows
 from llm_worker.infrastructure.persistence.tables import prompt_templates
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_row, to_row
 
 
 class SqlPromptTemplateRepository:
@@ -51,7 +52,7 @@ class SqlPromptTemplateRepository:
     async def save(self, template: PromptTemplate, *, publish: bool = True) -> PromptTemplate:
         if template.tenant_id != self._tenant_id:
             raise PlatformRowsAreReadOnly
-        values = {"body": template.body, "description": template.description}
+        values = to_row(template, prompt_templates, but=("name", "active", "created_at"))
         return _entity(await self._rows.add({"name": template.name}, values, publish=publish))
 
     async def publish(self, name: str, version: int) -> None:
@@ -77,11 +78,4 @@ def _load(rows: Sequence[Found]) -> Loaded[PromptTemplate]:
 
 
 def _entity(row: Found) -> PromptTemplate:
-    return PromptTemplate(
-        name=row["name"],
-        body=row["body"],
-        tenant_id=None if row["tenant_id"] is None else TenantId(row["tenant_id"]),
-        description=row["description"],
-        version=row["version"],
-        active=row["active"],
-    )
+    return from_row(PromptTemplate, row)

@@ -14,6 +14,7 @@ from commerce_agent.domain.value_objects.role import Role, Viewer, Visibility
 from shared.channels.capabilities import kinds_with
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _RECIPIENTS: Final = text(
@@ -73,21 +74,16 @@ class Recipient:
 async def recipients(tx: Transaction) -> dict[UserId, Recipient]:
     rows = await tx.connection.execute(_RECIPIENTS, {"tenant": tx.tenant_id})
     return {
-        row.id: Recipient(
-            id=row.id,
-            name=row.name,
-            shop=row.shop,
+        row.id: from_row(
+            Recipient,
+            row._mapping,
             role=Role(row.role),
             viewer=Viewer(
                 tenant_id=tx.tenant_id, id=row.id, team=row.team, sees=Visibility(row.sees)
             )
             if row.role == Role.AGENT
             else None,
-            available=row.available,
-            muted=row.muted,
             language=Language(row.language),
-            phone=row.phone,
-            devices=row.devices,
         )
         for row in rows
     }

@@ -17,13 +17,14 @@ from commerce_agent.application.queries.page import (
 )
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.entities.product import ProductNotFound
-from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 
@@ -135,32 +136,20 @@ async def variants_of(
 
 def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> ProductRow:
     """Build a product's read model from its row and variants."""
-    return ProductRow(
-        id=ProductId(row["id"]),
-        name=row["name"],
-        category=row["category"],
-        description=row["description"],
-        active=row["active"],
+    return from_row(
+        ProductRow,
+        row,
         images=tuple(row["images"]),
         variants=tuple(sold_as),
-        version=row["version"],
-        created_at=row["created_at"],
-        updated_at=row["updated_at"],
         option_groups=to_option_groups(row["option_groups"]),
     )
 
 
 def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
     """Build a variant's read model from its row."""
-    return VariantRow(
-        id=VariantId(row["id"]),
-        sku=row["sku"],
-        name=row["name"],
+    return from_row(
+        VariantRow,
+        row,
         price=Money(row["price"], row["currency"]),
         stock=row["on_hand"] - row["reserved"],
-        on_hand=row["on_hand"],
-        reserved=row["reserved"],
-        attributes=row["attributes"],
-        weight_grams=row["weight_grams"],
-        active=row["active"],
     )

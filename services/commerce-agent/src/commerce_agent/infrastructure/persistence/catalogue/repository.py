@@ -16,7 +16,7 @@ from commerce_agent.domain.entities.product import (
     Variant,
 )
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.infrastructure.persistence.base.bulk import (
     insert_many,
     recordset,
@@ -36,6 +36,7 @@ from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
+from shared.persistence.mapping import from_row, to_row
 
 PRODUCT_COLUMNS = [column for column in products.c if column.name != "search"]
 """All product columns except the large search vector."""
@@ -253,15 +254,14 @@ class SqlProductRepository:
 
 def _variant_columns(variant: Variant) -> Row:
     """The columns that the catalogue may change."""
-    return {
-        "name": variant.name,
-        "price": variant.price.amount,
-        "currency": variant.price.currency,
-        "on_hand": variant.on_hand,
-        "attributes": dict(variant.attributes),
-        "active": variant.active,
-        "weight_grams": variant.weight_grams,
-    }
+    return to_row(
+        variant,
+        variants,
+        but=("product_id", "position", "sku", "reserved"),
+        price=variant.price.amount,
+        currency=variant.price.currency,
+        attributes=dict(variant.attributes),
+    )
 
 
 def _product_row(product: Product) -> Row:
@@ -271,41 +271,25 @@ def _product_row(product: Product) -> Row:
 
 
 def _to_row(product: Product) -> Row:
-    return {
-        "name": product.name,
-        "category": product.category,
-        "description": product.description,
-        "active": product.active,
-        "images": list(product.images),
-        "option_groups": option_rows(product.option_groups),
-        "variants": product.variants,
-    }
+    return to_row(
+        product,
+        products,
+        but=("search", "created_at", "updated_at"),
+        images=list(product.images),
+        option_groups=option_rows(product.option_groups),
+        variants=product.variants,
+    )
 
 
 def _to_product(row: Mapping[Any, Any], variant_rows: Sequence[Mapping[Any, Any]]) -> Product:
-    return Product(
-        id=ProductId(row["id"]),
-        tenant_id=TenantId(row["tenant_id"]),
-        name=row["name"],
-        category=row["category"],
-        description=row["description"],
-        active=row["active"],
+    return from_row(
+        Product,
+        row,
         images=tuple(row["images"]),
         variants=tuple(_to_variant(variant) for variant in variant_rows),
-        version=row["version"],
         option_groups=to_option_groups(row["option_groups"]),
     )
 
 
 def _to_variant(row: Mapping[Any, Any]) -> Variant:
-    return Variant(
-        id=VariantId(row["id"]),
-        sku=row["sku"],
-        name=row["name"],
-        price=Money(row["price"], row["currency"]),
-        on_hand=row["on_hand"],
-        reserved=row["reserved"],
-        attributes=row["attributes"],
-        weight_grams=row["weight_grams"],
-        active=row["active"],
-    )
+    return from_row(Variant, row, price=Money(row["price"], row["currency"]))

@@ -17,6 +17,7 @@ from commerce_agent.application.queries.page import (
 from commerce_agent.domain.entities.channel import ChannelNotFound
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import channels
 from shared.persistence.unit_of_work import Transaction
 
@@ -82,25 +83,9 @@ class SqlChannelQueries:
 
 
 def _to_row(row: Mapping[Any, Any]) -> ChannelRow:
-    return ChannelRow(
-        id=ChannelId(row["id"]),
-        kind=row["kind"],
-        name=row["name"],
-        session=row["session"],
-        base_url=row["base_url"],
+    return from_row(
+        ChannelRow,
+        row,
         has_api_key=row["api_key_ciphertext"] is not None,
-        state=row["state"],
-        phone=row["phone"],
-        active=row["active"],
         rotating_secret=row["previous_webhook_secret_ciphertext"] is not None,
-        gap_repair=row["gap_repair"],
-        history_watermark=row["history_watermark"],
-        version=row["version"],
-        created_at=row["created_at"],
-        is_test=row["is_test"],
-        business_account_id=row["business_account_id"],
-        webhook_verified_at=row["webhook_verified_at"],
-        problem=row["problem"],
-        problem_detail=row["problem_detail"],
-        problem_until=row["problem_until"],
     )

@@ -14,7 +14,6 @@ from commerce_agent.domain.entities.channel import (
     ChannelNotFound,
     ChannelState,
 )
-from commerce_agent.domain.value_objects.phone import Phone
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
     Row,
@@ -23,6 +22,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
 )
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, TenantId
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.tables import channels
 
 
@@ -91,57 +91,26 @@ class SqlChannelRepository:
 
 
 def _to_row(channel: Channel) -> Row:
-    return {
-        "kind": channel.kind.value,
-        "name": channel.name,
-        "session": channel.session,
-        "base_url": channel.base_url,
-        "api_key_ciphertext": channel.api_key_ciphertext,
-        "webhook_secret_ciphertext": channel.webhook_secret_ciphertext,
-        "previous_webhook_secret_ciphertext": channel.previous_webhook_secret_ciphertext,
-        "state": channel.state.value,
-        "phone": channel.phone,
-        "active": channel.active,
-        "is_test": channel.is_test,
-        "business_account_id": channel.business_account_id,
-        "verify_token_ciphertext": channel.verify_token_ciphertext,
-        "webhook_verified_at": channel.webhook_verified_at,
-        "problem": channel.problem,
-        "problem_detail": channel.problem_detail,
-        "problem_until": channel.problem_until,
-        "only_templates_fail": channel.only_templates_fail,
-        "state_as_of": channel.state_as_of,
-        "messaging_limit": channel.messaging_limit,
-    }
+    return to_row(
+        channel,
+        channels,
+        but=("next_send_at", "history_watermark", "restored_at", "gap_repair", "created_at"),
+        kind=channel.kind.value,
+        state=channel.state.value,
+    )
 
 
 def _to_channel(row: Mapping[Any, Any]) -> Channel:
     previous = row["previous_webhook_secret_ciphertext"]
     api_key = row["api_key_ciphertext"]
     verify_token = row["verify_token_ciphertext"]
-    return Channel(
-        id=ChannelId(row["id"]),
-        tenant_id=TenantId(row["tenant_id"]),
+    return from_row(
+        Channel,
+        row,
         kind=ChannelKind(row["kind"]),
-        name=row["name"],
-        session=row["session"],
-        base_url=row["base_url"],
         api_key_ciphertext=None if api_key is None else bytes(api_key),
         webhook_secret_ciphertext=bytes(row["webhook_secret_ciphertext"]),
         previous_webhook_secret_ciphertext=None if previous is None else bytes(previous),
         state=ChannelState(row["state"]),
-        phone=None if row["phone"] is None else Phone(row["phone"]),
-        active=row["active"],
-        version=row["version"],
-        restored_at=row["restored_at"],
-        is_test=row["is_test"],
-        business_account_id=row["business_account_id"],
         verify_token_ciphertext=None if verify_token is None else bytes(verify_token),
-        webhook_verified_at=row["webhook_verified_at"],
-        problem=row["problem"],
-        problem_detail=row["problem_detail"],
-        problem_until=row["problem_until"],
-        only_templates_fail=row["only_templates_fail"],
-        state_as_of=row["state_as_of"],
-        messaging_limit=row["messaging_limit"],
     )

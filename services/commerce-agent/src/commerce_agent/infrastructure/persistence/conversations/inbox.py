@@ -28,6 +28,7 @@ from commerce_agent.infrastructure.persistence.conversations.filters import (
 from commerce_agent.infrastructure.persistence.helpdesk.tables import drafts, notes, participants
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import NOW
 from shared.persistence.unit_of_work import Transaction
 
@@ -156,26 +157,11 @@ class SqlNoteRepository(OneRowRepository[Note]):
 
 
 def _to_row(note: Note) -> Row:
-    return {
-        "conversation_id": note.conversation_id,
-        "author": note.author,
-        "body": note.text,
-        "mentions": list(note.mentions),
-        "created_at": note.created_at,
-    }
+    return to_row(note, notes, body=note.text, mentions=list(note.mentions))
 
 
 def to_note(row: RowMapping) -> Note:
-    return Note(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        conversation_id=row["conversation_id"],
-        author=row["author"],
-        text=row["body"],
-        created_at=row["created_at"],
-        mentions=tuple(row["mentions"]),
-        version=row["version"],
-    )
+    return from_row(Note, row, text=row["body"], mentions=tuple(row["mentions"]))
 
 
 _NOTES = AggregateMapping(table=notes, to_row=_to_row, from_row=to_note, missing=NoteNotFound)

@@ -36,10 +36,8 @@ from commerce_agent.domain.value_objects.conversation_state import (
     Owner,
 )
 from commerce_agent.domain.value_objects.ids import (
-    CustomerId,
     LabelId,
     ReplyId,
-    TurnId,
     UserId,
 )
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
@@ -52,8 +50,9 @@ from commerce_agent.infrastructure.persistence.tables import LAST_ACTIVITY_SQL, 
 from commerce_agent.infrastructure.persistence.turns.snapshot import MESSAGE_ORDER_SQL
 from shared.channels.attention import Attention
 from shared.channels.errors import SendHeld
-from shared.kernel.ids import ChannelId, ConversationId, TenantId
+from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import ACTIVITY
 from shared.persistence.unit_of_work import Transaction
@@ -233,7 +232,7 @@ class SqlConversationQueries:
         page = page_of(
             rows, limit, lambda row: encode_cursor(at=row["place"].isoformat(), id=row["id"])
         )
-        return Page(tuple(_message(row) for row in page.data), page.next_cursor)
+        return Page(tuple(from_row(MessageRow, row) for row in page.data), page.next_cursor)
 
     async def activity(
         self,
@@ -339,42 +338,19 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
         preview = describe(row["last_type"], row["last_body"], row["last_content"])[
             :_PREVIEW_LENGTH
         ]
-    return ConversationRow(
-        id=ConversationId(row["id"]),
-        channel_id=ChannelId(row["channel_id"]),
-        customer_id=CustomerId(row["customer_id"]),
-        customer_name=row["customer_name"],
-        customer_phone=row["customer_phone"],
-        address=row["address"],
+    return from_row(
+        ConversationRow,
+        row,
         owner=Owner(row["owner"]),
-        owner_reason=row["owner_reason"],
         state=ConversationState(row["state"]),
-        trouble=row["trouble"],
-        handover=row["handover"],
-        unanswered=row["unanswered"],
-        first_unanswered_at=row["first_unanswered_at"],
-        last_message_at=row["last_message_at"],
         last_text=preview,
-        last_by=row["last_by"],
-        version=row["version"],
-        created_at=row["created_at"],
         status=ConversationStatus(row["status"]),
         priority=TicketPriority(row["priority"]),
-        unread=row["unread"],
-        waiting_since=row["waiting_since"],
-        assignee=row["assignee"],
-        assignee_name=row["assignee_name"],
-        team=row["team"],
-        snoozed_until=row["snoozed_until"],
-        ai_returns_at=row["ai_returns_at"],
         labels=tuple(
             LabelSummary(id=LabelId(UUID(label_id)), name=name, color=color)
             for label_id, name, color in row["labels"] or ()
         ),
-        needs_person=row["needs_person"],
         attention=tuple(map(Attention, row["attention"] or ())),
-        orders_to_fulfil=row["orders_to_fulfil"],
-        customer_blocked=row["customer_blocked"],
         last_attachment=row["last_type"] if _is_attachment(row) else None,
     )
 
@@ -382,30 +358,6 @@ def _conversation(row: Mapping[Any, Any]) -> ConversationRow:
 def _is_attachment(row: Mapping[Any, Any]) -> bool:
     is_plain = row["last_type"] == "unknown" and row["last_body"]
     return not is_plain and row["last_type"] not in ("text", "list_reply")
-
-
-def _message(row: Mapping[Any, Any]) -> MessageRow:
-    return MessageRow(
-        id=row["id"],
-        direction=row["direction"],
-        by=row["by"],
-        kind=row["kind"],
-        content_type=row["content_type"],
-        text=row["text"],
-        content=row["content"],
-        state=row["state"],
-        ack=row["ack"],
-        native_id=row["native_id"],
-        reply_to=row["reply_to"],
-        reply_id=ReplyId(row["reply_id"]) if row["reply_id"] else None,
-        author=row["author"],
-        error_code=row["error_code"],
-        error_detail=row["error_detail"],
-        recovered=row["recovered"],
-        at=row["at"],
-        edited_at=row["edited_at"],
-        revoked_at=row["revoked_at"],
-    )
 
 
 def _step(row: Mapping[Any, Any]) -> StepRow:
@@ -422,20 +374,5 @@ def _step(row: Mapping[Any, Any]) -> StepRow:
 
 
 def _turn(row: Mapping[Any, Any], steps: tuple[StepRow, ...]) -> TurnRow:
-    return TurnRow(
-        id=TurnId(row["id"]),
-        conversation_id=ConversationId(row["conversation_id"]),
-        state=row["state"],
-        outcome=row["outcome"],
-        reply_id=ReplyId(row["reply_id"]) if row["reply_id"] else None,
-        discards=row["discards"],
-        llm_config_name=row["llm_config_name"],
-        model=row["model"],
-        prompt_version=row["prompt_version"],
-        tokens_in=row["tokens_in"],
-        tokens_out=row["tokens_out"],
-        started_at=row["started_at"],
-        ended_at=row["ended_at"],
-        steps=() if row["journal_removed_at"] else steps,  # only figures for reports are left
-        journal_removed_at=row["journal_removed_at"],
-    )
+    # once the journal is removed, only figures for reports are left
+    return from_row(TurnRow, row, steps=() if row["journal_removed_at"] else steps)

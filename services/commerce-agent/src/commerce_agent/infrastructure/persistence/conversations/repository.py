@@ -1,6 +1,7 @@
 """SQL repository for conversations. The row lock serializes all changes to a conversation."""
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict
 from datetime import timedelta
 from functools import lru_cache
 from typing import Any
@@ -49,6 +50,7 @@ from shared.channels.capabilities import kinds_with
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, TenantId, new_id
 from shared.persistence.driver.prepared import Prepared
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import channels
 
@@ -400,77 +402,30 @@ def _change(names: tuple[str, ...]) -> Prepared:
 
 
 def _conversation(row: Mapping[Any, Any]) -> Conversation:
-    return Conversation(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        channel_id=row["channel_id"],
-        customer_id=row["customer_id"],
-        address=row["address"],
-        redirected_at=row["redirected_at"],
+    return from_row(
+        Conversation,
+        row,
         owner=Owner(row["owner"]),
-        owner_epoch=row["owner_epoch"],
-        owner_reason=row["owner_reason"],
-        lease_epoch=row["lease_epoch"],
-        inbound_seq=row["inbound_seq"],
-        out_seq=row["out_seq"],
-        first_unanswered_at=row["first_unanswered_at"],
         state=ConversationState(row["state"]),
-        failed_turns=row["failed_turns"],
-        incident_since=row["incident_since"],
-        trouble=row["trouble"],
         handover=HandOver(**row["handover"]) if row["handover"] else None,
-        last_message_at=row["last_message_at"],
-        objects_until=row["objects_until"],
         status=ConversationStatus(row["status"]),
         priority=TicketPriority(row["priority"]),
-        unread=row["unread"],
-        waiting_since=row["waiting_since"],
-        assignee=row["assignee"],
-        team=row["team"],
-        owner_since=row["owner_since"],
-        snoozed_until=row["snoozed_until"],
-        ai_returns_at=row["ai_returns_at"],
         attention=frozenset(map(Attention, row["attention"] or ())),
-        attended_at=row["attended_at"],
     )
 
 
 def _columns(conversation: Conversation) -> dict[str, Any]:
     """Return the columns that domain methods may change. The lease has its own statements."""
     handover = conversation.handover
-    return {
-        "customer_id": conversation.customer_id,
-        "address": conversation.address,
-        "redirected_at": conversation.redirected_at,
-        "owner": conversation.owner.value,
-        "owner_epoch": conversation.owner_epoch,
-        "owner_reason": conversation.owner_reason,
-        "inbound_seq": conversation.inbound_seq,
-        "out_seq": conversation.out_seq,
-        "first_unanswered_at": conversation.first_unanswered_at,
-        "state": conversation.state.value,
-        "failed_turns": conversation.failed_turns,
-        "incident_since": conversation.incident_since,
-        "trouble": conversation.trouble,
-        "handover": None
-        if handover is None
-        else {
-            "reason": handover.reason,
-            "summary": handover.summary,
-            "team": handover.team,
-        },
-        "last_message_at": conversation.last_message_at,
-        "objects_until": conversation.objects_until,
-        "status": conversation.status.value,
-        "priority": conversation.priority.value,
-        "unread": conversation.unread,
-        "waiting_since": conversation.waiting_since,
-        "assignee": conversation.assignee,
-        "team": conversation.team,
-        "owner_since": conversation.owner_since,
-        "snoozed_until": conversation.snoozed_until,
-        "ai_returns_at": conversation.ai_returns_at,
-        "next_at": conversation.next_at,
-        "attention": sorted(reason.value for reason in conversation.attention) or None,
-        "attended_at": conversation.attended_at,
-    }
+    return to_row(
+        conversation,
+        conversations,
+        but=("channel_id", "lease_owner", "lease_until", "lease_epoch", "handles", "created_at"),
+        owner=conversation.owner.value,
+        state=conversation.state.value,
+        handover=None if handover is None else asdict(handover),
+        status=conversation.status.value,
+        priority=conversation.priority.value,
+        next_at=conversation.next_at,
+        attention=sorted(reason.value for reason in conversation.attention) or None,
+    )

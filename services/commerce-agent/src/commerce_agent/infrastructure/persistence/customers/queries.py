@@ -34,6 +34,7 @@ from commerce_agent.infrastructure.persistence.tenants.repository import to_sell
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 from shared.persistence.unit_of_work import Transaction
 
@@ -101,21 +102,12 @@ def _contains(part: str) -> ColumnElement[bool]:
 
 
 def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
-    return CustomerRow(
-        id=CustomerId(row["id"]),
-        name=row["name"],
-        phone=row["phone"],
-        address=row["address"],
-        language=row["language"],
-        note=row["note"],
-        opted_out=row["opted_out"],
-        blocked=row["blocked"],
-        total_orders=row["total_orders"],
+    return from_row(
+        CustomerRow,
+        row,
         total_spent=Money(row["total_spent"], row["currency"]),
         is_vip=vip.includes(orders=row["total_orders"], spent=row["total_spent"]),
         addresses=tuple(row["addresses"]),
-        version=row["version"],
-        created_at=row["created_at"],
         marketing_consent=to_marketing_consent(row),
     )
 

@@ -24,6 +24,7 @@ from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.locks import lock_names
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import sql_list
 
 _ADDRESSES = (
@@ -219,38 +220,24 @@ def _columns(row: Row) -> Row:
 
 def _to_row(customer: Customer) -> Row:
     consent = customer.marketing_consent
-    return {
-        "name": customer.name,
-        "phone": customer.phone,
-        "address": customer.address,
-        "language": None if customer.language is None else customer.language.value,
-        "note": customer.note,
-        "opted_out": customer.opted_out,
-        "blocked": customer.blocked,
-        "addresses": customer.addresses,
-        "marketing_consent_source": consent and consent.source.value,
-        "marketing_consent_at": consent and consent.given_at,
-        "marketing_withdrawn_at": customer.marketing_withdrawn_at,
-    }
+    return to_row(
+        customer,
+        customers,
+        but=("total_orders", "total_spent", "former_addresses", "moved_at", "created_at"),
+        language=None if customer.language is None else customer.language.value,
+        addresses=customer.addresses,
+        marketing_consent_source=consent and consent.source.value,
+        marketing_consent_at=consent and consent.given_at,
+    )
 
 
 def _to_customer(row: Mapping[Any, Any]) -> Customer:
-    return Customer(
-        id=CustomerId(row["id"]),
-        tenant_id=TenantId(row["tenant_id"]),
-        name=row["name"],
-        phone=None if row["phone"] is None else Phone(row["phone"]),
-        address=row["address"],
+    return from_row(
+        Customer,
+        row,
         language=None if row["language"] is None else Language(row["language"]),
-        note=row["note"],
-        opted_out=row["opted_out"],
-        blocked=row["blocked"],
-        total_orders=row["total_orders"],
-        total_spent=row["total_spent"],
         addresses=tuple(row["addresses"]),
-        version=row["version"],
         marketing_consent=to_marketing_consent(row),
-        marketing_withdrawn_at=row["marketing_withdrawn_at"],
     )
 
 

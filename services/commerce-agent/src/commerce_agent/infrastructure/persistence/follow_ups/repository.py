@@ -1,7 +1,6 @@
 """SQL storage for follow-ups, and the JSON form of a shop's rules for them."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import fields
 from datetime import datetime, timedelta
 from typing import Any, Final
 
@@ -30,6 +29,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 from commerce_agent.infrastructure.persistence.follow_ups.tables import IS_OPEN, follow_ups
 from commerce_agent.infrastructure.persistence.tables import conversations, messages
 from shared.kernel.ids import ConversationId, TenantId
+from shared.persistence.mapping import from_row, to_row
 
 _OBSTACLE: Final = text("SELECT follow_up_obstacle(:tenant, :follow_up)")
 # WhatsApp's timestamps have whole seconds.
@@ -122,21 +122,20 @@ class SqlFollowUpRepository(OneRowRepository[FollowUp]):
         return await self.get(found) if found else None
 
 
-_FIELDS: Final = tuple(each.name for each in fields(FollowUp) if each.name in follow_ups.c)
-
-
 def _to_row(follow_up: FollowUp) -> Row:
-    own = (name for name in _FIELDS if name not in ("tenant_id", "id", "version"))
-    return {name: getattr(follow_up, name) for name in own}
+    return to_row(
+        follow_up, follow_ups, kind=follow_up.kind, state=follow_up.state, reason=follow_up.reason
+    )
 
 
 def _from_row(row: RowMapping) -> FollowUp:
-    parsed = {
-        "kind": FollowUpKind(row["kind"]),
-        "state": FollowUpState(row["state"]),
-        "reason": row["reason"] and SkipReason(row["reason"]),
-    }
-    return FollowUp(**{name: row[name] for name in _FIELDS} | parsed)
+    return from_row(
+        FollowUp,
+        row,
+        kind=FollowUpKind(row["kind"]),
+        state=FollowUpState(row["state"]),
+        reason=row["reason"] and SkipReason(row["reason"]),
+    )
 
 
 _FOLLOW_UPS: Final = AggregateMapping(

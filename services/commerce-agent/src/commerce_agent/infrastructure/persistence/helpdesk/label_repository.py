@@ -23,6 +23,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.helpdesk.tables import conversation_labels, labels
 from shared.kernel.ids import ConversationId, TenantId, new_ids
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import NOW
 
 # Rows are inserted in sorted order, so that concurrent batches do not deadlock.
@@ -91,24 +92,11 @@ class SqlLabelRepository(OneRowRepository[Label]):
 
 
 def _to_row(label: Label) -> Row:
-    return {
-        "name": label.name,
-        "color": label.color,
-        "description": label.description,
-        "active": label.active,
-    }
+    return to_row(label, labels, but=("created_at",))
 
 
 def to_label(row: RowMapping) -> Label:
-    return Label(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        name=row["name"],
-        color=row["color"],
-        description=row["description"],
-        active=row["active"],
-        version=row["version"],
-    )
+    return from_row(Label, row)
 
 
 _LABELS = AggregateMapping(

@@ -26,6 +26,7 @@ from commerce_agent.infrastructure.persistence.helpdesk.tables import (
 )
 from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _APPLIED_LABELS = """
@@ -90,16 +91,7 @@ class SqlHelpdeskQueries:
         if not rows:
             raise ConversationNotFound
         return [
-            AppliedLabelRow(
-                label_id=row.label_id,
-                name=row.name,
-                color=row.color,
-                applied_by=AppliedBy(row.applied_by),
-                actor=row.actor,
-                reason=row.reason,
-                confidence=row.confidence,
-                applied_at=row.applied_at,
-            )
+            from_row(AppliedLabelRow, row._mapping, applied_by=AppliedBy(row.applied_by))
             for row in rows
             if row.label_id is not None
         ]

@@ -1,6 +1,7 @@
 """SQL storage for quick replies."""
 
 from collections.abc import Sequence
+from dataclasses import asdict
 
 from sqlalchemy import RowMapping, update
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -18,6 +19,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
 )
 from commerce_agent.infrastructure.persistence.helpdesk.tables import quick_replies
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_row, to_row
 
 
 class SqlQuickReplyRepository(OneRowRepository[QuickReply]):
@@ -39,32 +41,11 @@ class SqlQuickReplyRepository(OneRowRepository[QuickReply]):
 
 
 def _to_row(reply: QuickReply) -> Row:
-    draft = reply.draft
-    return {
-        "shortcut": draft.shortcut,
-        "content": draft.content,
-        "category": draft.category,
-        "team": draft.team,
-        "image": draft.image,
-        "active": reply.active,
-    }
+    return to_row(reply, quick_replies, but=("used", "created_at"), **asdict(reply.draft))
 
 
 def to_quick_reply(row: RowMapping) -> QuickReply:
-    return QuickReply(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        draft=ReplyDraft(
-            shortcut=row["shortcut"],
-            content=row["content"],
-            category=row["category"],
-            team=row["team"],
-            image=row["image"],
-        ),
-        active=row["active"],
-        used=row["used"],
-        version=row["version"],
-    )
+    return from_row(QuickReply, row, draft=from_row(ReplyDraft, row))
 
 
 _REPLIES = AggregateMapping(

@@ -26,6 +26,7 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
 )
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 _EXCERPT_LENGTH: Final = 200
@@ -94,17 +95,7 @@ class SqlKnowledgeQueries:
 
 
 def _entry_row(row: RowMapping) -> EntryRow:
-    return EntryRow(
-        id=row["id"],
-        kind=EntryKind(row["kind"]),
-        title=row["title"],
-        excerpt=row["excerpt"],
-        source=row["source"],
-        status=EntryStatus(row["status"]),
-        error=row["error"],
-        updated_at=row["updated_at"],
-        version=row["version"],
-    )
+    return from_row(EntryRow, row, kind=EntryKind(row["kind"]), status=EntryStatus(row["status"]))
 
 
 def _question_row(*, replies: list[str], **question: Any) -> QuestionRow:

@@ -28,6 +28,7 @@ from commerce_agent.infrastructure.persistence.knowledge.tables import (
     knowledge_uploads,
 )
 from shared.kernel.ids import ConversationId, TenantId, new_id
+from shared.persistence.mapping import from_row, to_row
 
 _INSERT_PASSAGES: Final = text(
     """
@@ -98,29 +99,12 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
 
 
 def _to_row(entry: KnowledgeEntry) -> Row:
-    return {
-        "kind": entry.kind.value,
-        "title": entry.title,
-        "text": entry.text,
-        "source": entry.source,
-        "status": entry.status.value,
-        "error": entry.error,
-        "updated_at": entry.updated_at,
-    }
+    return to_row(entry, knowledge_entries, kind=entry.kind.value, status=entry.status.value)
 
 
 def _to_entry(row: RowMapping) -> KnowledgeEntry:
-    return KnowledgeEntry(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        kind=EntryKind(row["kind"]),
-        title=row["title"],
-        text=row["text"],
-        source=row["source"],
-        status=EntryStatus(row["status"]),
-        error=row["error"],
-        updated_at=row["updated_at"],
-        version=row["version"],
+    return from_row(
+        KnowledgeEntry, row, kind=EntryKind(row["kind"]), status=EntryStatus(row["status"])
     )
 
 

@@ -31,7 +31,6 @@ from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
     ProductId,
-    ReplyId,
     VariantId,
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
@@ -63,6 +62,7 @@ from commerce_agent.infrastructure.persistence.orders.tables import (
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
+from shared.persistence.mapping import from_row, to_row
 
 _LOCK_BASKET = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('basket ' || :tenant || ' ' || :customer, 0))"
@@ -285,35 +285,26 @@ def _may_still_be_paid(customer_id: CustomerId, since: datetime) -> ColumnElemen
 
 
 def _to_row(order: Order) -> Row:
-    return {
-        "number": order.number,
-        "status": order.status.value,
-        "subtotal": order.subtotal.amount,
-        "charges": charge_rows(order.charges),
-        "included_charges": charge_rows(order.included_charges),
-        "adjustments": adjustments_row(order.adjustments),
-        "voucher_id": order.used_voucher.id if order.number and order.used_voucher else None,
-        "refunds": refunds_row(order.refunds),
-        "charged": order.total.amount - order.subtotal.amount,
-        "total": order.total.amount,
-        "delivery": delivery_row(order.delivery),
-        "note": order.note,
-        "replaces": order.replaces,
-        "replaces_number": order.replaces_number,
-        "is_test": order.is_test,
-        "shown_digest": order.shown.digest if order.shown else None,
-        "shown_at": order.shown_at,
-        "asked_in": order.asked_in,
-        "confirmed_at": order.confirmed_at,
-        "expires_at": order.expires_at,
-        "called_off": _called_off_row(order.called_off),
-        "tracking": order.tracking,
-        "is_reversed": order.is_reversed,
-        "payment_method": order.payment_method.value if order.payment_method else None,
-        "fulfilment_status": order.fulfilment_status.value,
-        "proof_at": order.proof_at,
-        "lines": order.lines,
-    }
+    return to_row(
+        order,
+        orders,
+        but=("customer_id", "currency", "created_at", "updated_at"),
+        status=order.status.value,
+        subtotal=order.subtotal.amount,
+        charges=charge_rows(order.charges),
+        included_charges=charge_rows(order.included_charges),
+        adjustments=adjustments_row(order.adjustments),
+        voucher_id=order.used_voucher.id if order.number and order.used_voucher else None,
+        refunds=refunds_row(order.refunds),
+        charged=order.total.amount - order.subtotal.amount,
+        total=order.total.amount,
+        delivery=delivery_row(order.delivery),
+        shown_digest=order.shown.digest if order.shown else None,
+        called_off=_called_off_row(order.called_off),
+        payment_method=order.payment_method.value if order.payment_method else None,
+        fulfilment_status=order.fulfilment_status.value,
+        lines=order.lines,
+    )
 
 
 def _called_off_row(request: CancellationRequest | None) -> Row | None:
@@ -332,36 +323,20 @@ def _to_called_off(row: Mapping[str, Any] | None) -> CancellationRequest | None:
 
 def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Order:
     currency = row["currency"]
-    return Order(
-        id=OrderId(row["id"]),
-        tenant_id=TenantId(row["tenant_id"]),
-        customer_id=CustomerId(row["customer_id"]),
-        currency=currency,
-        created_at=row["created_at"],
+    return from_row(
+        Order,
+        row,
         status=OrderStatus(row["status"]),
-        number=row["number"],
         lines=tuple(_to_line(line, currency) for line in lines),
         delivery=to_delivery(row["delivery"]),
         charges=to_charges(row["charges"], currency),
         included_charges=to_charges(row["included_charges"], currency),
         refunds=to_refunds(row["refunds"]),
         adjustments=to_adjustments(row["adjustments"]),
-        note=row["note"],
-        replaces=row["replaces"],
-        replaces_number=row["replaces_number"],
-        is_test=row["is_test"],
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
-        shown_at=row["shown_at"],
-        asked_in=ReplyId(row["asked_in"]) if row["asked_in"] else None,
-        confirmed_at=row["confirmed_at"],
-        expires_at=row["expires_at"],
         called_off=_to_called_off(row["called_off"]),
-        tracking=row["tracking"],
-        is_reversed=row["is_reversed"],
         payment_method=PaymentMethod(row["payment_method"]) if row["payment_method"] else None,
         fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
-        proof_at=row["proof_at"],
-        version=row["version"],
     )
 
 

@@ -25,6 +25,7 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
 from commerce_agent.infrastructure.persistence.payments.tables import payment_accounts
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_row, to_row
 
 
 class SqlPaymentAccountRepository:
@@ -105,32 +106,15 @@ class SqlPaymentAccountRepository:
 
 
 def _to_row(account: PaymentAccount) -> Row:
-    return {
-        "provider": account.provider.value,
-        "name": account.name,
-        "is_production": account.is_production,
-        "secret_key_ciphertext": account.secret_key_ciphertext,
-        "webhook_secret_ciphertext": account.webhook_secret_ciphertext,
-        "active": account.active,
-        "is_default": account.is_default,
-        "simulated_only": account.simulated_only,
-        "uses_invoices": account.uses_invoices,
-    }
+    return to_row(account, payment_accounts, but=("created_at",), provider=account.provider.value)
 
 
 def _to_account(row: Mapping[Any, Any]) -> PaymentAccount:
     webhook_secret = row["webhook_secret_ciphertext"]
-    return PaymentAccount(
-        id=PaymentAccountId(row["id"]),
-        tenant_id=TenantId(row["tenant_id"]),
+    return from_row(
+        PaymentAccount,
+        row,
         provider=PaymentProvider(row["provider"]),
-        name=row["name"],
-        is_production=row["is_production"],
         secret_key_ciphertext=bytes(row["secret_key_ciphertext"]),
         webhook_secret_ciphertext=None if webhook_secret is None else bytes(webhook_secret),
-        active=row["active"],
-        is_default=row["is_default"],
-        simulated_only=row["simulated_only"],
-        uses_invoices=row["uses_invoices"],
-        version=row["version"],
     )

@@ -32,6 +32,7 @@ from commerce_agent.infrastructure.persistence.payments.tables import (
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
+from shared.persistence.mapping import from_row, to_row
 
 _LOCK_TRANSACTION = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('transaction ' || :tenant || ' ' || :id, 0))"
@@ -192,82 +193,42 @@ class SqlPaymentAuditLog:
         )
 
 
+_WRITTEN_ONCE = ("order_id", "account_id", "is_production", "reference", "amount", "currency")
+
+
 def _to_row(payment: Payment) -> Row:
     balance = payment.balance
-    return {
-        "status": payment.status.value,
-        "status_at": payment.status_at,
-        "closes_at": payment.closes_at,
-        "check_at": payment.check_at,
-        "url": payment.url,
-        "provider_id": payment.provider_id,
-        "page_token": payment.page_token,
-        "code_method": payment.code_method and payment.code_method.value,
-        "code": payment.code.value if payment.code else "",
-        "biller_code": payment.code.biller if payment.code else "",
-        "transaction_ids": list(payment.transaction_ids),
-        "unconfirmed_id": payment.unconfirmed.provider_id if payment.unconfirmed else "",
-        "unconfirmed_at": payment.unconfirmed.at if payment.unconfirmed else None,
-        "customer_fee": payment.customer_fee,
-        "method": payment.method,
-        "paid_ids": list(payment.paid_ids),
-        "paid_currency": balance.currency,
-        "captured": balance.captured,
-        "refunded": balance.refunded,
-        "allocated": balance.allocated,
-        "unapplied": balance.unapplied,
-        "by_hand": payment.by_hand,
-        "refund_asked": payment.refund_asked,
-        "refunds_dropped": payment.refunds_dropped,
-        "refund_actor": payment.refund_actor,
-        "refund_reason": payment.refund_reason,
-        "recorded_by": payment.recorded_by,
-        "note": payment.note,
-        "reversed_by": payment.reversed_by,
-        "reversal_reason": payment.reversal_reason,
-    }
+    return to_row(
+        payment,
+        payments,
+        but=(*_WRITTEN_ONCE, "created_at", "updated_at"),
+        status=payment.status.value,
+        code_method=payment.code_method and payment.code_method.value,
+        code=payment.code.value if payment.code else "",
+        biller_code=payment.code.biller if payment.code else "",
+        transaction_ids=list(payment.transaction_ids),
+        unconfirmed_id=payment.unconfirmed.provider_id if payment.unconfirmed else "",
+        unconfirmed_at=payment.unconfirmed.at if payment.unconfirmed else None,
+        paid_ids=list(payment.paid_ids),
+        paid_currency=balance.currency,
+        captured=balance.captured,
+        refunded=balance.refunded,
+        allocated=balance.allocated,
+        unapplied=balance.unapplied,
+    )
 
 
 def to_payment(row: Mapping[Any, Any]) -> Payment:
-    return Payment(
-        id=PaymentId(row["id"]),
-        tenant_id=TenantId(row["tenant_id"]),
-        order_id=OrderId(row["order_id"]),
-        account_id=row["account_id"] and PaymentAccountId(row["account_id"]),
-        is_production=row["is_production"],
-        reference=row["reference"],
+    return from_row(
+        Payment,
+        row,
         amount=Money(row["amount"], row["currency"]),
-        created_at=row["created_at"],
-        closes_at=row["closes_at"],
         status=PaymentStatus(row["status"]),
-        status_at=row["status_at"],
-        check_at=row["check_at"],
-        url=row["url"],
-        provider_id=row["provider_id"],
-        page_token=row["page_token"],
         code_method=PaymentMethod(row["code_method"]) if row["code_method"] else None,
         code=PaymentCode(row["code"], row["biller_code"]) if row["code"] else None,
         transaction_ids=tuple(row["transaction_ids"]),
         unconfirmed=row["unconfirmed_at"]
         and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),
-        customer_fee=row["customer_fee"],
-        method=row["method"],
         paid_ids=tuple(row["paid_ids"]),
-        balance=Balance(
-            currency=row["paid_currency"],
-            captured=row["captured"],
-            refunded=row["refunded"],
-            allocated=row["allocated"],
-            unapplied=row["unapplied"],
-        ),
-        by_hand=row["by_hand"],
-        refund_asked=row["refund_asked"],
-        refunds_dropped=row["refunds_dropped"],
-        refund_actor=row["refund_actor"],
-        refund_reason=row["refund_reason"],
-        recorded_by=row["recorded_by"],
-        note=row["note"],
-        reversed_by=row["reversed_by"],
-        reversal_reason=row["reversal_reason"],
-        version=row["version"],
+        balance=from_row(Balance, row, currency=row["paid_currency"]),
     )

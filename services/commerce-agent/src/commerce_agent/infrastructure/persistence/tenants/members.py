@@ -34,6 +34,7 @@ from commerce_agent.infrastructure.persistence.base.repository import (
     OneRowRepository,
 )
 from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
 
 memberships = Table(
@@ -116,33 +117,17 @@ class SqlMemberRepository(OneRowRepository[Member]):
 
 
 def _to_row(member: Member) -> Row:
-    return {
-        "name": member.name,
-        "email": member.email,
-        "role": member.role.value,
-        "team": member.team,
-        "sees": member.sees.value,
-        "available": member.available,
-        "active": member.active,
-        "password_hash": member.password_hash,
-    }
+    return to_row(
+        member,
+        memberships,
+        but=("language", "seen_at", "given_at", "created_at"),
+        role=member.role.value,
+        sees=member.sees.value,
+    )
 
 
 def to_member(row: RowMapping) -> Member:
-    return Member(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        name=row["name"],
-        email=row["email"],
-        role=Role(row["role"]),
-        team=row["team"],
-        sees=Visibility(row["sees"]),
-        available=row["available"],
-        active=row["active"],
-        password_hash=row["password_hash"],
-        seen_at=row["seen_at"],
-        version=row["version"],
-    )
+    return from_row(Member, row, role=Role(row["role"]), sees=Visibility(row["sees"]))
 
 
 _MEMBERS = AggregateMapping(

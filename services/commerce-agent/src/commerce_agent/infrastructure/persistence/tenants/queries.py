@@ -18,6 +18,7 @@ from commerce_agent.domain.entities.tenant import TenantNotFound
 from commerce_agent.infrastructure.persistence.tenants.repository import to_profile
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
+from shared.persistence.mapping import from_row
 from shared.persistence.tables import tenants
 
 
@@ -61,18 +62,4 @@ class SqlTenantQueries:
 
 
 def _to_row(row: Mapping[Any, Any]) -> TenantRow:
-    return TenantRow(
-        id=TenantId(row["id"]),
-        slug=row["slug"],
-        name=row["name"],
-        status=row["status"],
-        currency=row["currency"],
-        timezone=row["timezone"],
-        language=row["language"],
-        profile=to_profile(row["profile"]),
-        llm_config_name=row["llm_config_name"],
-        version=row["version"],
-        created_at=row["created_at"],
-        ai_paused_at=row["ai_paused_at"],
-        ai_paused_by=row["ai_paused_by"],
-    )
+    return from_row(TenantRow, row, profile=to_profile(row["profile"]))

@@ -33,6 +33,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import (
 )
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
 
@@ -124,7 +125,7 @@ class SqlTicketQueries:
     ) -> Page[TicketHistoryEntry]:
         """List changes, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         page = await self._page_for_ticket(tenant_id, ticket_events, ticket_id, limit, cursor)
-        return Page(tuple(_change(row) for row in page.data), page.next_cursor)
+        return Page(tuple(from_row(TicketHistoryEntry, row) for row in page.data), page.next_cursor)
 
     async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
         """Raises `BoardNotFound`."""
@@ -230,20 +231,4 @@ def _rank(written: str) -> Decimal:
 
 
 def _comment(row: RowMapping) -> Comment:
-    return Comment(
-        id=row["id"],
-        author=row["author"],
-        text=row["body"],
-        public=row["public"],
-        created_at=row["created_at"],
-    )
-
-
-def _change(row: RowMapping) -> TicketHistoryEntry:
-    return TicketHistoryEntry(
-        id=row["id"],
-        name=row["name"],
-        actor=row["actor"],
-        body=row["body"],
-        occurred_at=row["occurred_at"],
-    )
+    return from_row(Comment, row, text=row["body"])

@@ -38,6 +38,7 @@ from commerce_agent.infrastructure.persistence.tickets.tables import (
 )
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ConversationId, new_ids
+from shared.persistence.mapping import from_row, to_row
 from shared.persistence.unit_of_work import Transaction
 
 _LOCK_SOURCE = text(
@@ -150,16 +151,9 @@ class SqlTicketRepository:
             raise TicketNotFound("that ticket is not on this board")
 
     async def comment(self, ticket: Ticket, comment: Comment) -> None:
+        row = to_row(comment, ticket_comments, ticket_id=ticket.id, body=comment.text)
         await self._connection.execute(
-            insert(ticket_comments).values(
-                tenant_id=self._tenant_id,
-                id=comment.id,
-                ticket_id=ticket.id,
-                author=comment.author,
-                body=comment.text,
-                public=comment.public,
-                created_at=comment.created_at,
-            )
+            insert(ticket_comments).values(tenant_id=self._tenant_id, id=comment.id, **row)
         )
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
@@ -261,63 +255,37 @@ def _event_body(event: TicketEvent) -> dict[str, Any]:
 
 
 def _to_row(ticket: Ticket) -> Row:
-    return {
-        "subject": ticket.subject,
-        "system_text": ticket.system_text and asdict(ticket.system_text),
-        "description": ticket.description,
-        "status": ticket.status.value,
-        "priority": ticket.priority.value,
-        "conversation_id": ticket.links.conversation_id,
-        "customer_id": ticket.links.customer_id,
-        "order_id": ticket.links.order_id,
-        "payment_id": ticket.links.payment_id,
-        "board_id": ticket.board_id,
-        "assignee": ticket.assignee,
-        "watchers": list(ticket.watchers),
-        "checklist": [{"text": item.text, "done": item.done} for item in ticket.checklist],
-        "replied_at": ticket.replied_at,
-        "resolved_at": ticket.resolved_at,
-        "closed_at": ticket.closed_at,
-        "next_at": ticket.next_at,
+    return to_row(
+        ticket,
+        tickets,
+        but=("number", "opened_by", "source_key", "created_at", "updated_at", "rank"),
+        system_text=ticket.system_text and asdict(ticket.system_text),
+        status=ticket.status.value,
+        priority=ticket.priority.value,
+        watchers=list(ticket.watchers),
+        checklist=[{"text": item.text, "done": item.done} for item in ticket.checklist],
+        **asdict(ticket.links),
         **{
             f"{name}_{field}": getattr(getattr(ticket, name), field, None)
             for name in _CLOCKS
             for field in _CLOCK_FIELDS
         },
-    }
+    )
 
 
 def to_ticket(row: RowMapping) -> Ticket:
     clocks = {name: _to_clock(row, name) for name in _CLOCKS}
-    return Ticket(
-        id=row["id"],
-        tenant_id=row["tenant_id"],
-        number=row["number"],
-        subject=row["subject"],
-        opened_by=row["opened_by"],
-        created_at=row["created_at"],
-        board_id=row["board_id"],
-        description=row["description"],
+    return from_row(
+        Ticket,
+        row,
         status=TicketStatus(row["status"]),
         priority=TicketPriority(row["priority"]),
-        links=TicketLinks(
-            conversation_id=row["conversation_id"],
-            customer_id=row["customer_id"],
-            order_id=row["order_id"],
-            payment_id=row["payment_id"],
-        ),
-        assignee=row["assignee"],
+        links=from_row(TicketLinks, row),
         watchers=tuple(row["watchers"]),
         checklist=tuple(ChecklistItem(item["text"], item["done"]) for item in row["checklist"]),
-        source_key=row["source_key"],
         system_text=row["system_text"] and SystemText(**row["system_text"]),
         first_reply=clocks["first_reply"],
         resolution=clocks["resolution"],
-        replied_at=row["replied_at"],
-        resolved_at=row["resolved_at"],
-        closed_at=row["closed_at"],
-        next_at=row["next_at"],
-        version=row["version"],
     )
 
 

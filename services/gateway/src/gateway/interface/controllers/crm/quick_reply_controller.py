@@ -1,5 +1,6 @@
 """Routes for quick replies: saved texts that staff insert with a shortcut."""
 
+from dataclasses import asdict
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Depends, Query, Response
@@ -73,8 +74,8 @@ class QuickReplyResponse(ResponseBody):
 
     @classmethod
     def of(cls, reply: QuickReply) -> "QuickReplyResponse":
-        state = {name: getattr(reply, name) for name in ("id", "active", "used", "version")}
-        return cls(**read_fields(reply.draft, cls, but=state), **state)
+        draft = asdict(reply.draft)
+        return cls(**read_fields(reply, cls, but=draft), **draft)
 
 
 class ExpandBody(RequestBody):
