@@ -5,6 +5,7 @@ and type checkers see only the current names. Each top-level package imports thi
 """
 
 import importlib
+import inspect
 import json
 import sys
 import warnings
@@ -80,15 +81,32 @@ def _add_old_names(module: ModuleType, names: Mapping[str, str]) -> None:
     for old, new in names.items():
         owner, _, member = old.partition(".")
         if member:
-            setattr(getattr(module, owner), member, RenamedMember(old, new))
+            kind = getattr(module, owner)
+            setattr(kind, member, RenamedMember(old, new, kind))
+            if ":" not in new:
+                _follow_overrides(kind, member, new)
+
+
+def _follow_overrides(kind: Any, old: str, new: str) -> None:
+    """Let a subclass that overrides a member by its old name override the new one too."""
+    own = vars(kind).get("__init_subclass__")
+
+    def init_subclass(cls: Any, /, **options: Any) -> None:
+        (own.__get__(None, cls) if own else super(kind, cls).__init_subclass__)(**options)
+        if old in vars(cls) and new not in vars(cls):
+            _warn(f"{kind.__name__}.{old}", new)
+            setattr(cls, new, vars(cls)[old])
+
+    kind.__init_subclass__ = classmethod(init_subclass)
 
 
 class RenamedMember:
     """The old name of a method or property, or a released one that is defined elsewhere."""
 
-    def __init__(self, old_name: str, new_name: str) -> None:
+    def __init__(self, old_name: str, new_name: str, kind: type = object) -> None:
         self.old_name = old_name
         self.new_name = new_name
+        self._kind = kind
 
     def definition(self, owner: type) -> Any:
         """Return the function, property or value that the old name stands for."""
@@ -100,8 +118,12 @@ class RenamedMember:
     def __get__(self, instance: object, owner: type) -> Any:
         if instance is not None:  # tools that list a class's members are not its callers
             _warn(self.old_name, self.new_name)
-        if ":" in self.new_name:
-            return self.definition(owner).__get__(instance, owner)
+        member = self.old_name.partition(".")[2]
+        # through super(), the new name would lead back to the override that is calling
+        is_overridden = inspect.getattr_static(owner, member, self) is not self
+        if ":" in self.new_name or is_overridden:
+            found = self.definition(self._kind)
+            return found.__get__(instance, owner) if hasattr(found, "__get__") else found
         return getattr(owner if instance is None else instance, self.new_name)
 
 

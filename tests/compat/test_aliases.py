@@ -7,6 +7,7 @@ import sys
 import pytest
 
 from shared.compat import MOVED_MODULES
+from shared.kernel.batcher import Batcher
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")
@@ -70,3 +71,17 @@ def test_released_classes_keep_their_relations():
     assert visibility.VisibilityFilter() == visibility.EVERYTHING
     assert visibility.VisibilityFilter("false") != visibility.EVERYTHING
     assert visibility.EVERYTHING.condition == "true"
+
+
+async def test_an_override_under_the_old_name_takes_effect_and_can_call_super():
+    async def double(group, items):
+        return [2 * item for item in items]
+
+    with pytest.warns(DeprecationWarning, match="Batcher.one is deprecated; use submit"):
+
+        class Offset(Batcher):
+            async def one(self, group, item):
+                return await super().one(group, item) + 1
+
+    with pytest.warns(DeprecationWarning, match="Batcher.one"):
+        assert await Offset(double).submit("shop", 5) == 11
