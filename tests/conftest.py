@@ -18,7 +18,8 @@ from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
 from tests.support.servers.redis import RedisForTests
 
 _QUICK_FOLDERS = ("tests/compat/", "tests/integration/", "tests/unit/")
-"""Their tests are marked `quick`, unless they need RabbitMQ. A test elsewhere is marked by hand."""
+"""Their tests are marked `quick`, unless they have one of `_SLOW`. Others are marked by hand."""
+_SLOW = ("browser", "rabbitmq", "slow")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -72,7 +73,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     The other folders already run from long modules to short ones, so the workers end together.
     """
     for item in items:
-        if item.nodeid.startswith(_QUICK_FOLDERS) and not item.get_closest_marker("rabbitmq"):
+        is_slow = any(map(item.get_closest_marker, _SLOW))
+        if item.nodeid.startswith(_QUICK_FOLDERS) and not is_slow:
             item.add_marker(pytest.mark.quick)
     items.sort(key=lambda item: not item.nodeid.startswith("tests/upgrade/"))
 

@@ -124,7 +124,6 @@ async def link_phone(page, waha):
     await page.get_by_text("5 dari 6").wait_for(timeout=TIMEOUT_MS)
 
 
-@pytest.mark.quick
 async def test_from_the_link_to_a_paid_test_order(tmp_path, browser, waha, llm):
     servers = {
         "WAHA_SERVER_URL": waha.url,

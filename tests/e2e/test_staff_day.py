@@ -20,7 +20,8 @@ async def say(shop, text):
     async def answers():
         chats = await shop.conversations()
         messages = await shop.messages(chats[0]) if chats else []
-        return sum(message["direction"] == "out" for message in messages)
+        # a yes counts only after the recap has gone out
+        return sum(each["direction"] == "out" and each["state"] == "sent" for each in messages)
 
     async def is_answered():
         return await answers() > before

@@ -14,9 +14,10 @@ BADLY_FORMATTED = {
     "services/new.css": "p { margin: 0; color: red }\n",
 }
 
-pytestmark = pytest.mark.skipif(
-    not (ROOT / ".tools/biome").exists(), reason="`make check` installs Biome"
-)
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not (ROOT / ".tools/biome").exists(), reason="`make check` installs Biome"),
+]
 
 
 @pytest.fixture

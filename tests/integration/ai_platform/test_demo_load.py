@@ -33,6 +33,8 @@ from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
 from tests.support.servers.postgres import TestDatabase
 
+pytestmark = pytest.mark.slow
+
 MASTER_KEY = SecretStr(new_secret_key())
 PEPPER = SecretStr(new_secret_key())
 COUNTED = ("tenants", "channels", "products", "variants", "search_synonyms", "simulator_customers")

@@ -5,6 +5,7 @@ from contextlib import asynccontextmanager
 
 import httpx2
 import orjson
+import pytest
 from playwright.async_api import expect
 
 from gateway.main import serve
@@ -15,6 +16,8 @@ from tests.support.gateway.console import console_member
 from tests.support.gateway.staff import PASSWORD, add_member, token_of
 from tests.support.gateway.team import push_keys
 from tests.support.servers.ports import free_port
+
+pytestmark = pytest.mark.browser
 
 # Subscribing would contact the browser vendor's push service, so the page gets a stand-in.
 PUSH_MANAGER = """(subscription) => {

@@ -48,6 +48,8 @@ from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
 from tests.support.servers.stack import until
 
+pytestmark = pytest.mark.slow
+
 LONG = timedelta(minutes=5)
 
 

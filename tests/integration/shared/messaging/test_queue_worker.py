@@ -16,6 +16,8 @@ from tests.support.queue_bench import add_tenant, quick
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests
 
+pytestmark = pytest.mark.slow
+
 
 async def put(work: QueueRuntime, tenant: TenantId, *keys: str) -> None:
     async with Transaction(work.database, tenant) as tx:

@@ -4,6 +4,7 @@ knows that nothing can be asked any more, and does not yet say that the connecti
 import asyncio
 from collections.abc import AsyncIterator
 
+import pytest
 import pytest_asyncio
 from pydantic import SecretStr
 from sqlalchemy import text
@@ -17,6 +18,8 @@ from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import TestDatabase
+
+pytestmark = pytest.mark.slow
 
 TENANT = TenantId(new_id())
 

@@ -18,7 +18,7 @@ class QuoteShipping(ToolArguments):
     quantity: Annotated[int, Field(ge=1, le=100_000)] = 1
 
 
-def shipping_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
+def delivery_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the shipping tool, bound to its executor."""
 
     @tool(args_schema=QuoteShipping)

@@ -12,7 +12,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.catalogue_tools import catalogue_tools
 from commerce_agent.infrastructure.llm.tools.customer_tools import customer_tools
-from commerce_agent.infrastructure.llm.tools.delivery_tools import shipping_tools
+from commerce_agent.infrastructure.llm.tools.delivery_tools import delivery_tools
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import hand_over_tools
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_tools
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
@@ -132,7 +132,7 @@ class ToolRegistry:
             *knowledge_tools(executors),
             *order_tools(executors),
             *payment_tools(executors),
-            *shipping_tools(executors),
+            *delivery_tools(executors),
             *label_tools(executors),
             *customer_tools(executors),
             *hand_over_tools(executors),

@@ -13,7 +13,7 @@ from ai_platform.scenarios.run import Result, run_scenario
 from ai_platform.scenarios.scenario import LoadedScenario, Scenario, read_folder
 from tests.support.servers.postgres import PostgresForTests
 
-FOLDER = Path(__file__).parents[2] / "scenarios"
+FOLDER = Path(__file__).parents[1] / "scenarios"
 _SEEN: set[Path] = set()
 
 
