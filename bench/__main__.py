@@ -20,6 +20,8 @@ SCENARIOS = {
     "inbox": "bench.inbox:Inbox",
     "console": "bench.console:Console",
     "catalogue": "bench.catalogue:Catalogue",
+    "search": "bench.search:Search",
+    "storefront": "bench.storefront:Storefront",
     "knowledge": "bench.knowledge:Knowledge",
     "in-flight": "bench.in_flight:InFlight",
     "jobs": "bench.jobs:Jobs",
@@ -56,6 +58,7 @@ def _run(
             quick=arguments.quick,
             scale=arguments.scale,
             facqa=arguments.facqa,
+            titles=arguments.titles,
             folder=Path(folder),
             say=lambda text: console.print(f"[dim]{text}[/]", highlight=False),
             notes=notes,
@@ -87,6 +90,7 @@ def _parser() -> argparse.ArgumentParser:
     parser.add_argument("--quick", action="store_true", help="short runs: does it work at all")
     parser.add_argument("--scale", type=float, default=1.0, help="size of the long scenarios (1)")
     parser.add_argument("--facqa", type=Path, metavar="FOLDER", help="questions for `knowledge`")
+    parser.add_argument("--titles", type=Path, metavar="FILE", help="products for `search`")
     parser.add_argument("--results", type=Path, default=report.RESULTS, metavar="FOLDER")
     parser.add_argument("--date", help="name of the result file (today)")
     return parser

@@ -108,6 +108,8 @@ _ORDERS = """
     SELECT {tenant}, pg_temp.id_at(at), payment, payment, account, sign * price, 'IDR',
            at + interval '4 minutes'
     FROM sale, (VALUES ('captured', 1), ('allocated', -1)) side (account, sign) WHERE is_paid;
+    INSERT INTO sale_entries (tenant_id, order_id, kind, at)
+    SELECT {tenant}, id, 'completed', at + interval '4 minutes' FROM sale WHERE is_paid;
     INSERT INTO domain_events (id, tenant_id, name, version, body, occurred_at)
     SELECT pg_temp.id_at(at), {tenant}, 'order.delivered', 1, jsonb_build_object('order_id', id), at
     FROM sale WHERE is_paid AND NOT is_recent;

@@ -19,6 +19,7 @@ class Options:
     quick: bool
     scale: float = 1.0
     facqa: Path | None = None
+    titles: Path | None = None
     folder: Path
     say: Callable[[str], None] = print
     notes: dict[str, str] = field(default_factory=dict)

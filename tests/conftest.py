@@ -3,13 +3,15 @@
 import gc
 import os
 import random
-from collections.abc import AsyncIterator, Generator, Iterator
+from collections.abc import AsyncIterator, Callable, Generator, Iterator
+from datetime import datetime
 from typing import Any
 
 import pytest
 import pytest_asyncio
 import structlog
 
+from commerce_agent.domain.services import payment_deadlines
 from shared.config.env_file import PATH_VARIABLE
 from shared.observability.process import tune_garbage_collector
 from shared.persistence.database import Database, open_database
@@ -81,6 +83,24 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 def pytest_report_header(config: pytest.Config) -> str:
     return f"fault seed: {config.option.fault_seed}"
+
+
+@pytest.fixture(scope="session", autouse=True)
+def always_daytime() -> Iterator[Callable[..., datetime]]:
+    """Keep payment deadlines independent of the hour at which the tests run.
+
+    Most tests use the real clock. Yields the real function, for `shop_nights`.
+    """
+    real = payment_deadlines.next_daytime
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(payment_deadlines, "next_daytime", lambda _tenant, at: at)
+        yield real
+
+
+@pytest.fixture
+def shop_nights(always_daytime: Callable[..., datetime], monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let nights and closing hours move deadlines, for a test that sets the clock itself."""
+    monkeypatch.setattr(payment_deadlines, "next_daytime", always_daytime)
 
 
 @pytest_asyncio.fixture(scope="session", loop_scope="session")

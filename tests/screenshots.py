@@ -1,4 +1,4 @@
-"""Render the demo shop's pages for desktop and phone, and report what is wrong with them.
+"""Render the demo shops' pages for desktop and phone, and report what is wrong with them.
 
 ``make screenshots`` visits every page; ``ARGS="/console/orders --dark"`` chooses.
 """
@@ -9,13 +9,20 @@ import re
 import sys
 import tempfile
 from contextlib import ExitStack
+from itertools import product
 from pathlib import Path
 
 from ai_platform.embedded import credentials
 from ai_platform.embedded.data_dir import DataDir
+from shared.kernel.demo import CLOTHES_SHOP, COFFEE_SHOP, DEMO_SLUGS
 from tests.support.browser import looking, open_browser
 from tests.support.console import DESKTOP, PHONE, page_problems, sign_in, visit_every_page
 from tests.support.servers.up import ROOT, Up
+
+_NEEDS_HISTORY = re.compile(
+    r"/console/(home|inbox|orders|payments|customers|tickets|reports|broadcasts|follow-ups)\b"
+)
+"""The pages that show the coffee shop, which alone has chats and orders."""
 
 
 def _arguments():
@@ -26,6 +33,7 @@ def _arguments():
     parser.add_argument("--data-dir", type=Path, help="use and keep this installation")
     parser.add_argument("--url", help="where that installation is running already")
     parser.add_argument("--language", choices=("id", "en"), default="id")
+    parser.add_argument("--shop", choices=DEMO_SLUGS, help="show this shop on every page")
     parser.add_argument("--dark", action="store_true")
     parser.add_argument("--out", type=Path, default=ROOT / "build/screenshots")
     return parser.parse_args()
@@ -40,19 +48,32 @@ async def _visit(page, url, paths):
         yield " ".join([path, *selectors])
 
 
+def _shop_of(path, options):
+    return options.shop or (COFFEE_SHOP if _NEEDS_HISTORY.match(path) else CLOTHES_SHOP)
+
+
+async def _visit_shop(page, url, shop, options):
+    """Yield the name of each page that shows this shop, while it is open."""
+    if options.paths:
+        visits = _visit(page, url, [p for p in options.paths if _shop_of(p, options) == shop])
+    else:
+        visits = visit_every_page(page)
+    async for name in visits:
+        if _shop_of(name, options) == shop:
+            yield name
+
+
 async def _render(url, demo, options):
     found = []
     scheme = "dark" if options.dark else "light"
     async with open_browser() as browser:
-        for device, size in (("desktop", DESKTOP), ("phone", PHONE)):
+        for (device, size), shop in product((("desktop", DESKTOP), ("phone", PHONE)), DEMO_SLUGS):
+            login = f"{url}/console/login?shop={shop}"
             context = {"viewport": size, "locale": options.language, "color_scheme": scheme}
-            async with looking(browser, f"{url}/console/login", **context) as (page, troubles):
+            async with looking(browser, login, **context) as (page, troubles):
                 await sign_in(page, demo.email, demo.password)
                 await page.locator(".shell, .console").wait_for()
-                visits = (
-                    _visit(page, url, options.paths) if options.paths else visit_every_page(page)
-                )
-                async for name in visits:
+                async for name in _visit_shop(page, url, shop, options):
                     await page.wait_for_timeout(400)
                     stem = re.sub(r"\W+", "-", name.removeprefix("/console")).strip("-")[:60]
                     file = options.out / f"{stem or 'start'}.{device}.png"

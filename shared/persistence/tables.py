@@ -71,6 +71,7 @@ tenants = Table(
     Column("delivery", JSONB, nullable=False, server_default=text("'{}'")),
     Column("custom_tools", JSONB, nullable=False, server_default=text("'[]'")),
     timestamp_column("deleting_since"),
+    Column("storefront_enabled", Boolean, nullable=False, server_default=text("false")),
     Column("two_factor_required", Boolean, nullable=False, server_default=text("false")),
     CheckConstraint("deleting_since is null or status = 'suspended'", name="deleting_is_suspended"),
     CheckConstraint("status in ('active', 'suspended')", name="status"),

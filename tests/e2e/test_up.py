@@ -15,7 +15,9 @@ import urllib.request
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
+import httpx2
 import pytest
 
 from ai_platform.embedded.data_dir import runtime_dir
@@ -53,10 +55,10 @@ def _status(url: str, key: str | None = None) -> int:
         return error.code
 
 
-def _facts(data_dir: Path) -> dict[str, str]:
+def _facts(data_dir: Path) -> dict[str, Any]:
     told = ai_platform("demo", "info", "--json", "--data-dir", str(data_dir))
     assert told.returncode == 0, told.stderr
-    facts: dict[str, str] = json.loads(told.stdout)
+    facts: dict[str, Any] = json.loads(told.stdout)
     return facts
 
 
@@ -151,7 +153,14 @@ def test_it_says_where_everything_is(platform: Up) -> None:
 
 def test_demo_info_tells_exactly_what_programs_need(platform: Up) -> None:
     facts = _facts(platform.data_dir)
-    assert set(facts) == _FACTS
+    [clothes] = facts.pop("other_shops")
+    assert set(facts) == set(clothes) == _FACTS
+    assert (
+        _status(f"{platform.base_url}/v1/crm/tenants/demo-sekar/products", clothes["api_key"])
+        == 200
+    )
+    simulated = httpx2.get(f"{platform.base_url}/simulator/api/info", trust_env=False).json()
+    assert [each["slug"] for each in simulated["tenants"]] == ["kopi-braga", "demo-sekar"]
     assert facts["base_url"] == platform.base_url
     assert facts["tenant_slug"] == "kopi-braga"
     assert facts["webhook_url"].startswith(f"{platform.base_url}/v1/crm/webhook/whatsapp/")
@@ -161,15 +170,18 @@ def test_demo_info_tells_exactly_what_programs_need(platform: Up) -> None:
 
 
 def test_it_comes_back_with_what_it_knew(first_run: FirstRun, platform: Up) -> None:
-    again = _facts(platform.data_dir)
-    assert {**first_run.facts, "base_url": "", "webhook_url": ""} == {
-        **again, "base_url": "", "webhook_url": "",
-    }  # fmt: skip
+    again = json.dumps(_facts(platform.data_dir))
+    assert (
+        json.loads(again.replace(platform.base_url, first_run.facts["base_url"])) == first_run.facts
+    )
 
 
 def test_only_its_user_reads_the_secrets(first_run: FirstRun, platform: Up) -> None:
     for data_dir, names in (
-        (first_run.data_dir, ("credentials.json", "demo.json")),  # as they were made
+        (
+            first_run.data_dir,
+            ("credentials.json", "demo.json", "demo-sekar.json"),
+        ),  # as they were made
         (platform.data_dir, ("credentials.json", "demo.json", "run.json")),
     ):
         for name in names:
@@ -431,7 +443,8 @@ def test_a_public_address_ends_the_demo_login_even_without_the_demo(
     private = first_run.facts
     with Up(used, "--no-demo", env={"PUBLIC_BASE_URL": "https://shop.example.test"}) as up:
         up.ready()
-        assert _status(f"{up.base_url}/v1/jobs", private["api_key"]) == 401
+        for shop in (private, *private["other_shops"]):
+            assert _status(f"{up.base_url}/v1/jobs", shop["api_key"]) == 401
         assert ai_platform("demo", "info", "--data-dir", str(used)).returncode == 1
 
 
@@ -447,7 +460,8 @@ async def test_a_database_that_the_environment_names_is_used(
         # its address may hold a password, so it is not written down
         assert test_database.name not in (data_dir / "run.json").read_text()
         assert _status(f"{up.base_url}/ready") == 200
-    assert str(await test_database.fetchval("SELECT id FROM tenants")) == facts["tenant_id"]
+    stored = await test_database.fetchval("SELECT id FROM tenants WHERE slug = 'kopi-braga'")
+    assert str(stored) == facts["tenant_id"]
 
 
 def test_a_database_that_is_away_is_told_in_a_sentence(folder: Path) -> None:

@@ -192,9 +192,11 @@ async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
     voucher = await http.post(
         f"/v1/crm/{base}/vouchers", json={"code": "HEMAT", "percent_off": 10}, headers=key
     )
+    price_list = await http.post(f"/v1/crm/{base}/price-lists", json={"name": "Agen"}, headers=key)
     offer = {"name": "Promo", "channel_id": str(tenant.shop.channel), "text": "Halo"}
     broadcast = await http.post(f"/v1/crm/{base}/broadcasts", json=offer, headers=key)
     return {
+        "price_list_id": price_list.json()["id"],
         "voucher_id": voucher.json()["id"],
         "ticket_id": ticket["id"],
         "board_id": ticket["board_id"],

@@ -22,7 +22,7 @@ MONEY = (
         name="amount-not-compared",
         breaks="one rupiah pays any order",
         file=f"{AGENT}/domain/services/payments.py",
-        old="if money.amount != order.total.amount:",
+        old="if money.amount != expected:",
         new="if money.amount <= 0:",
         tests=(f"{OUTCOMES}::test_only_exactly_what_was_asked_for_pays_an_order",),
         says='assert await payment_env.standing(order) == ("confirmed", 10, 2)',
@@ -130,11 +130,10 @@ MONEY = (
         name="reservation-read-then-written",
         breaks="concurrent buyers oversell the last units",
         file=STOCK,
-        old="            if not await self._update(_RESERVE, variant_id, wanted):\n",
-        new="            key = self._key(variant_id)\n"
-        "            left = await self._connection.scalar(_AVAILABLE, key) or 0\n"
+        old="            if await self._update(_RESERVE, order, variant_id, wanted):\n",
+        new="            left = await self._available(order, variant_id) or 0\n"
         "            held = _RELEASE.values(reserved=variants.c.on_hand - left + _QUANTITY)\n"
-        "            if left < wanted or not await self._update(held, variant_id, wanted):\n",
+        "            if left >= wanted and await self._update(held, order, variant_id, wanted):\n",
         tests=(f"{SELLING}::test_blocked_reservation_sees_the_stock_left_by_the_first",),
         says=DID_NOT_RAISE,
     ),
@@ -196,7 +195,7 @@ MONEY = (
     Mutant(
         name="cod-stock-deducted-twice",
         breaks="a COD order's stock is deducted at dispatch and again when it is paid",
-        file=f"{SERVICES}/payments/outcomes.py",
+        file=f"{SERVICES}/payments/applications.py",
         old="if not order.fulfilment_status.is_dispatched:",
         new="if True:",
         tests=(f"{METHODS}::test_cod_is_shipped_unpaid_and_loses_its_stock_once",),

@@ -10,6 +10,7 @@ from tests.mutants.mutant import Mutant
 from tests.mutants.payment_mutants import MONEY
 from tests.mutants.provider_mutants import PROVIDERS
 from tests.mutants.queue_mutants import QUEUE
+from tests.mutants.receipt_mutants import RECEIPTS
 from tests.mutants.retention_mutants import RETENTION
 from tests.mutants.sending_mutants import SENDING
 from tests.mutants.tool_mutants import CUSTOM_TOOLS
@@ -24,6 +25,7 @@ AREAS: tuple[tuple[str, Sequence[Mutant]], ...] = (
     ("Callbacks", CALLBACKS),
     ("Payment providers", PROVIDERS),
     ("Money and stock", MONEY),
+    ("Receipts and books", RECEIPTS),
     ("Vouchers", DISCOUNTS),
     ("Delivery", SHIPPING),
     ("Custom tools", CUSTOM_TOOLS),

@@ -355,7 +355,7 @@ ends:
 ---
 title: No size is guessed
 chat:
-- customer: latte panas 2
+- customer: caffe latte panas 2
 - customer: ambil di toko aja
 - customer: ya
 - reply_lacks: [🧾]

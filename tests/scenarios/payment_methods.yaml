@@ -129,3 +129,46 @@ says: [hanya untuk wilayah Bandung]
 ends:
   orders:
     - {status: confirmed, payment_method: bank_transfer}
+---
+title: A transfer for an order that staff cancelled is checked, and its result is told
+chat:
+  - customer: 2 donat kentang, kirim ke Jl. Riau 5 Bandung
+  - customer: ya, transfer aja
+  - customer: ya
+  - staff: cancels
+  - customer: {photo: receipt, caption: sudah transfer ya kak}
+  - reply: [sedang kami cek, dibatalkan]
+  - reply_lacks: [perlu dibayar]
+  - customer: sudah bayar, gimana?
+  - reply: [sedang kami cek]
+  - staff: rejects the proof
+  - reply: [Dananya belum masuk]
+  - reply_lacks: [Mohon bayar]
+ends:
+  orders:
+    - {status: cancelled}
+---
+title: A photo that is no receipt neither hides the account nor locks the order
+chat:
+  - customer: 2 donat kentang, kirim ke Jl. Riau 5 Bandung
+  - customer: ya, transfer aja
+  - customer: ya
+  - customer: {photo: box, caption: "kak bisa dibungkus seperti ini? nanti sore saya transfer"}
+  - reply: [Kalau itu bukti]
+  - reply_lacks: [perlu dibayar]
+  - customer: cara bayarnya gimana?
+  - reply: ["1234567890"]
+  - staff: cancels
+  - reply: [sedang kami cek]
+  - reply_lacks: [perlu dibayar]
+ends:
+  orders:
+    - {status: cancelled}
+---
+title: A receipt from a customer without an order reaches staff
+chat:
+  - customer: {photo: receipt, caption: sudah transfer ya kak}
+  - reply: [sedang kami cek]
+  - reply_lacks: [perlu dibayar, belum bisa melihat, Belum ada pesanan]
+ends:
+  orders: []

@@ -280,6 +280,26 @@ async def test_only_sandboxes_that_no_shop_asked_for_are_limited_to_simulated_cu
     assert [row[0] for row in found] == [True, True, False, False]
 
 
+async def test_existing_products_get_the_words_of_their_active_variants(
+    empty: TestDatabase,
+) -> None:
+    await migrate(empty.owner_url, "0074")
+    tenant = await a_tenant(empty)
+    await empty.execute(
+        """
+        WITH p AS (INSERT INTO products (tenant_id, id, name) VALUES ($1, $1, 'Gamis'))
+        INSERT INTO variants (tenant_id, id, product_id, price, sku, name, attributes, active)
+        VALUES ($1, gen_random_uuid(), $1, 1, 'A', 'Jumbo', '{"Warna": "Navy"}', true),
+               ($1, gen_random_uuid(), $1, 1, 'B', 'Sage', '{}', false)
+        """,
+        tenant,
+    )
+
+    await migrate(empty.owner_url)
+
+    assert await empty.fetchval("SELECT variant_words FROM products") == "Jumbo\nNavy"
+
+
 async def test_the_clock_uses_an_index(migrated: TestDatabase) -> None:
     """A VOLATILE clock would be asked for every row."""
     assert (

@@ -28,6 +28,8 @@ def migrated_columns(release, table, row):
             return {"model", "price_in_per_million", "price_out_per_million"}  # retired seed models
         if table == "conversations" and row["address"] == CHATS["paid"]:
             return {"state"}  # it was left in `payment` after its order was paid
+    if table == "products":
+        return {"search"}  # generated from the other columns
     if "WULAN" in str(row):  # what release 0.2 left of an erased customer
         return {"body", "refund_reason"}
     return {"version_num"} if table == "alembic_version" else set()

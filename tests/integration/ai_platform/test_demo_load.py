@@ -1,4 +1,4 @@
-"""Laying out the demo shop on a real database."""
+"""Laying out the demo shops on a real database."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -10,7 +10,7 @@ import pytest
 from pydantic import SecretStr
 
 from ai_platform.demo.opening import close_demo_login, ensure_demo_shop
-from ai_platform.demo.shop import kopi_braga
+from ai_platform.demo.shop import demo_shops, kopi_braga
 from ai_platform.embedded import credentials
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
@@ -22,15 +22,19 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from gateway.application.services.auth.bearer import Authentication
 from gateway.application.services.auth.login import StaffLogin
 from gateway.application.services.auth.passwords import Passwords
+from gateway.application.services.setup.opening import SetupLinks
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import WrongLogin
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
+from gateway.infrastructure.persistence.setup import SqlSetup
 from gateway.infrastructure.persistence.staff import SqlSessions
 from shared.kernel.clock import utc_now
+from shared.kernel.demo import CLOTHES_SHOP, DEMO_SLUGS
 from shared.kernel.errors import Unauthorized
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.security.crypto import KeyRing, new_secret_key
+from tests.support import rows
 from tests.support.servers.postgres import TestDatabase
 
 pytestmark = pytest.mark.slow
@@ -58,30 +62,71 @@ async def _is_in_force(database: Database, api_key: str | None) -> bool:
     return caller.may(Scope.PRODUCTS_WRITE) and not caller.is_operator
 
 
-async def test_the_shop_is_laid_out(
+def _clothes(folder: Path) -> DemoCredentials | None:
+    return credentials.load_demo(DataDir(folder), CLOTHES_SHOP)
+
+
+async def test_the_shops_are_laid_out(
     database: Database, test_database: TestDatabase, tmp_path: Path
 ) -> None:
     demo = await _open(database, tmp_path)
-    shop = kopi_braga()
-    variants = sum(len(product.variants) for product in shop.products)
-    expected = [1, 1, len(shop.products), variants, len(shop.synonyms), len(shop.customers)]
-    assert await _counts(test_database) == expected
-    [tenant] = await test_database.fetch("SELECT id, slug, llm_config_name, profile FROM tenants")
-    assert (str(tenant["id"]), tenant["slug"]) == (demo.tenant_id, "kopi-braga")
-    assert tenant["llm_config_name"] == "offline"
-    assert "Jl. Braga No. 12, Bandung" in str(tenant["profile"])
-    [channel] = await test_database.fetch("SELECT id, kind, state FROM channels")
-    assert (str(channel["id"]), channel["kind"]) == (demo.channel_id, "simulator")
-    assert await _is_in_force(database, demo.api_key)
-    assert credentials.load_demo(DataDir(tmp_path)) == demo
+    shops = demo_shops().values()
+    products = [product for shop in shops for product in shop.products]
+    assert await _counts(test_database) == [
+        2,
+        2,
+        len(products),
+        sum(len(product.variants) for product in products),
+        sum(len(shop.synonyms) for shop in shops),
+        sum(len(shop.customers) for shop in shops),
+    ]
+    both = credentials.load_demos(DataDir(tmp_path))
+    assert both[0] == demo
+    for shop, known in zip(shops, both, strict=True):
+        [tenant] = await test_database.fetch("SELECT * FROM tenants WHERE slug = $1", shop.slug)
+        assert (str(tenant["id"]), tenant["llm_config_name"]) == (known.tenant_id, "offline")
+        assert shop.address in str(tenant["profile"])
+        [channel] = await test_database.fetch(
+            "SELECT id, kind FROM channels WHERE tenant_id = $1", tenant["id"]
+        )
+        assert (str(channel["id"]), channel["kind"]) == (known.channel_id, "simulator")
+        assert await _is_in_force(database, known.api_key)
+    images = await test_database.fetch("SELECT jsonb_array_elements_text(images) FROM products")
+    assert await test_database.fetchval("SELECT count(*) FROM price_lists") == 1
+    assert len(images) > len(products)
+    assert all((tmp_path / "media" / path).is_file() for (path,) in images)
+    links = SetupLinks(SqlSetup(database), "http://localhost")
+    assert await links.issue_first(demo_slug=DEMO_SLUGS)
+    assert await links.issue_first(demo_slug=demo.tenant_slug) is None
 
 
-async def test_every_product_has_its_picture(
-    database: Database, test_database: TestDatabase, tmp_path: Path
-) -> None:
-    await _open(database, tmp_path)
-    rows = await test_database.fetch("SELECT images->>0 AS picture FROM products")
-    assert all((tmp_path / "media" / row["picture"]).is_file() for row in rows)
+async def _open_as_earlier_release(database, folder, monkeypatch):
+    with monkeypatch.context() as patch:
+        patch.setattr("ai_platform.demo.opening.demo_shops", lambda: {"kopi-braga": kopi_braga()})
+        return await _open(database, folder)
+
+
+async def test_an_upgrade_adds_the_clothes_shop_to_the_same_login(
+    database, test_database, tmp_path, monkeypatch
+):
+    demo = await _open_as_earlier_release(database, tmp_path, monkeypatch)
+    await test_database.execute("UPDATE tenants SET name = 'Warung Saya'")
+    assert await _open(database, tmp_path) == demo
+    login = StaffLogin(SqlSessions(database), Passwords(), PEPPER)
+    for asked, opened in ((None, demo.tenant_slug), (CLOTHES_SHOP, CLOTHES_SHOP)):
+        signed_in = await login.sign_in(demo.email, demo.password, tenant=asked)
+        assert signed_in.session.tenant_slug == opened
+
+
+async def test_a_real_shop_under_the_clothes_shops_slug_is_left_alone(
+    database, test_database, tmp_path
+):
+    await rows.a_tenant(test_database, slug=CLOTHES_SHOP)
+    demo = await _open(database, tmp_path)
+    assert _clothes(tmp_path) is None
+    for table in ("products", "memberships", "api_keys", "channels"):
+        owners = await test_database.fetch(f"SELECT DISTINCT tenant_id::text FROM {table}")
+        assert [each for (each,) in owners] == [demo.tenant_id]
 
 
 async def test_doing_it_again_changes_nothing(
@@ -98,6 +143,7 @@ async def test_doing_it_again_changes_nothing(
     assert await _counts(test_database) == before
     assert (again.tenant_id, again.channel_id) == (first.tenant_id, first.channel_id)
     assert again.webhook_secret == first.webhook_secret
+    assert _clothes(tmp_path).password == again.password != first.password
     assert await test_database.fetchval("SELECT on_hand FROM variants WHERE sku = 'KP-ESP-S'") == 7
 
 
@@ -105,7 +151,10 @@ async def test_a_server_that_others_reach_ends_the_demo_login(
     database: Database, test_database: TestDatabase, tmp_path: Path
 ) -> None:
     private = await _open(database, tmp_path)
+    clothes = _clothes(tmp_path)
     public = await _open(database, tmp_path, login=False)
+    assert (_clothes(tmp_path).api_key, _clothes(tmp_path).password) == (None, None)
+    assert not await _is_in_force(database, clothes.api_key)
     assert public.api_key is None
     assert not await _is_in_force(database, private.api_key)
     again = await _open(database, tmp_path)
@@ -136,15 +185,17 @@ async def test_a_new_database_gets_a_new_shop(
 async def test_closing_the_demo_login_ends_its_key_password_and_sessions(database, tmp_path):
     demo = await _open(database, tmp_path)
     login = StaffLogin(SqlSessions(database), Passwords(), PEPPER)
-    token = (await login.sign_in(demo.email, demo.password)).token
+    both = credentials.load_demos(DataDir(tmp_path))
+    sessions = [await login.sign_in(demo.email, demo.password, tenant=each) for each in DEMO_SLUGS]
 
     assert await close_demo_login(DataDir(tmp_path), database)
     assert not await close_demo_login(DataDir(tmp_path), database)
 
-    assert not await _is_in_force(database, demo.api_key)
-    assert await login.session(token) is None
-    with pytest.raises(WrongLogin):
-        await login.sign_in(demo.email, demo.password)
+    for known, signed_in in zip(both, sessions, strict=True):
+        assert not await _is_in_force(database, known.api_key)
+        assert await login.session(signed_in.token) is None
+        with pytest.raises(WrongLogin):
+            await login.sign_in(demo.email, demo.password, tenant=known.tenant_slug)
     local_again = await _open(database, tmp_path)
     await login.sign_in(local_again.email, local_again.password)
 
@@ -193,9 +244,9 @@ async def test_a_demo_shop_with_a_real_number_gets_no_samples(database, test_dat
         tenant_id, kind=ChannelKind.WAHA, name="Shop", session="s", base_url="https://waha.example"
     )
     await test_database.execute("TRUNCATE products, search_synonyms, simulator_customers CASCADE")
-    before = await _counts(test_database)
     (tmp_path / "demo.json").unlink()  # as after a restore without keys
     demo = await _open(database, tmp_path)
-    assert await _counts(test_database) == before
+    for table in ("products", "search_synonyms", "simulator_customers"):
+        assert not await test_database.fetch(f"SELECT FROM {table} WHERE tenant_id = $1", tenant_id)
     assert await _has_samples(test_database, tenant_id, uow) == [False] * 3
     assert await _is_in_force(database, demo.api_key)

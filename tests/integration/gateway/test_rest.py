@@ -77,6 +77,10 @@ async def test_a_product_reads_as_it_was_written(
         "images": [],
         "variants": [],
         "option_groups": [],
+        "deposit": None,
+        "axes": [],
+        "lead_days": 0,
+        "min_quantity": 1,
         "version": 1,
     }
     small, large = product["variants"]
@@ -91,6 +95,10 @@ async def test_a_product_reads_as_it_was_written(
         "attributes": {},
         "active": True,
         "weight_grams": 0,
+        "track_stock": True,
+        "in_stock": False,
+        "low_stock_at": None,
+        "quantity_prices": [],
     }
     assert (large["stock"], large["price"]["amount"]) == (7, 32000)
 

@@ -483,8 +483,12 @@ async def _was_sold(story: Story) -> None:
     await story.movement("counted", on_hand=10)
     await story.an_order(story.order, units=2, number="KB-2603-0001")
     await story.movement("consumed", on_hand=-2, reserved=-2, order_id=story.order)
-    await story.db.execute("UPDATE orders SET status = 'paid' WHERE id = $1", story.order)
     await story.money(story.order, 45_000, applied=True, id=story.payment)
+    await story.db.execute("UPDATE orders SET status = 'paid' WHERE id = $1", story.order)
+    # A sale is recorded at commit, and some tests never commit.
+    await story.db.execute(
+        "SET CONSTRAINTS record_sale IMMEDIATE; SET CONSTRAINTS record_sale DEFERRED"
+    )
     await story.db.execute(
         "UPDATE variants SET on_hand = 8, reserved = 0 WHERE id = $1", story.variant
     )

@@ -210,6 +210,7 @@ class AgentShop:
             "search_products": catalogue.search_products,
             "get_product_details": catalogue.get_product_details,
             "check_stock": catalogue.check_stock,
+            "send_product_image": catalogue.send_product_image,
             "get_customer_profile": customers.get_customer_profile,
             "update_customer_profile": customers.update_customer_profile,
             "hand_over_to_human": self._hand_over,

@@ -3,7 +3,8 @@
 from datetime import UTC, datetime, timedelta
 
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
+from commerce_agent.domain.entities.product import Product, ProductDraft
+from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod

@@ -5,7 +5,7 @@ from dataclasses import replace
 from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from commerce_agent.application.services.payments.proofs import take_proof
+from commerce_agent.application.services.payments.proof_filing import take_proof
 from commerce_agent.domain.value_objects.payments import (
     BankAccount,
     CodRule,

@@ -32,6 +32,8 @@ BODIES: dict[str, Any] = {
         "sku": "X-1",
         "price": {"amount": 1, "currency": "IDR"},
     },
+    "/bulk-update": {"variants": [{"sku": "S", "on_hand": 1}]},
+    "/duplicate": {"name": "X"},
     "/products": {
         "name": "X",
         "variants": [{"sku": "X-2", "price": {"amount": 1, "currency": "IDR"}}],
@@ -61,12 +63,22 @@ BODIES: dict[str, Any] = {
     "/shipping-service": {"service": "X"},
     "/courier-account": {"origin_postal_code": "40111", "couriers": ["jne"]},
     "/vouchers": {"code": "XX", "percent_off": 10},
+    "/price-lists": {"name": "X"},
+    "/price-list": {"price_list_id": None},
     "/voucher": {"code": "XX"},
     "/discount": {"percent_off": 10, "reason": "X"},
     "/shipping-fee": {"amount": {"amount": 1, "currency": "IDR"}, "reason": "X"},
     "/confirm": {"recap": "0" * 64},
     "/record-payment": {"method": "cash", "amount": {"amount": 1, "currency": "IDR"}},
     "/reverse-payment": {"reason": "X"},
+    "/waive": {"reason": "X"},
+    "/apply": {"order_id": str(new_id())},
+    "/correct": {"method": "cash"},
+    "/payments/record": {
+        "method": "cash",
+        "amount": {"amount": 1, "currency": "IDR"},
+        "orders": [{"order_id": str(new_id())}],
+    },
     "/reject-proof": {"reason": "X"},
     "/payment-method": {"method": "link"},
     "/payment-methods": {"methods": ["cash"]},
@@ -86,7 +98,10 @@ BODIES: dict[str, Any] = {
     "/assign": {"assignee": None},
     "/notes": {"text": "X"},
     "/scheduled-messages": {"text": "X", "send_at": "2100-01-01T00:00:00Z"},
+    "/stock/receipts": {"items": [{"sku": "X-9", "quantity": 1}]},
+    "/stock/settings": {"low_stock_at": 3},
     "/stock-requests": {"product_id": str(new_id())},
+    "/storefront": {"enabled": True},
     "/{follow_up_kind}": {"enabled": True, "delay_minutes": 5},
     "/conversations": {"phone": "081234567890", "text": "Halo"},
     "/summary": {},
@@ -141,7 +156,7 @@ TABLES = (
     "agent_configs", "webhook_deliveries", "webhook_attempts", "webhook_secrets", "orders",
     "order_lines", "order_numbers", "stock_movements", "tickets", "ticket_numbers", "payments",
     "payment_events", "payment_accounts", "sandbox_payments",
-    "vouchers",
+    "vouchers", "price_lists", "price_list_prices", "price_list_customers",
     "ledger_entries", "reconciliations", "payment_proofs",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
@@ -214,11 +229,23 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " VALUES ($1, $2, 'rahasia', true, CAST(CAST($3 AS text) AS jsonb))",
         *(shop.id, ids["voucher"], json.dumps(discount_row(Discount(amount_off=1)))),
     )
+    ids["price_list"] = str(new_id())
+    await gateway_db.execute(
+        "WITH list AS (INSERT INTO price_lists VALUES ($1, $2, 'rahasia', 1000)),"
+        " price AS (INSERT INTO price_list_prices VALUES ($1, $2, $3, 1))"
+        " INSERT INTO price_list_customers VALUES ($1, $4, $2)",
+        *(shop.id, ids["price_list"], ids["variant"], ids["customer"]),
+    )
     ids["follow_up"] = str(new_id())
     await gateway_db.execute(
         "INSERT INTO follow_ups (tenant_id, id, conversation_id, kind, state, text, planned_at,"
         " due_at) VALUES ($1, $2, $3, 'scheduled', 'scheduled', 'rahasia', now(), '2100-01-01')",
         *(shop.id, ids["follow_up"], ids["conversation"]),
+    )
+    await gateway_db.execute(
+        "INSERT INTO import_changes VALUES ($1, $2, $2, $2, 'rahasia', '{}', '{}')",
+        shop.id,
+        new_id(),
     )
     ids["broadcast"] = str(new_id())
     await gateway_db.execute(
@@ -373,6 +400,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "order_id": ids["order"],
         "payment_id": ids["payment"],
         "ticket_id": ids["ticket"],
+        "price_list_id": ids["price_list"],
         "voucher_id": ids["voucher"],
         "label_id": ids["label"],
         "reply_id": ids["reply"],

@@ -5,13 +5,32 @@ import pytest
 from PIL import Image
 
 from ai_platform.demo.canvas import mix
+from ai_platform.demo.drafts import draft_of
 from ai_platform.demo.images import SIDE, draw, draw_missing
 from ai_platform.demo.motifs import MOTIFS
-from ai_platform.demo.shop import Illustration, kopi_braga
+from ai_platform.demo.shop import Illustration, demo_shops, kopi_braga, sekar_busana
 from commerce_agent.domain.value_objects.phone import parse_phone
+from shared.kernel.demo import DEMO_SLUGS
 
 SHOP = kopi_braga()
 VARIANTS = [variant for product in SHOP.products for variant in product.variants]
+each_shop = pytest.mark.parametrize("shop", demo_shops().values(), ids=DEMO_SLUGS)
+
+
+def test_the_console_knows_the_shops_slugs() -> None:
+    assert tuple(demo_shops()) == DEMO_SLUGS
+
+
+def test_a_grid_has_each_colour_in_each_size_and_an_image_for_each_colour() -> None:
+    drafts = {each.name: draft_of(each) for each in sekar_busana().products}
+    shirt = drafts["Kaos Polos Combed"]
+    colours, sizes = shirt.axes
+    assert (colours.values, sizes.values) == (("Hitam", "Putih", "Navy"), ("S", "M", "L", "XL"))
+    assert colours.images["Navy"] == "demo/kaos-polos-navy.jpg"
+    last = shirt.variants[-1]
+    assert (len(shirt.variants), last.sku, last.name) == (12, "KPC-NAV-XL", "Navy / XL")
+    assert (last.price.amount, last.quantity_prices[0].price.amount) == (60_000, 55_000)
+    assert not any(each.track_stock for each in drafts["Seragam Batik Parang"].variants)
 
 
 def test_there_are_sixty_products_in_several_categories() -> None:
@@ -20,10 +39,12 @@ def test_there_are_sixty_products_in_several_categories() -> None:
     assert len({product.name for product in SHOP.products}) == len(SHOP.products)
 
 
-def test_every_variant_can_be_told_apart_and_costs_something() -> None:
-    assert len({variant.sku for variant in VARIANTS}) == len(VARIANTS)
-    assert all(1_000 <= variant.price <= 1_000_000 for variant in VARIANTS)
-    for product in SHOP.products:
+@each_shop
+def test_every_variant_can_be_told_apart_and_costs_something(shop) -> None:
+    variants = [variant for product in shop.products for variant in product.variants]
+    assert len({variant.sku for variant in variants}) == len(variants)
+    assert all(1_000 <= variant.price <= 1_000_000 for variant in variants)
+    for product in shop.products:
         names = [variant.name for variant in product.variants]
         assert len(set(names)) == len(names)
         assert all(names) or len(names) == 1
@@ -45,12 +66,13 @@ def test_customers_have_numbers_that_whatsapp_could_have() -> None:
     ]
 
 
-def test_every_synonym_leads_into_the_catalogue() -> None:
+@each_shop
+def test_every_synonym_leads_into_the_catalogue(shop) -> None:
     catalogue = " ".join(
         f"{p.name} {p.category} {p.description} {' '.join(v.name for v in p.variants)}"
-        for p in SHOP.products
+        for p in shop.products
     ).lower()
-    for word, means in SHOP.synonyms.items():
+    for word, means in shop.synonyms.items():
         assert word == word.lower()
         assert word not in means
         for phrase in means:
@@ -58,7 +80,7 @@ def test_every_synonym_leads_into_the_catalogue() -> None:
 
 
 def test_every_motif_is_used_and_known() -> None:
-    assert {product.picture.motif for product in SHOP.products} == set(MOTIFS)
+    assert {p.picture.motif for shop in demo_shops().values() for p in shop.products} == set(MOTIFS)
 
 
 @pytest.mark.parametrize("motif", sorted(MOTIFS))

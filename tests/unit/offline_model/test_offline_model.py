@@ -145,7 +145,7 @@ async def test_unknown_product_is_answered_with_the_categories() -> None:
         ("search_products", {"query": ""}),
     ]
     assert answer == (
-        "Maaf kak, pizza belum ada di menu kami. "
+        "Maaf kak, pizza belum ada di katalog kami. "
         "Yang ada di kami: Kopi, Roti, Teh. Mau lihat yang mana, kak?"
     )
 

@@ -6,6 +6,7 @@ from uuid import UUID
 import asyncpg
 
 from ai_platform.audit import (
+    books,
     broadcasts,
     callbacks,
     delivery,
@@ -38,6 +39,7 @@ RULES: tuple[Rule, ...] = (
     *delivery.RULES,
     *payments.RULES,
     *payment_methods.RULES,
+    *books.RULES,
     *helpdesk.RULES,
     *tenancy.RULES,
 )
@@ -55,6 +57,7 @@ async def audit_database(
     tenants: Collection[UUID] | None = None,
     settled: bool = False,
     bounds: Bounds | None = None,
+    rules: Collection[Rule] = RULES,
 ) -> list[Violation]:
     """Return the violations of the given tenants, or of all. The connection must see every tenant.
 
@@ -63,7 +66,9 @@ async def audit_database(
     """
     if not connection.is_in_transaction():
         async with connection.transaction(isolation="repeatable_read", readonly=True):
-            return await audit_database(connection, tenants=tenants, settled=settled, bounds=bounds)
+            return await audit_database(
+                connection, tenants=tenants, settled=settled, bounds=bounds, rules=rules
+            )
     # fresh tables have no statistics, and the planner would then join them row by row
     await connection.execute("SET LOCAL enable_nestloop = off")
     # an unavoidable nested loop then gets a huge cost estimate, which triggers JIT compilation that
@@ -79,7 +84,7 @@ async def audit_database(
         "since": bounds.faults_until,
     }
     return [
-        violation for rule in RULES for violation in await _violations(connection, rule, values)
+        violation for rule in rules for violation in await _violations(connection, rule, values)
     ]
 
 

@@ -2,6 +2,18 @@
 
 from ai_platform.audit.rules import Rule
 
+MOVES_STOCK = """NOT EXISTS (
+    SELECT FROM stock_movements m WHERE m.tenant_id = l.tenant_id AND m.order_id = l.order_id
+      AND m.variant_id = l.variant_id AND m.kind = 'made_to_order')"""
+"""Whether order line ``l`` takes its units from stock."""
+
+REFUNDED_UNITS = """LATERAL (
+    SELECT coalesce(sum(s.quantity), 0) AS units, coalesce(sum(s.restocked), 0) AS restocked
+    FROM jsonb_to_recordset(o.refunds -> 'done') AS done (shares jsonb),
+         jsonb_to_recordset(done.shares) AS s (item text, quantity integer, restocked integer)
+    WHERE s.item = (l.position + 1)::text) AS refunded"""
+"""The units of the line ``l`` of the order ``o`` that were refunded, and those put back."""
+
 RULES = (
     Rule(
         name="order-sum-wrong",
@@ -100,7 +112,7 @@ RULES = (
     Rule(
         name="stock-held-wrong",
         promise="An order reserves its units exactly while it is unpaid and in the shop.",
-        query="""
+        query=f"""
             WITH held AS (
                 SELECT tenant_id, order_id, variant_id, sum(reserved) AS units
                 FROM stock_movements
@@ -111,17 +123,18 @@ RULES = (
                                       AND o.proof_at IS NOT NULL AND o.expires_at IS NULL)
                                      AND NOT o.is_test
                                      AND o.fulfilment_status IN ('unfulfilled', 'processing')
-                                THEN l.quantity ELSE 0 END) AS units
+                                THEN l.quantity - refunded.units ELSE 0 END) AS units
                 FROM order_lines l
                 JOIN orders o ON o.tenant_id = l.tenant_id AND o.id = l.order_id
-                WHERE l.tenant_id = ANY(:tenants) GROUP BY 1, 2, 3
+                CROSS JOIN {REFUNDED_UNITS}
+                WHERE l.tenant_id = ANY(:tenants) AND {MOVES_STOCK} GROUP BY 1, 2, 3
             )
             SELECT tenant_id, ARRAY['order:' || order_id, 'variant:' || variant_id] AS ids,
                    'holds ' || coalesce(h.units, 0) || ' instead of ' || coalesce(w.units, 0)
                    AS detail
             FROM held h FULL JOIN wanted w USING (tenant_id, order_id, variant_id)
             WHERE coalesce(h.units, 0) <> coalesce(w.units, 0)
-            """,
+            """,  # noqa: S608 - constants
     ),
     Rule(
         name="test-order-real",

@@ -1,5 +1,6 @@
 """Audit rules for transfers, static QRIS, cash and COD."""
 
+from ai_platform.audit.orders import MOVES_STOCK, REFUNDED_UNITS
 from ai_platform.audit.rules import Rule
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES, OrderStatus
 from shared.persistence.metadata import sql_list
@@ -7,30 +8,37 @@ from shared.persistence.metadata import sql_list
 RULES = (
     Rule(
         name="cash-stock-wrong",
-        promise="A cash or COD order's units are deducted once, from dispatch or payment until a"
-        " return.",
+        promise="The units of a cash, COD, part-paid or refunded order are deducted once, from"
+        " dispatch or payment until a return.",
         query=f"""
             WITH counted AS (
                 SELECT o.tenant_id, o.id, l.variant_id,
                        CASE WHEN o.status IN ({sql_list(TO_FULFIL_STATUSES)})
                                  OR o.fulfilment_status IN ('shipped', 'delivered')
-                            THEN sum(l.quantity) ELSE 0 END AS wanted,
+                            THEN sum(l.quantity) ELSE sum(refunded.units) END
+                       - sum(refunded.restocked) AS wanted,
+                       o.status = 'refunded' AS is_refunded, sum(l.quantity) AS ordered,
                        (SELECT -coalesce(sum(m.on_hand), 0) FROM stock_movements m
                         WHERE m.tenant_id = o.tenant_id AND m.order_id = o.id
                           AND m.variant_id = l.variant_id) AS deducted
                 FROM orders o JOIN order_lines l ON l.tenant_id = o.tenant_id AND l.order_id = o.id
-                WHERE o.tenant_id = ANY(:tenants) AND o.payment_method IN ('cash', 'cod')
-                  AND NOT o.is_test
+                CROSS JOIN {REFUNDED_UNITS}
+                WHERE o.tenant_id = ANY(:tenants) AND NOT o.is_test AND {MOVES_STOCK}
+                  AND (o.payment_method IN ('cash', 'cod') OR o.due_at IS NOT NULL
+                       OR o.refunds -> 'done' <> '[]')
                 GROUP BY o.tenant_id, o.id, l.variant_id
             )
             SELECT tenant_id, ARRAY['order:' || id, 'variant:' || variant_id] AS ids,
                    deducted || ' deducted instead of ' || wanted AS detail
-            FROM counted WHERE deducted <> wanted
+            FROM counted
+            -- a refund by amount, or by an earlier release, does not say what was put back
+            WHERE CASE WHEN is_refunded THEN deducted NOT BETWEEN 0 AND ordered
+                       ELSE deducted <> wanted END
             """,  # noqa: S608 - constants
     ),
     Rule(
         name="fulfilled-unpaid",
-        promise="Only a cash or COD order is prepared unpaid, and then it does not expire.",
+        promise="Only a cash, COD, part-paid or collect-later order is prepared unpaid.",
         query=f"""
             SELECT tenant_id, ARRAY['order:' || id] AS ids,
                    'is ' || status || ' and ' || fulfilment_status || ', paid by '
@@ -38,7 +46,9 @@ RULES = (
             FROM orders
             WHERE tenant_id = ANY(:tenants) AND fulfilment_status <> 'unfulfilled'
               AND (status IN ({sql_list([OrderStatus.DRAFT, OrderStatus.EXPIRED])})
-                   OR status = 'confirmed' AND coalesce(payment_method, '') NOT IN ('cash', 'cod'))
+                   OR status = 'confirmed' AND paid = 0 AND NOT collect_later
+                      AND NOT (fulfilment_status = 'shipped' AND due_at IS NOT NULL)
+                      AND coalesce(payment_method, '') NOT IN ('cash', 'cod'))
             """,  # noqa: S608 - constants
     ),
     Rule(
@@ -69,22 +79,25 @@ RULES = (
             WHERE f.tenant_id = ANY(:tenants) AND f.status = 'approved' AND NOT EXISTS (
                 SELECT FROM payments p
                 JOIN ledger_entries e ON e.tenant_id = p.tenant_id AND e.payment_id = p.id
-                WHERE p.tenant_id = f.tenant_id AND p.order_id = f.order_id
+                WHERE p.tenant_id = f.tenant_id AND f.order_id IN (p.order_id, e.order_id)
                   AND p.recorded_by <> '')
             """,
     ),
     Rule(
         name="unique-amount-shared",
         promise="No two unpaid orders with a unique amount have the same total.",
-        # An order that a reversal reopened keeps its total, which another may have taken since.
+        # An order that a reversal reopened, or a part payment placed again, keeps its total, which
+        # another may have taken since.
         query="""
             SELECT o.tenant_id, array_agg('order:' || o.id ORDER BY o.id) AS ids,
                    count(*) || ' orders wait for ' || o.total AS detail
             FROM orders o
-            WHERE o.tenant_id = ANY(:tenants) AND o.status = 'confirmed'
+            WHERE o.tenant_id = ANY(:tenants) AND o.status = 'confirmed' AND o.due_at IS NULL
               AND o.charges @> '[{"kind": "unique_amount"}]' AND NOT EXISTS (
                   SELECT FROM payments p WHERE p.tenant_id = o.tenant_id AND p.order_id = o.id
                   AND p.status = 'reversed')
+              AND NOT EXISTS (SELECT FROM ledger_entries e
+                              WHERE e.tenant_id = o.tenant_id AND e.order_id = o.id)
             GROUP BY o.tenant_id, o.total HAVING count(*) > 1
             """,
     ),

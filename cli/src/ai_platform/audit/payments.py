@@ -4,6 +4,10 @@ from ai_platform.audit.rules import Rule
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
 from shared.persistence.metadata import sql_list
 
+WRITTEN_OFF = """(SELECT coalesce(sum(w.amount), 0)
+                  FROM jsonb_to_recordset(o.write_offs) AS w (amount bigint))"""
+"""The part of the order ``o`` that was waived or kept by a collector."""
+
 RULES = (
     Rule(
         name="ledger-unbalanced",
@@ -79,29 +83,63 @@ RULES = (
     ),
     Rule(
         name="order-paid-wrong",
-        promise="An order is paid exactly when one payment covers it and is not fully refunded.",
+        promise="An order's paid amount is the sum of its ledger entries. It is paid exactly when"
+        " receipts and write-offs cover its total, until all is refunded.",
         query=f"""
             WITH applied AS (
-                SELECT p.tenant_id, p.order_id, -sum(e.amount) AS kept,
-                       -coalesce(sum(e.amount) FILTER (WHERE e.amount < 0), 0) AS paid,
-                       count(DISTINCT p.id) AS payments
+                SELECT e.tenant_id, coalesce(e.order_id, p.order_id) AS id, -sum(e.amount) AS kept,
+                       sum(e.amount) FILTER (WHERE refund.id IS NOT NULL) AS refunded
                 FROM ledger_entries e
                 JOIN payments p ON p.tenant_id = e.tenant_id AND p.id = e.payment_id
-                WHERE e.tenant_id = ANY(:tenants) AND e.account = 'allocated'
-                  AND p.status <> 'reversed'
+                LEFT JOIN ledger_entries refund ON refund.tenant_id = e.tenant_id
+                     AND refund.posting_id = e.posting_id AND refund.account = 'refunded'
+                WHERE e.tenant_id = ANY(:tenants) AND e.account = 'allocated' GROUP BY 1, 2
+            ), counted AS (
+                SELECT o.tenant_id, o.id, o.status, o.paid, o.total - {WRITTEN_OFF} AS price,
+                       coalesce(a.kept, 0) AS kept, coalesce(a.refunded, 0) AS refunded
+                FROM orders o LEFT JOIN applied a USING (tenant_id, id)
+                WHERE o.tenant_id = ANY(:tenants)
+            )
+            SELECT tenant_id, ARRAY['order:' || id] AS ids,
+                   'is ' || status || ' with ' || paid || ' of ' || price || ' paid; the ledger'
+                   || ' has ' || kept || ' applied and ' || refunded || ' refunded' AS detail
+            FROM counted
+            WHERE paid <> kept OR kept NOT BETWEEN 0 AND price
+               OR CASE WHEN status IN ({sql_list(PAID_STATUSES)})
+                       THEN kept + refunded < price OR kept = 0 AND price > 0
+                       WHEN status = 'confirmed' THEN kept = price AND kept > 0
+                       ELSE kept > 0 AND status <> 'cancelled' END
+            """,  # noqa: S608 - constants
+    ),
+    Rule(
+        name="payment-moved-wrong",
+        promise="What a receipt pays of other orders is the sum of its ledger entries.",
+        query="""
+            WITH posted AS (
+                SELECT tenant_id, payment_id AS id, jsonb_object_agg(order_id, amount) AS moved
+                FROM (SELECT tenant_id, payment_id, order_id, -sum(amount) AS amount
+                      FROM ledger_entries
+                      WHERE tenant_id = ANY(:tenants) AND account = 'allocated'
+                        AND order_id IS NOT NULL
+                      GROUP BY 1, 2, 3 HAVING sum(amount) <> 0) AS each
                 GROUP BY 1, 2
             )
-            SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
-                   'is ' || o.status || ' with ' || coalesce(a.paid, 0) || ' of ' || o.total
-                   || ' paid by ' || coalesce(a.payments, 0) || ', and ' || coalesce(a.kept, 0)
-                   || ' kept' AS detail
-            FROM orders o LEFT JOIN applied a ON a.tenant_id = o.tenant_id AND a.order_id = o.id
-            WHERE o.tenant_id = ANY(:tenants)
-              AND CASE WHEN o.status IN ({sql_list(PAID_STATUSES)})
-                            AND o.total > 0
-                       THEN a.payments IS DISTINCT FROM 1 OR a.paid <> o.total OR a.kept <= 0
-                       ELSE coalesce(a.kept, 0) <> 0 END
-            """,  # noqa: S608 - constants
+            SELECT tenant_id, ARRAY['payment:' || id] AS ids,
+                   concat('says ', p.moved, '; entries come to ', coalesce(l.moved, '{}')) AS detail
+            FROM payments p LEFT JOIN posted l USING (tenant_id, id)
+            WHERE tenant_id = ANY(:tenants) AND p.moved <> coalesce(l.moved, '{}')
+            """,
+    ),
+    Rule(
+        name="order-credit-undated",
+        promise="An order that is part-paid or collected later has a due date and does not expire.",
+        query="""
+            SELECT tenant_id, ARRAY['order:' || id] AS ids,
+                   CASE WHEN due_at IS NULL THEN 'has no due date' ELSE 'will expire' END AS detail
+            FROM orders
+            WHERE tenant_id = ANY(:tenants) AND status = 'confirmed' AND (paid > 0 OR collect_later)
+              AND (due_at IS NULL OR expires_at IS NOT NULL AND called_off ->> 'actor' IS NULL)
+            """,
     ),
     Rule(
         name="payment-open-twice",
@@ -129,13 +167,13 @@ RULES = (
     ),
     Rule(
         name="payment-unapplied-untold",
-        promise="Unapplied money has a ticket.",
+        promise="Unapplied money has a ticket or a pending refund.",
         query="""
             SELECT p.tenant_id, ARRAY['payment:' || p.id] AS ids,
                    'holds ' || p.unapplied || ' that pay for nothing, and no ticket says so'
                    AS detail
             FROM payments p
-            WHERE p.tenant_id = ANY(:tenants) AND p.unapplied > 0
+            WHERE p.tenant_id = ANY(:tenants) AND p.unapplied > p.refund_asked - p.refunded
               AND NOT EXISTS (SELECT FROM tickets t
                               WHERE t.tenant_id = p.tenant_id AND t.payment_id = p.id)
             """,
@@ -161,7 +199,9 @@ RULES = (
             SELECT NULL::uuid AS tenant_id, ARRAY['table:' || wall.on_table] AS ids,
                    'the trigger ' || wall.name || ' is off or gone' AS detail
             FROM (VALUES ('payments', 'payments_follow_the_graph'), ('payments', 'payments_add_up'),
-                         ('ledger_entries', 'ledger_adds_up')) AS wall (on_table, name)
+                         ('ledger_entries', 'ledger_adds_up'),
+                         ('ledger_entries', 'ledger_pays_orders'),
+                         ('orders', 'record_sale')) AS wall (on_table, name)
             WHERE NOT EXISTS (
                 SELECT FROM pg_trigger t
                 WHERE t.tgrelid = ('public.' || wall.on_table)::regclass

@@ -1,7 +1,11 @@
 """Audit rules for vouchers, discounts and the shares of refunds."""
 
+from ai_platform.audit.payments import WRITTEN_OFF
 from ai_platform.audit.rules import Rule
-from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
+from commerce_agent.domain.value_objects.order_status import (
+    ENDED_UNPAID_STATUSES,
+    EVER_PAID_STATUSES,
+)
 from shared.persistence.metadata import sql_list
 
 RULES = (
@@ -24,30 +28,30 @@ RULES = (
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
                    'has ' || -c.amount || ' off that nothing grants' AS detail
             FROM orders o
-            CROSS JOIN jsonb_to_recordset(o.charges) AS c (label text, amount bigint)
+            CROSS JOIN jsonb_to_recordset(o.charges) AS c (kind text, label text, amount bigint)
             LEFT JOIN vouchers v ON v.tenant_id = o.tenant_id AND v.id = o.voucher_id
             WHERE o.tenant_id = ANY(:tenants) AND o.number IS NOT NULL AND c.amount < 0
+              AND c.kind <> 'rounding'
               AND CASE WHEN c.label <> '' THEN v.code IS DISTINCT FROM c.label
                        ELSE o.adjustments #>> '{discount,actor}' IS NULL END
             """,
     ),
     Rule(
         name="refund-shares-wrong",
-        promise="The shares of an order's refunds add up to what was refunded of its payment.",
-        query="""
+        promise="The shares of a paid order's refunds add up to what was refunded of it.",
+        query=f"""
             SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
-                   'has shares of ' || shared.amount || ' for refunds of '
-                   || o.total - kept.amount AS detail
+                   'has shares of ' || shared.amount || ' for refunds of ' || gone.amount AS detail
             FROM orders o, LATERAL (
                 SELECT sum(s.net + s.service + s.tax) AS amount
                 FROM jsonb_to_recordset(o.refunds -> 'done') AS r (shares jsonb),
                      jsonb_to_recordset(r.shares) AS s (net bigint, service bigint, tax bigint)
-            ) shared, LATERAL (
-                SELECT coalesce(sum(allocated), 0) AS amount FROM payments p
-                WHERE p.tenant_id = o.tenant_id AND p.order_id = o.id
-            ) kept
+            ) shared, LATERAL (SELECT o.total - {WRITTEN_OFF} - o.paid AS amount) gone
             WHERE o.tenant_id = ANY(:tenants) AND o.refunds -> 'done' IS NOT NULL
-              AND NOT o.is_reversed AND shared.amount <> o.total - kept.amount
-            """,
+              AND o.status IN ({sql_list(EVER_PAID_STATUSES)})
+              AND NOT o.is_reversed AND shared.amount NOT IN (gone.amount, o.total - o.paid)
+              -- the fees of an order whose items were all refunded may have become unapplied
+              AND (o.status <> 'refunded' OR shared.amount > gone.amount)
+            """,  # noqa: S608 - constants
     ),
 )

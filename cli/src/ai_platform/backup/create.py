@@ -14,6 +14,7 @@ from ai_platform.backup.keys import Keys, decrypts, fingerprint
 from ai_platform.backup.media import media_store, save_media
 from ai_platform.backup.progress import Progress
 from ai_platform.embedded.data_dir import DataDir
+from shared.kernel.demo import DEMO_SLUGS
 
 PARTIAL_SUFFIX: Final = ".partial"
 
@@ -54,7 +55,8 @@ async def create_backup(
             manifest.pepper_fingerprint = fingerprint(pepper)
         has_keys = with_keys and keys is not None
         if has_keys and source.data_dir is not None:
-            for path in filter(Path.exists, (source.data_dir.credentials, source.data_dir.demo)):
+            demos = map(source.data_dir.demo_of, DEMO_SLUGS)
+            for path in filter(Path.exists, (source.data_dir.credentials, *demos)):
                 archive.write(DATA_DIR + path.name, path.read_bytes())
         archive.write_manifest(manifest)
     return Backup(manifest=manifest, has_keys=has_keys)

@@ -17,6 +17,7 @@ from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.data_dir import DataDir, write_private
 from ai_platform.embedded.prepare import create_empty_database
 from ai_platform.errors import CommandFailed
+from shared.kernel.demo import DEMO_SLUGS
 from shared.persistence.migrate import known_revisions
 
 
@@ -64,8 +65,9 @@ async def restore_embedded(
             restored = await _restore(
                 archive, progress, owner_url=owner_url, media=data_dir.media, keys=chosen
             )
-        if demo := archive.find(DATA_DIR + data_dir.demo.name):
-            write_private(data_dir.demo, demo.decode())
+        for path in map(data_dir.demo_of, DEMO_SLUGS):
+            if demo := archive.find(DATA_DIR + path.name):
+                write_private(path, demo.decode())
         # last: without this file `up` refuses what a killed restore has left
         generated = stored.Credentials.generate()
         credentials = stored.Credentials(

@@ -3,8 +3,10 @@
 import json
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from dataclasses import asdict
+from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal, cast
 
 import typer
 
@@ -15,6 +17,7 @@ if TYPE_CHECKING:
     from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
     from commerce_agent.application.services.imports.customer_service import CustomerSheets
     from commerce_agent.application.services.imports.runner import ImportReport
+    from commerce_agent.application.services.imports.undo import UndoReport
     from shared.kernel.ids import TenantId
     from shared.persistence.database import Database
 
@@ -104,6 +107,31 @@ def import_file(
         raise typer.Exit(1)
 
 
+@_catalog.command("undo")
+def undo_import(
+    tenant: TenantOption = None,
+    data_dir: DataDirOption = None,
+    as_json: Annotated[bool, typer.Option("--json", help="Print the result as JSON.")] = False,
+) -> None:
+    """Take back the last import of products, keeping later sales and edits."""
+
+    async def work() -> "UndoReport":
+        async with _shop(data_dir, tenant, customers=False) as (sheets, shop, _):
+            return await cast("CatalogueSheets", sheets).undo_import(shop)
+
+    report = run(work())
+    if as_json:
+        typer.echo(json.dumps(asdict(report)))
+        return
+    typer.echo(
+        f"{report.deleted:,} deleted, {report.archived:,} archived, "
+        f"{report.restored:,} restored, {report.skipped_count:,} skipped"
+    )
+    for each in report.skipped:
+        subject = ", ".join(filter(None, (each.product, each.sku, each.field)))
+        typer.echo(f"{subject}: {each.reason.replace('_', ' ')}")
+
+
 @_catalog.command("export")
 @_customers.command("export")
 def export_file(
@@ -114,6 +142,7 @@ def export_file(
 ) -> None:
     """Export all records to a file that `import` can read."""
     from commerce_agent.application.ports.imports.sheets import SheetFormat
+    from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
     from gateway.domain.entities.audit_entry import ExportKind
     from gateway.infrastructure.persistence.audit_log import SqlAuditLog
 
@@ -127,7 +156,12 @@ def export_file(
             with file.open("wb") as opened:
                 export_kind = ExportKind.CUSTOMERS if customers else ExportKind.PRODUCTS
                 await SqlAuditLog(database).record_export(shop, export_kind)
-                async for part in sheets.export_file(shop, SheetFormat(extension)):
+                export = (
+                    partial(sheets.export_file, with_cost=True)
+                    if isinstance(sheets, CatalogueSheets)
+                    else sheets.export_file
+                )
+                async for part in export(shop, SheetFormat(extension)):
                     opened.write(part)
 
     run(work())
@@ -142,8 +176,6 @@ def _is_customers(context: typer.Context | None) -> bool:
 async def _shop(
     path: Path | None, tenant: str | None, *, customers: bool
 ) -> AsyncIterator["tuple[CatalogueSheets | CustomerSheets, TenantId, Database]"]:
-    from functools import partial
-
     from ai_platform.targets import find_target
     from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
     from commerce_agent.application.services.imports.customer_service import CustomerSheets

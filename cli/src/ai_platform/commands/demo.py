@@ -9,7 +9,7 @@ import typer
 from ai_platform.commands.arguments import DataDirOption, run
 from ai_platform.errors import CommandFailed
 
-_demo = typer.Typer(no_args_is_help=True, help="Load, inspect and simulate the demo shop.")
+_demo = typer.Typer(no_args_is_help=True, help="Load, inspect and simulate the demo shops.")
 
 
 def register(cli: typer.Typer) -> None:
@@ -18,9 +18,9 @@ def register(cli: typer.Typer) -> None:
 
 @_demo.command("load")
 def load(data_dir: DataDirOption = None) -> None:
-    """Create the demo shop, or add its missing data. `up` does this automatically."""
+    """Create the demo shops, or add their missing data. `up` does this automatically."""
     run(_load(data_dir))
-    typer.echo("The demo shop is loaded; see: ai-platform demo info")
+    typer.echo("The demo shops are loaded; see: ai-platform demo info")
 
 
 @_demo.command("info")
@@ -28,13 +28,18 @@ def info(
     as_json: Annotated[bool, typer.Option("--json", help="Print JSON for programs.")] = False,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Print the running demo shop's addresses and credentials."""
-    facts = _facts(data_dir)
+    """Print the running demo shops' addresses and credentials, the coffee shop's first."""
+    facts, *others = _facts(data_dir)
     if as_json:
-        typer.echo(json.dumps(facts))
+        typer.echo(json.dumps({**facts, "other_shops": others}))
         return
     for name, value in facts.items():
         typer.echo(f"{name:15} {value}")
+    for other in others:
+        typer.echo()
+        # prefixed, so that a script which looks for a name still finds only the coffee shop's
+        for name, value in other.items():
+            typer.echo(f"{other['tenant_slug']}.{name:15} {value}")
 
 
 @_demo.command("simulate")
@@ -45,7 +50,7 @@ def simulate(
     ] = 10,
     data_dir: DataDirOption = None,
 ) -> None:
-    """Simulate customers in the running demo shop, with a live view."""
+    """Simulate customers in the running demo coffee shop, with a live view."""
     from ai_platform.demo.simulation import simulate
     from ai_platform.embedded import credentials
     from ai_platform.targets import base_url, data_dir_at
@@ -57,7 +62,7 @@ def simulate(
     run(simulate(base_url(directory), key, customers=customers, speed=speed, console=new_console()))
 
 
-def _facts(path: Path | None) -> dict[str, str]:
+def _facts(path: Path | None) -> list[dict[str, str | None]]:
     from ai_platform.embedded import credentials
     from ai_platform.targets import base_url, data_dir_at
 
@@ -71,17 +76,20 @@ def _facts(path: Path | None) -> dict[str, str]:
             "Others can reach this server, so it has no demo login; make a key with: "
             f"ai-platform keys create --tenant {demo.tenant_slug} --name NAME --scope '*'"
         )
-    return {
-        "base_url": server,
-        "tenant_id": demo.tenant_id,
-        "tenant_slug": demo.tenant_slug,
-        "api_key": demo.api_key,
-        "email": demo.email,
-        "password": demo.password,
-        "webhook_url": f"{server}/v1/crm/webhook/whatsapp/{demo.tenant_id}/{demo.channel_id}",
-        "webhook_secret": demo.webhook_secret,
-        "channel_id": demo.channel_id,
-    }
+    return [
+        {
+            "base_url": server,
+            "tenant_id": demo.tenant_id,
+            "tenant_slug": demo.tenant_slug,
+            "api_key": demo.api_key,
+            "email": demo.email,
+            "password": demo.password,
+            "webhook_url": f"{server}/v1/crm/webhook/whatsapp/{demo.tenant_id}/{demo.channel_id}",
+            "webhook_secret": demo.webhook_secret,
+            "channel_id": demo.channel_id,
+        }
+        for demo in credentials.load_demos(data_dir)
+    ]
 
 
 async def _load(path: Path | None) -> None:

@@ -22,7 +22,7 @@ def up(
         int, typer.Option(help="Port to listen on; 0 takes a free one.", min=0, max=65535)
     ] = 8000,
     data_dir: DataDirOption = None,
-    no_demo: Annotated[bool, typer.Option("--no-demo", help="Leave the demo shop out.")] = False,
+    no_demo: Annotated[bool, typer.Option("--no-demo", help="Leave the demo shops out.")] = False,
     verbose: Annotated[
         bool, typer.Option("--verbose", help="Show everything that is logged.")
     ] = False,
@@ -39,11 +39,11 @@ def up(
         bool,
         typer.Option(
             envvar="AI_PLATFORM_DEMO_HISTORY",
-            help="Give a new demo shop four weeks of generated chats and orders.",
+            help="Give a new demo coffee shop four weeks of generated chats and orders.",
         ),
     ] = True,
 ) -> None:
-    """Start PostgreSQL, Valkey and every service here, with a demo shop and a simulator."""
+    """Start PostgreSQL, Valkey and every service here, with demo shops and a simulator."""
     if sys.platform == "win32":
         raise CommandFailed(
             "The embedded servers do not run on Windows yet: use WSL, or set DATABASE_URL and "

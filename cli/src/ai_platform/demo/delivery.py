@@ -1,35 +1,42 @@
-"""How the demo shop delivers: around Bandung itself, and elsewhere by the sandbox's couriers."""
+"""How a demo shop delivers: in its own zones, and elsewhere by the sandbox's couriers."""
 
 from datetime import timedelta
 from typing import Final
 
+from ai_platform.demo.shop import DemoDelivery, kopi_braga
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.delivery.couriers import CourierAccount, RateProvider
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
 from shared.kernel.ids import TenantId
 
-SHOP_LOCATION: Final = (-6.9175, 107.6091)
-DEMO_DELIVERY: Final = DeliveryRules(
-    home_city="Bandung",
-    zones=(
-        Zone(name="Bandung dan Cimahi", area=Area(cities=("Bandung", "Cimahi")), fee=0),
-        Zone(
-            name="Jawa Barat dan Jakarta",
-            area=Area(cities=("Jawa Barat", "Jakarta")),
-            fee=15_000,
-            fee_per_kg=10_000,
-            is_fallback=True,
+
+def delivery_rules(delivery: DemoDelivery) -> DeliveryRules:
+    return DeliveryRules(
+        home_city=delivery.city,
+        zones=tuple(
+            Zone(
+                name=zone.name,
+                area=Area(cities=tuple(zone.cities)),
+                fee=zone.fee,
+                fee_per_kg=zone.fee_per_kg,
+                is_fallback=zone.is_fallback,
+            )
+            for zone in delivery.zones
         ),
-    ),
-    default_grams=300,
-    takes_times=True,
-    lead_time=timedelta(minutes=15),
-    account=CourierAccount(
-        provider=RateProvider.SANDBOX,
-        origin_postal_code="40111",
-        couriers=("jne", "jnt", "sicepat"),
-    ),
-)
+        default_grams=delivery.default_grams,
+        takes_times=delivery.lead_minutes is not None,
+        lead_time=timedelta(minutes=delivery.lead_minutes or 0),
+        account=CourierAccount(
+            provider=RateProvider.SANDBOX,
+            origin_postal_code=delivery.postal_code,
+            couriers=tuple(delivery.couriers),
+        ),
+    )
+
+
+SHOP_LOCATION: Final = kopi_braga().delivery.location
+DEMO_DELIVERY: Final = delivery_rules(kopi_braga().delivery)
+"""The coffee shop's."""
 
 
 async def seed_delivery_rules(

@@ -1,4 +1,4 @@
-"""Deterministically generated product illustrations for the demo shop.
+"""Deterministically generated product illustrations for the demo shops.
 
 Images are drawn at three times their size and scaled down, which smooths edges.
 """
@@ -40,12 +40,14 @@ def draw_missing(products: tuple[DemoProduct, ...], folder: Path) -> None:
     """Draw the images that are missing from ``folder``."""
     folder.mkdir(parents=True, exist_ok=True)
     for product in products:
-        path = folder / file_name(product)
-        if not path.exists():
-            draft = path.with_suffix(".tmp")
-            draft.write_bytes(draw(product.picture))
-            draft.replace(path)
+        for colour, picture in product.pictures.items():
+            path = folder / product.image_name(colour)
+            if not path.exists():
+                draft = path.with_suffix(".tmp")
+                draft.write_bytes(draw(picture))
+                draft.replace(path)
 
 
 def file_name(product: DemoProduct) -> str:
-    return f"{product.code}.jpg"
+    """Return the name of the product's first image."""
+    return product.image_name(next(iter(product.pictures)))

@@ -1,8 +1,7 @@
-"""Idempotent creation of the demo shop, through the same services as the HTTP API."""
+"""Idempotent creation of a demo shop, through the same services as the HTTP API."""
 
 import asyncio
 import secrets
-from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
@@ -11,10 +10,12 @@ from pathlib import Path
 from pydantic import SecretStr
 
 from ai_platform.demo import vouchers
-from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION, seed_delivery_rules
-from ai_platform.demo.images import draw_missing, file_name
-from ai_platform.demo.payments import DEMO_PAYMENT, QRIS_IMAGE, draw_code
-from ai_platform.demo.shop import DemoProduct, DemoShop
+from ai_platform.demo.delivery import delivery_rules, seed_delivery_rules
+from ai_platform.demo.drafts import draft_of
+from ai_platform.demo.images import draw_missing
+from ai_platform.demo.payments import QRIS_IMAGE, draw_code, payment_of
+from ai_platform.demo.price_lists import seed_price_lists
+from ai_platform.demo.shop import DemoShop
 from ai_platform.embedded.credentials import DemoCredentials
 from commerce_agent.application.ports.catalogue import SearchSynonyms
 from commerce_agent.application.queries.tenant_queries import TenantQueries
@@ -28,7 +29,6 @@ from commerce_agent.application.services.payments.payment_account_service import
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.channel import Channel, ChannelKind
-from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantNotFound
 from commerce_agent.domain.entities.voucher import VoucherCodeTaken
 from commerce_agent.domain.services.pricing import ShippingRule
@@ -49,7 +49,6 @@ from shared.channels.addresses import of_phone
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
 from shared.media.folder import MediaFolder
 from shared.media.shop import DEMO_FOLDER
 from shared.persistence.database import Database
@@ -66,7 +65,7 @@ _KEY_NAME = "demo"
 
 @dataclass(frozen=True)
 class DemoLoader:
-    """Creates the demo shop's data without touching any other shop."""
+    """Creates a demo shop's data without touching any other shop."""
 
     tenant_queries: TenantQueries
     tenants: TenantService
@@ -104,13 +103,18 @@ class DemoLoader:
         )
 
     async def load(
-        self, shop: DemoShop, *, known: DemoCredentials | None, login: bool
+        self,
+        shop: DemoShop,
+        *,
+        known: DemoCredentials | None,
+        login: bool,
+        first: DemoCredentials | None = None,
     ) -> DemoCredentials:
         """Create the shop and whatever data it lacks.
 
         With ``login`` it gets an API key and an owner. Without it, the credentials in ``known`` are
         invalidated. A shop with a WhatsApp number gets no sample data, because real customers
-        would be offered it.
+        would be offered it. The owner has the address and password of ``first``, if given.
 
         Raises:
             DecryptionFailed: the shop was created under another MASTER_KEY.
@@ -123,16 +127,22 @@ class DemoLoader:
         await self.payment_accounts.ensure_sandbox(tenant_id)
         await MediaFolder(self.media).put(QRIS_IMAGE, draw_code("QRIS (demo)"))
         if all(each.kind is ChannelKind.SIMULATOR for each in await self.channels.list(tenant_id)):
-            await self.products.create_many(tenant_id, _drafts(shop.products), on_existing="skip")
+            drafts = map(draft_of, shop.products)
+            await self.products.create_many(tenant_id, drafts, on_existing="skip")
             await self.synonyms.put(tenant_id, shop.synonyms)
             await self._customers(shop)
             # `known` is saved after a complete load; from then on the terms are the owner's
             if known is None or known.tenant_id != str(tenant_id):
                 await self._terms(tenant_id, shop)
         api_key = await self._api_key(tenant_id, known.api_key if known else None, login=login)
-        email = f"demo@{shop.slug}.example"
-        password = known.password if known else None
-        password = await self._owner(tenant_id, email, password, login=login)
+        email = first.email if first else f"demo@{shop.slug}.example"
+        password = await self._owner(
+            tenant_id,
+            email,
+            known.password if known else None,
+            wanted=first.password if first else None,
+            login=login,
+        )
         await drawing
         return DemoCredentials(
             tenant_id=str(tenant_id),
@@ -153,6 +163,14 @@ class DemoLoader:
             return False
         return True
 
+    async def is_foreign(self, shop: DemoShop, known: DemoCredentials | None) -> bool:
+        """Check whether the slug belongs to a shop that the demo did not create."""
+        try:
+            found = await self.tenant_queries.named(shop.slug)
+        except TenantNotFound:
+            return False
+        return found.name != shop.name and (known is None or known.tenant_id != str(found.id))
+
     async def _tenant(self, shop: DemoShop) -> TenantId:
         try:
             return (await self.tenant_queries.named(shop.slug)).id
@@ -162,18 +180,19 @@ class DemoLoader:
             )
             created = await self.tenants.create(slug=shop.slug, name=shop.name, profile=profile)
             await self.tenants.set_shipping(
-                created.id, ShippingRule(origin=Location(*SHOP_LOCATION))
+                created.id, ShippingRule(origin=Location(*shop.delivery.location))
             )
-            await seed_delivery_rules(self.tenants.uow, created.id, DEMO_DELIVERY)
+            await seed_delivery_rules(self.tenants.uow, created.id, delivery_rules(shop.delivery))
             return created.id
 
     async def _terms(self, tenant_id: TenantId, shop: DemoShop) -> None:
-        """Add the made-up payment methods, answers and voucher, unless the shop has its own."""
+        """Add the made-up payment methods, answers, price lists and voucher that the shop lacks."""
         service = PaymentSettingsService(self.tenants.uow)
         if (await service.get(tenant_id)).is_link_only:
-            await service.save(tenant_id, DEMO_PAYMENT)
+            await service.save(tenant_id, payment_of(shop.name))
         if self.knowledge is not None:
             await self.knowledge.seed(tenant_id, shop.faq)
+        await seed_price_lists(self.tenants.uow, tenant_id, shop)
         with suppress(VoucherCodeTaken):
             await VoucherService(self.tenants.uow).create(tenant_id, vouchers.CODE, vouchers.TERMS)
 
@@ -204,13 +223,13 @@ class DemoLoader:
         return await self.api_keys.create(tenant_id, _KEY_NAME, ["*"]) if login else None
 
     async def _owner(
-        self, tenant_id: TenantId, email: str, known: str | None, *, login: bool
+        self, tenant_id: TenantId, email: str, known: str | None, *, wanted: str | None, login: bool
     ) -> str | None:
         """Return the owner's password. Without ``login``, replace it with a discarded one."""
         exists = any(member.email == email for member in await self.staff.list(tenant_id))
-        if login and exists and known is not None:
+        if login and exists and known is not None and wanted in (None, known):
             return known
-        password = secrets.token_urlsafe(9)
+        password = wanted or secrets.token_urlsafe(9)
         if exists:
             await self.staff.set_password(email, password, tenant_id)
         elif login:
@@ -222,24 +241,3 @@ class DemoLoader:
     async def _revoke(self, tenant_id: TenantId, prefix: str) -> None:
         with suppress(NotFound):  # it was revoked by hand, or the data is new
             await self.api_keys.revoke(tenant_id, prefix)
-
-
-def _drafts(products: tuple[DemoProduct, ...]) -> Iterator[ProductDraft]:
-    for product in products:
-        yield ProductDraft(
-            name=product.name,
-            category=product.category,
-            description=product.description,
-            images=[f"{IMAGE_FOLDER}/{file_name(product)}"],
-            option_groups=[each.group() for each in product.options],
-            variants=[
-                VariantDraft(
-                    sku=variant.sku,
-                    name=variant.name,
-                    price=Money(variant.price, "IDR"),
-                    on_hand=variant.stock,
-                    weight_grams=variant.weight_grams,
-                )
-                for variant in product.variants
-            ],
-        )

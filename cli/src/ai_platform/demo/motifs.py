@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping
 
+from ai_platform.demo import garments
 from ai_platform.demo.canvas import Canvas, darker, lighter
 from ai_platform.demo.shop import Illustration
 
@@ -221,4 +222,12 @@ MOTIFS: Mapping[str, Motif] = {
     "press": _press,
     "toast": _toast,
     "tumbler": _tumbler,
+    "batik": garments.batik,
+    "dress": garments.dress,
+    "gown": garments.gown,
+    "scarf": garments.scarf,
+    "shirt": garments.shirt,
+    "skirt": garments.skirt,
+    "tee": garments.tee,
+    "trousers": garments.trousers,
 }

@@ -1,4 +1,4 @@
-"""Setup of an installation's demo shop and its stored credentials."""
+"""Setup of an installation's demo shops and their stored credentials."""
 
 import secrets
 from contextlib import suppress
@@ -10,7 +10,7 @@ from uuid import UUID
 from pydantic import SecretStr
 from sqlalchemy import select, text
 
-from ai_platform.demo.shop import kopi_braga
+from ai_platform.demo.shop import DemoShop, demo_shops
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import DemoCredentials
 from ai_platform.embedded.data_dir import DataDir
@@ -34,36 +34,52 @@ async def ensure_demo_shop(
     login: bool,
     history: bool = False,
 ) -> DemoCredentials:
-    """Create the demo shop if it is missing, and store its credentials in the data directory.
+    """Create the missing demo shops, store their credentials, and return the coffee shop's.
 
-    With ``login`` it has a working API key and console login; without it, neither works. With
-    ``history``, a shop that this call creates gets generated customers, chats and orders.
+    With ``login`` each has a working API key, and one console login opens them all; without it,
+    none of these works. With ``history``, a coffee shop that this call creates gets generated
+    customers, chats and orders.
 
     Raises:
-        DecryptionFailed: the shop was created under another MASTER_KEY.
+        DecryptionFailed: a shop was created under another MASTER_KEY.
     """
-    known = stored.load_demo(data_dir)
-    if known is not None and await _is_complete(known, database, data_dir.media, login=login):
-        return known
-    # imported late, so that a warm start skips these slow imports
-    from ai_platform.demo.history.write import write_history
-    from ai_platform.demo.load import DemoLoader
+    first: DemoCredentials | None = None
+    for shop in demo_shops().values():
+        demo = stored.load_demo(data_dir, shop.slug)
+        if demo is None or not (
+            (first is None or demo.password == first.password)
+            and await _is_complete(shop, demo, database, data_dir.media, login=login)
+        ):
+            # imported late, so that a warm start skips these slow imports
+            from ai_platform.demo.history.write import write_history
+            from ai_platform.demo.load import DemoLoader
 
-    loader = DemoLoader.over(database, keys, pepper, data_dir.media)
-    is_new = not await loader.exists(kopi_braga())
-    demo = await loader.load(kopi_braga(), known=known, login=login)
-    stored.save_demo(data_dir, demo)
-    if history and is_new:
-        tenant_id, channel_id = TenantId(UUID(demo.tenant_id)), ChannelId(UUID(demo.channel_id))
-        await write_history(database, tenant_id, channel_id)
-    return demo
+            loader = DemoLoader.over(database, keys, pepper, data_dir.media)
+            # an installation can be older than this shop, and have a real one under its slug
+            if first is not None and await loader.is_foreign(shop, demo):
+                continue
+            gets_history = history and first is None and not await loader.exists(shop)
+            demo = await loader.load(shop, known=demo, login=login, first=first)
+            stored.save_demo(data_dir, demo)
+            if gets_history:
+                tenant_id = TenantId(UUID(demo.tenant_id))
+                await write_history(database, tenant_id, ChannelId(UUID(demo.channel_id)))
+        first = first or demo
+    assert first is not None
+    return first
 
 
 async def close_demo_login(data_dir: DataDir, database: Database) -> bool:
-    """Invalidate the demo key and password of an earlier start; return whether there were any."""
-    demo = stored.load_demo(data_dir)
-    if demo is None or (demo.api_key is None and demo.password is None):
-        return False
+    """Invalidate the demo keys and password of an earlier start; return whether there were any."""
+    known = stored.load_demos(data_dir)
+    still_open = [demo for demo in known if demo.api_key is not None or demo.password is not None]
+    for demo in still_open:
+        await _close_login(demo, database)
+        stored.save_demo(data_dir, replace(demo, api_key=None, password=None))
+    return bool(still_open)
+
+
+async def _close_login(demo: DemoCredentials, database: Database) -> None:
     # imported late, because most starts do not need these slow imports
     from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
     from gateway.application.services.auth.passwords import Passwords
@@ -78,15 +94,13 @@ async def close_demo_login(data_dir: DataDir, database: Database) -> bool:
     if demo.email:
         with suppress(NotFound):
             await staff.set_password(demo.email, secrets.token_urlsafe(32), tenant_id)
-    stored.save_demo(data_dir, replace(demo, api_key=None, password=None))
-    return True
 
 
 async def _is_complete(
-    demo: DemoCredentials, database: Database, media: Path, *, login: bool
+    shop: DemoShop, demo: DemoCredentials, database: Database, media: Path, *, login: bool
 ) -> bool:
     has_login = demo.api_key is not None and demo.password is not None
-    if demo.catalogue != kopi_braga().fingerprint or has_login is not login or not media.exists():
+    if demo.catalogue != shop.fingerprint or has_login is not login or not media.exists():
         return False
     tenant_id = TenantId(UUID(demo.tenant_id))
     async with Transaction(database, tenant_id) as tx:

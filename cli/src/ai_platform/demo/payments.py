@@ -1,7 +1,8 @@
-"""The demo shop's payment methods. Its bank account and QRIS code are made up."""
+"""The demo shops' payment methods. The bank account and QRIS code are made up."""
 
 import io
 import random
+from dataclasses import replace
 from typing import Final
 
 from PIL import Image, ImageDraw, ImageFont
@@ -33,6 +34,12 @@ DEMO_PAYMENT: Final = PaymentSettings(
 _MODULES: Final = 25
 _MODULE_PIXELS: Final = 12
 _MARGIN: Final = 60
+
+
+def payment_of(holder: str) -> PaymentSettings:
+    """Return the demo's payment methods, with the bank account in this name."""
+    accounts = tuple(replace(each, holder=holder) for each in DEMO_PAYMENT.bank_accounts)
+    return replace(DEMO_PAYMENT, bank_accounts=accounts)
 
 
 def draw_code(caption: str) -> bytes:

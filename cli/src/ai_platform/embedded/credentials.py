@@ -12,6 +12,7 @@ from pydantic import SecretStr
 from ai_platform.embedded.data_dir import DataDir, write_private
 from ai_platform.errors import CommandFailed
 from shared.config.env_file import load_env_file
+from shared.kernel.demo import COFFEE_SHOP, DEMO_SLUGS
 from shared.security.crypto import new_secret_key, read_secret_key
 
 T = TypeVar("T")
@@ -33,7 +34,7 @@ class Credentials:
 
 @dataclass(frozen=True, kw_only=True)
 class DemoCredentials:
-    """The demo shop's ids and credentials."""
+    """A demo shop's ids and credentials."""
 
     tenant_id: str
     tenant_slug: str
@@ -127,18 +128,23 @@ def _env_file_keys() -> dict[str, str]:
     return {name: os.environ[name] for name in ("MASTER_KEY", "API_KEY_PEPPER") if name in loaded}
 
 
-def load_demo(data_dir: DataDir) -> DemoCredentials | None:
-    """Return the demo shop's credentials, or ``None`` if there is no demo shop.
+def load_demo(data_dir: DataDir, slug: str = COFFEE_SHOP) -> DemoCredentials | None:
+    """Return a demo shop's credentials, or ``None`` if that shop was not loaded.
 
     Raises:
         CommandFailed: the file is invalid.
     """
-    return _read(data_dir.demo, DemoCredentials)
+    return _read(data_dir.demo_of(slug), DemoCredentials)
+
+
+def load_demos(data_dir: DataDir) -> list[DemoCredentials]:
+    """Return the credentials of all loaded demo shops, in order. Raises as `load_demo` does."""
+    return [demo for slug in DEMO_SLUGS if (demo := load_demo(data_dir, slug))]
 
 
 def save_demo(data_dir: DataDir, demo: DemoCredentials) -> None:
-    """Store the demo shop's credentials."""
-    _write(data_dir.demo, demo)
+    """Store a demo shop's credentials."""
+    _write(data_dir.demo_of(demo.tenant_slug), demo)
 
 
 def _read(path: Path, kind: type[T]) -> T | None:

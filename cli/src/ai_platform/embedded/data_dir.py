@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import IO, Self
 
 from ai_platform.errors import CommandFailed
+from shared.kernel.demo import DEMO_SLUGS
 
 DEFAULT_KEEP_BACKUPS = 7
 _SOCKET_PATH_LIMIT = 103
@@ -67,8 +68,12 @@ class DataDir:
 
     @property
     def demo(self) -> Path:
-        """The file with the demo shop's credentials."""
+        """The file with the first demo shop's credentials."""
         return self.path / "demo.json"
+
+    def demo_of(self, slug: str) -> Path:
+        """Return the file with a demo shop's credentials."""
+        return self.path / f"{slug}.json" if slug in DEMO_SLUGS[1:] else self.demo
 
     @property
     def logs(self) -> Path:

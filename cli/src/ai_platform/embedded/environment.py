@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded.credentials import Credentials
 from ai_platform.embedded.options import UpOptions
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from shared.config.env_file import PATH_VARIABLE
+from shared.kernel.demo import COFFEE_SHOP
 from shared.persistence.roles import OWNER, RUNTIME
 
 DATABASE = "ai_platform"
@@ -75,6 +75,6 @@ def service_environment(
     }
     if options.demo and any(map(inherited.get, _SEEDING)):
         # seed the WhatsApp number and payment accounts into the demo shop by default
-        defaults["DEFAULT_TENANT"] = kopi_braga().slug
+        defaults["DEFAULT_TENANT"] = COFFEE_SHOP
     set_by_operator = {name: value for name, value in inherited.items() if value}
     return {**defaults, **set_by_operator, **overrides}

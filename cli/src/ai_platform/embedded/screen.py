@@ -3,6 +3,7 @@
 import os
 import shutil
 import sys
+from collections.abc import Sequence
 from datetime import timedelta
 
 from rich.markup import escape
@@ -36,6 +37,7 @@ class Screen:
         *,
         took: timedelta,
         demo: DemoCredentials | None,
+        other_demos: Sequence[DemoCredentials] = (),
         has_simulator: bool = True,
         setup_link: str | None = None,
     ) -> None:
@@ -47,6 +49,9 @@ class Screen:
             rows["Simulator"] = f"off; SIMULATOR_ENABLED=true serves it at {rows['Simulator']}"
             rows.pop("Chat here", None)
         self._rows(rows)
+        for other in other_demos:
+            login = f", same sign-in at {options.base_url}/console/login?shop={other.tenant_slug}"
+            self._rows({"Also": other.tenant_slug + (login if other.password else "")})
         if demo is not None:
             self._line("Answers come from the [bold]offline demo model[/], not from a real one.")
         if demo is None or demo.api_key is None:

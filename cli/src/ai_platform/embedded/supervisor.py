@@ -1,7 +1,7 @@
 """The process supervisor behind ``ai-platform up``.
 
 It starts PostgreSQL and Valkey, migrates the schema, then starts the web and worker processes and
-loads the demo shop while they import. A process that exits is restarted. On Ctrl-C or SIGTERM, web
+loads the demo shops as they import. A process that exits is restarted. On Ctrl-C or SIGTERM, web
 and worker drain before the servers stop. If the supervisor is killed, the kernel ends them all.
 """
 
@@ -21,7 +21,6 @@ from pydantic import SecretStr
 
 from ai_platform.backup.automatic import AutomaticBackups
 from ai_platform.demo.opening import close_demo_login, ensure_demo_shop
-from ai_platform.demo.shop import kopi_braga
 from ai_platform.embedded import credentials as stored
 from ai_platform.embedded.credentials import Credentials, DemoCredentials
 from ai_platform.embedded.data_dir import RunningServer, runtime_dir
@@ -36,6 +35,7 @@ from ai_platform.embedded.screen import Screen
 from ai_platform.embedded.valkey import EmbeddedValkey
 from ai_platform.targets import key_ring
 from shared.config.settings import DatabaseSettings, RetentionSettings
+from shared.kernel.demo import DEMO_SLUGS
 from shared.persistence.database import open_database
 from shared.persistence.migrate import migrate
 
@@ -191,7 +191,7 @@ class Supervisor:
         url = SecretStr(environment["DATABASE_URL"])
         async with open_database(DatabaseSettings(database_url=url)) as database:
             links = SetupLinks(SqlSetup(database), environment["PUBLIC_BASE_URL"])
-            return await links.issue_first(demo_slug=kopi_braga().slug)
+            return await links.issue_first(demo_slug=DEMO_SLUGS)
 
     def _watch(self, process: SupervisedProcess) -> None:
         self._spawn(keep_running(process, say=self._screen.note, monotonic=time.monotonic))
@@ -236,6 +236,7 @@ class Supervisor:
             self._options,
             took=took,
             demo=demo,
+            other_demos=stored.load_demos(self._options.data_dir)[1:] if demo else (),
             has_simulator=has_simulator(os.environ),
             setup_link=setup_link,
         )

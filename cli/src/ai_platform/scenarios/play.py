@@ -112,7 +112,7 @@ class ScenarioPlayer:
 
     async def customer(self) -> Phone:
         """Return the phone of the scenario's main customer."""
-        return await self._phone(self._scenario.name)
+        return await self._phone(self._scenario.name, self._scenario.phone)
 
     async def _step(self, step: Step) -> None:
         customer = await self.customer()
@@ -203,10 +203,10 @@ class ScenarioPlayer:
         phone.seen = rows[-1]["seq"] if rows else phone.seen
         self.played.lines += [TranscriptLine("shop", text) for text in phone.reply]
 
-    async def _phone(self, name: str) -> Phone:
+    async def _phone(self, name: str, number: str | None = None) -> Phone:
         if name not in self._phones:
             customer = await self._environment.simulator.add_customer(
-                self._shop, name=name, phone=None
+                self._shop, name=name, phone=number
             )
             self._phones[name] = Phone(name, customer.address)
         return self._phones[name]

@@ -175,9 +175,11 @@ class ExpectedState(StrictModel):
 class Scenario(StrictModel):
     title: str
     shop: str = "kopi-braga"
-    """The demo shop, or the name of a file ``NAME.shop.yaml`` beside the scenario."""
+    """A demo shop's slug, or the name of a file ``NAME.shop.yaml`` beside the scenario."""
     name: str = "Sari Wulandari"
     """The customer's WhatsApp profile name."""
+    phone: str | None = None
+    """The customer's number, if the shop must know it. By default it is made up."""
     chat: tuple[Step, ...] = Field(min_length=1)
     says: Texts = ()
     """Texts that must each appear in some reply."""

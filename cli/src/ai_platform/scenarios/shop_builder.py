@@ -2,10 +2,13 @@
 
 import os
 from dataclasses import dataclass, replace
+from datetime import time
 
 from ai_platform.demo.delivery import seed_delivery_rules
+from ai_platform.demo.price_lists import seed_price_lists
+from ai_platform.demo.shop import demo_shops
 from ai_platform.scenarios.environment import ScenarioEnvironment
-from ai_platform.scenarios.shops import ShopSpec
+from ai_platform.scenarios.shops import DemoShopSpec, ShopSpec
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.channels.channel_service import ChannelService
 from commerce_agent.application.services.knowledge.knowledge_service import KnowledgeService
@@ -14,6 +17,7 @@ from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.domain.entities.channel import ChannelKind
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlSearchSynonyms
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
@@ -48,7 +52,9 @@ class ShopBuilder:
             profile=shop.profile,
             llm_config_name=self.config,
         )
-        await tenants.set_selling_rules(tenant.id, SellingRules(shipping=shop.shipping_rule))
+        # Quiet hours move deadlines, so a result would depend on the hour of the run.
+        rules = SellingRules(shipping=shop.shipping_rule, quiet_hours=QuietHours(time(0), time(0)))
+        await tenants.set_selling_rules(tenant.id, rules)
         await seed_delivery_rules(stage.uow, tenant.id, shop.shipping.delivery_rules())
         if shop.payment is not None:
             await PaymentSettingsService(stage.uow).save(tenant.id, shop.payment.settings)
@@ -64,6 +70,8 @@ class ShopBuilder:
             await VoucherService(stage.uow).create(tenant.id, code, voucher.terms())
         if shop.faq:
             await KnowledgeService(stage.uow).seed(tenant.id, list(shop.faq.items()))
+        if isinstance(shop, DemoShopSpec):
+            await seed_price_lists(stage.uow, tenant.id, demo_shops()[shop.slug])
         return await stage.simulator.shop(slug)
 
     async def _add_model(self, tenant: Tenant, model: LLMConfig) -> None:

@@ -1,4 +1,4 @@
-"""Shop definitions for scenarios: the demo shop, or a ``NAME.shop.yaml`` file."""
+"""Shop definitions for scenarios: a demo shop, or a ``NAME.shop.yaml`` file."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -7,21 +7,24 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from pydantic import Field, ValidationError, model_validator
+from pydantic import Field, ValidationError, field_validator, model_validator
 
 from ai_platform.demo import vouchers
-from ai_platform.demo.delivery import DEMO_DELIVERY, SHOP_LOCATION
-from ai_platform.demo.payments import DEMO_PAYMENT
-from ai_platform.demo.shop import DemoOptions, kopi_braga
+from ai_platform.demo.delivery import delivery_rules
+from ai_platform.demo.drafts import draft_of
+from ai_platform.demo.payments import DEMO_PAYMENT, payment_of
+from ai_platform.demo.shop import DemoOptions, DemoShop, demo_shops
 from ai_platform.errors import CommandFailed
 from ai_platform.scenarios.scenario import StrictModel, documents, problem_of
 from ai_platform.scenarios.vouchers import TaxSpec, VoucherSpec
-from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
+from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.tenant import ShopProfile
+from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.payments import CodRule, PaymentMethod, PaymentSettings
+from shared.kernel.demo import COFFEE_SHOP
 from shared.kernel.money import Money
 
 
@@ -83,12 +86,20 @@ class ShippingSpec(StrictModel):
     zones: tuple[ZoneSpec, ...] = ()
     lead_minutes: int | None = None
     """If set, customers can choose a time."""
-    like_demo: bool = False
-    """Take the demo shop's zones, couriers and lead time instead."""
+    like_demo: bool | str = False
+    """Take that demo shop's zones, couriers and lead time instead; true for the coffee shop's."""
+
+    @field_validator("like_demo")
+    @classmethod
+    def _names_a_demo_shop(cls, value: bool | str) -> bool | str:
+        if isinstance(value, str) and value not in demo_shops():
+            raise ValueError(f"must be true, false or one of {', '.join(demo_shops())}")
+        return value
 
     def delivery_rules(self) -> DeliveryRules:
         if self.like_demo:
-            return DEMO_DELIVERY
+            slug = COFFEE_SHOP if self.like_demo is True else self.like_demo
+            return delivery_rules(demo_shops()[slug].delivery)
         return DeliveryRules(
             area=Area.parse(self.area),
             outside=self.outside,
@@ -106,12 +117,13 @@ class PaymentSpec(StrictModel):
     cod_fee: int = 0
     cod_limit: int | None = None
     cod_area: tuple[str, ...] = ()
+    holder: str = DEMO_PAYMENT.bank_accounts[0].holder
 
     @property
     def settings(self) -> PaymentSettings:
         cod = CodRule(fee=self.cod_fee, limit=self.cod_limit, area=Area.parse(self.cod_area))
         return replace(
-            DEMO_PAYMENT, methods=self.methods, unique_amount=self.unique_amount, cod=cod
+            payment_of(self.holder), methods=self.methods, unique_amount=self.unique_amount, cod=cod
         )
 
 
@@ -154,15 +166,24 @@ class ShopSpec(StrictModel):
         return [_draft(product) for product in self.products]
 
 
+class DemoShopSpec(ShopSpec):
+    """A demo shop, whose products and prices have more terms than a shop file can give."""
+
+    slug: str
+
+    def drafts(self) -> list[ProductDraft]:
+        return [draft_of(each, with_images=False) for each in demo_shops()[self.slug].products]
+
+
 @cache
 def shop_of(name: str, folder: Path) -> ShopSpec:
-    """Return the demo shop, or the shop defined in ``folder/NAME.shop.yaml``.
+    """Return a demo shop, or the shop defined in ``folder/NAME.shop.yaml``.
 
     Raises:
         CommandFailed: the file is missing or invalid.
     """
-    if name == kopi_braga().slug:
-        return _demo_shop()
+    if name in demo_shops():
+        return _demo_shop(demo_shops()[name])
     file = folder / f"{name}.shop.yaml"
     if not file.exists():
         raise CommandFailed(f"There is no shop {name}: neither the demo shop nor {file}")
@@ -172,19 +193,20 @@ def shop_of(name: str, folder: Path) -> ShopSpec:
         raise CommandFailed(f"{file}: {problem_of(error)}") from error
 
 
-def _demo_shop() -> ShopSpec:
-    shop = kopi_braga()
-    return ShopSpec(
+def _demo_shop(shop: DemoShop) -> ShopSpec:
+    return DemoShopSpec(
+        slug=shop.slug,
         name=shop.name,
         about=shop.about,
         address=shop.address,
         hours=shop.hours,
         policies=shop.policies,
-        shipping=ShippingSpec(origin=SHOP_LOCATION, like_demo=True),
+        shipping=ShippingSpec(origin=shop.delivery.location, like_demo=shop.slug),
         payment=PaymentSpec(
             methods=DEMO_PAYMENT.methods,
             cod_fee=DEMO_PAYMENT.cod.fee,
             cod_limit=DEMO_PAYMENT.cod.limit,
+            holder=shop.name,
         ),
         synonyms=shop.synonyms,
         faq=dict(shop.faq),

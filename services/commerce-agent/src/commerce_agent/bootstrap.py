@@ -239,6 +239,7 @@ def assemble(
             turns_per_hour=chat.turns_per_customer_hour,
         ),
         awaits_transcripts=transcriber is not None,
+        public_url=settings.http.browser_url,
     )
     media = open_media(settings.http.media_dir, settings.bucket)
     repair = HistoryBackfillService(uow=uow, servers=servers)

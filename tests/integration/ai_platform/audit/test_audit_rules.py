@@ -8,6 +8,7 @@ import pytest
 from ai_platform.audit.audit import RULES, audit_database
 from ai_platform.audit.rules import Bounds, Violation
 from shared.kernel.ids import TenantId, new_id
+from tests.integration.ai_platform.audit.plants import books as books
 from tests.integration.ai_platform.audit.plants import broadcasts as broadcasts
 from tests.integration.ai_platform.audit.plants import callbacks as callbacks
 from tests.integration.ai_platform.audit.plants import follow_ups as follow_ups
@@ -70,6 +71,15 @@ async def test_a_story_that_keeps_every_promise_is_clean(story: Story) -> None:
 
 async def test_an_order_that_is_held_for_its_time_is_clean(story: Story) -> None:
     await story.held_order()
+    assert await audit(story.db) == []
+
+
+async def test_a_part_paid_order_is_clean_and_may_keep_its_deposit(story: Story) -> None:
+    order = await payments.part_paid(story)
+    assert await audit(story.db) == []
+    await story.movement("released", reserved=-1, order_id=order)
+    await story.db.execute("UPDATE variants SET reserved = reserved - 1")
+    await story.db.execute("UPDATE orders SET status = 'cancelled' WHERE id = $1", order)
     assert await audit(story.db) == []
 
 

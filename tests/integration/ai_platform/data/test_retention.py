@@ -181,8 +181,8 @@ async def test_the_qris_code_of_an_open_payment_stays(database, story):
 
 
 async def test_two_processes_leave_recomputed_reports_unchanged(database, test_database, tmp_path):
-    await a_demo_shop(database, tmp_path)
-    tenant = await test_database.fetchval("SELECT id FROM tenants")
+    slug = (await a_demo_shop(database, tmp_path)).tenant_slug
+    tenant = await test_database.fetchval("SELECT id FROM tenants WHERE slug = $1", slug)
     await test_database.execute(
         "UPDATE turn_steps SET body = body || '{\"cost_nanos\": 7}' WHERE kind = 'model'"
     )

@@ -9,6 +9,8 @@ from zipfile import ZipFile
 
 import pytest
 
+from ai_platform.embedded.credentials import load_demos
+from ai_platform.embedded.data_dir import DataDir
 from ai_platform.errors import CommandFailed
 from ai_platform.shop_data.deletion import delete_shop
 from ai_platform.shop_data.export import SKIPPED_TABLES, export_shop
@@ -104,7 +106,8 @@ async def test_an_export_has_no_secret(test_database):
 async def test_deletion_leaves_nothing_of_a_shop_and_all_of_another(
     database, test_database, story, tmp_path
 ):
-    demo = UUID((await a_demo_shop(database, tmp_path)).tenant_id)
+    await a_demo_shop(database, tmp_path)
+    demos = [UUID(each.tenant_id) for each in load_demos(DataDir(tmp_path))]
     full, _ = await a_full_shop(test_database)
     shared, _ = await a_member(test_database, full)
     await story.insert("memberships", id=shared, name="Ani", email="a@example.com", role="agent")
@@ -115,7 +118,7 @@ async def test_deletion_leaves_nothing_of_a_shop_and_all_of_another(
     platform_models = "SELECT id FROM llm_configs WHERE tenant_id IS NULL ORDER BY id"
     platform_rows = await test_database.fetch(platform_models)
 
-    for tenant in (demo, full.id):
+    for tenant in (*demos, full.id):
         await suspend(test_database, tenant)
         await delete(test_database, tenant, media)
         assert not any((await rows_of(test_database, tenant)).values())

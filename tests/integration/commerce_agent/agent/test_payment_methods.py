@@ -9,25 +9,11 @@ from commerce_agent.application.services.orders.changes import OrderChanges
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
-from tests.support.commerce.payment_settings import offer_every_method, send_proof
-from tests.support.commerce.sales import ADD, QUOTE, SEARCH, order, recap_sent, results
-from tests.support.fakes.scripted_model import ScriptedModel, asks, says
+from tests.support.commerce.method_sales import Photos, a_sale, recap
+from tests.support.commerce.payment_settings import send_proof
+from tests.support.commerce.sales import order, results
+from tests.support.fakes.scripted_model import asks, says
 from tests.support.fakes.waha_webhooks import file
-
-
-class Photos:
-    async def fetch(self, tenant, channel, wanted):
-        return b"\xff\xd8\xff\xe0 LUNAS"
-
-
-def a_sale(payment, *then):
-    quote = ("quote_total", QUOTE[1] | {"payment": payment})
-    return ScriptedModel(asks(SEARCH), asks(ADD), asks(quote), says("Siap, Kak!"), *then)
-
-
-async def recap(chat_env):
-    await offer_every_method(partial(SqlUnitOfWork, chat_env.work.database), chat_env.tenant)
-    return await recap_sent(chat_env)
 
 
 async def test_a_yes_that_names_another_method_places_nothing(open_shop):
@@ -76,7 +62,6 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
     [
         ("cancel_order", "transfer", "only_staff_cancel"),
         ("cancel_order", "cod", "only_staff_cancel"),
-        ("change_order", "transfer", "order_not_changeable"),
         ("change_order", "cod", "order_not_changeable"),
     ],
 )

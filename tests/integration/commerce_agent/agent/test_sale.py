@@ -204,3 +204,14 @@ async def test_a_yes_brings_the_link_and_only_the_provider_says_paid(
         assert await ask(chat_env, "cek lagi dong") == ["Sudah lunas, Kak!"]
         assert (await order(chat_env))["status"] == "paid"
         assert (await chat_env.conversation())["state"] == "completed"
+
+
+async def test_the_offline_model_sells_what_is_made_to_order(open_shop: OpenShop) -> None:
+    async with open_shop() as chat_env:
+        await chat_env.db.execute("UPDATE variants SET track_stock = false, on_hand = 0")
+
+        answer = "\n".join(await ask(chat_env, "stok es kopi susu gula aren masih ada?"))
+        await ask(chat_env, "mau 30 es kopi susu gula aren regular")
+
+        assert "selalu ada" in answer
+        assert await chat_env.db.fetchval("SELECT sum(quantity) FROM order_lines") == 30

@@ -2,17 +2,24 @@
 
 import io
 from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from typing import Any
 
+import pytest
 import pytest_asyncio
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.services.imports import runner
 from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
+from commerce_agent.application.services.imports.undo import NothingToUndo
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.entities.variant import Variant
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
+from shared.kernel.money import Money
 from shared.persistence.database import Database
 from tests.support.commerce.catalogue import NOW, Shop
 from tests.support.commerce.import_files import SHOPIFY_EXPORT
@@ -23,6 +30,13 @@ Kode;Nama;Varian;Kategori;Harga;Stok;Aktif
 001;Arabika Gayo;250 g;Biji;Rp 85.000;12;ya
 002;Arabika Gayo;1 kg;;Rp 300.000;3;ya
 CR-1;Croissant;;Roti;22.000;20;tidak
+"""
+CLOTHES = """\
+Nama;Warna;Ukuran;Harga;Modal;Stok;Lama pembuatan
+Bergo;;S;30.000;;1;
+Bergo;Navy;M;35.000;20.000;4;
+Bergo;navy;L;38rb;;0;
+Gamis Jahit;;;250.000;;PO;7 hari
 """
 
 
@@ -39,8 +53,23 @@ class Lists:
     async def report(self, text: str, **how: Any) -> ImportReport:
         return await self.sheets.import_file(self.tenant.id, io.BytesIO(text.encode()), **how)
 
-    async def written(self, form: SheetFormat = SheetFormat.CSV) -> bytes:
-        return b"".join([part async for part in self.sheets.export_file(self.tenant.id, form)])
+    async def written(
+        self, form: SheetFormat = SheetFormat.CSV, *, with_cost: bool = False
+    ) -> bytes:
+        parts = self.sheets.export_file(self.tenant.id, form, with_cost=with_cost)
+        return b"".join([part async for part in parts])
+
+    async def undo(self) -> tuple[tuple[int, int, int], list[tuple[str, str, str]]]:
+        report = await self.sheets.undo_import(self.tenant.id)
+        skipped = [(each.sku or each.product, each.field, each.reason) for each in report.skipped]
+        return (report.deleted, report.archived, report.restored), sorted(skipped)
+
+    @asynccontextmanager
+    async def editing(self, sku: str) -> AsyncIterator[tuple[Product, Variant]]:
+        async with self.sheets.imports.uow(self.tenant.id) as uow:
+            [product] = await uow.products.find_listed(skus=[sku], names=[], lock=True)
+            yield product, next(each for each in product.variants if each.sku == sku)
+            await uow.commit()
 
 
 @pytest_asyncio.fixture(loop_scope="session")
@@ -60,19 +89,21 @@ async def test_a_list_becomes_a_catalogue_and_again_changes_nothing(lists: Lists
 
     lines = (await lists.written()).decode("utf-8-sig").splitlines()
     assert lines == [
-        "sku,name,variant,category,description,price,on_hand,on_sale,images,attributes,weight_grams",
-        "001,Arabika Gayo,250 g,Biji,,85000,12,yes,,,",
-        "002,Arabika Gayo,1 kg,Biji,,300000,3,yes,,,",
-        "CR-1,Croissant,,Roti,,22000,20,no,,,",
+        "sku,name,variant,category,description,price,on_hand,on_sale,images,attributes,weight_grams"
+        ",track_stock,lead_days,min_quantity,axes",
+        "001,Arabika Gayo,250 g,Biji,,85000,12,yes,,,,yes,,,",
+        "002,Arabika Gayo,1 kg,Biji,,300000,3,yes,,,,yes,,,",
+        "CR-1,Croissant,,Roti,,22000,20,no,,,,yes,,,",
     ]
 
 
 async def test_importing_an_export_changes_nothing(lists: Lists) -> None:
     await lists.take(MENU)
+    await lists.take(CLOTHES)
     for form in SheetFormat:
-        file = io.BytesIO(await lists.written(form))
+        file = io.BytesIO(await lists.written(form, with_cost=True))
         report = await lists.sheets.import_file(lists.tenant.id, file)
-        assert (report.unchanged, report.rows) == (3, 3)
+        assert (report.unchanged, report.rows) == (7, 7)
 
 
 async def test_a_shopify_export_becomes_a_catalogue_and_again_changes_nothing(lists: Lists) -> None:
@@ -185,3 +216,98 @@ async def test_row_with_stock_below_the_reserved_amount_is_refused(
     report = await lists.report("sku,harga,stok\n001,1000,9\n002,1000,2\n")
     assert [(f.row, f.code) for f in report.faults] == [(2, "stock_below_reserved")]
     assert "001,Arabika Gayo,250 g,Biji,,85000,12" in (await lists.written()).decode()
+
+
+async def test_colours_and_sizes_become_axes(lists: Lists) -> None:
+    assert await lists.take(CLOTHES) == (4, 0, 0, 0)
+    assert await lists.take(CLOTHES) == (0, 0, 4, 0)
+    assert await lists.take("Nama,Ukuran,Warna,Harga\nBergo,M,Navy,35000") == (0, 0, 1, 0)
+    async with lists.editing("BERGO.NAVY-M") as (bergo, navy):
+        axes = [(axis.name, axis.values) for axis in bergo.axes]
+        assert axes == [("Warna", ("Navy",)), ("Ukuran", ("S", "M", "L"))]
+        assert (navy.name, navy.cost) == ("Navy / M", Money(20_000, "IDR"))
+
+    exported = await lists.written(with_cost=True)
+    assert (b"20000" in exported, b"20000" in await lists.written()) == (True, False)
+    await lists.undo()
+    await lists.take(exported.decode())
+    assert await lists.written(with_cost=True) == exported
+
+
+async def test_a_row_that_fits_no_single_variant_adds_no_stray_one(lists: Lists) -> None:
+    await lists.take(CLOTHES)
+    before = await lists.written()
+    for unclear in (
+        "Nama,Harga\nBergo,40000",
+        "Nama,Ukuran,Harga\nBergo,L,40000",
+        "Kode,Nama,Warna,Ukuran,Harga\nB1,Bergo,Navy,M,40000",
+        "Name,Color,Size,Price\nBergo,Sage,M,40000",
+    ):
+        assert [each.code for each in (await lists.report(unclear)).faults] == ["unclear_variant"]
+    for same in (
+        "Nama;Varian;Harga\nBergo;navy, M;35000\nBergo;Navy/L;38000",
+        "Kode,Ukuran\nBERGO.NAVY-M,M\nBERGO.NAVY-L,l",
+    ):
+        assert await lists.take(same) == (0, 0, 2, 0)
+    assert await lists.written() == before
+
+
+async def test_another_case_is_the_same_product_and_the_same_value(lists: Lists) -> None:
+    await lists.take(CLOTHES)
+    more = "Nama,Ukuran,Warna,Harga\nBERGO,XL,navy,40000"
+    assert (await lists.take(more), await lists.take(more)) == ((1, 0, 0, 0), (0, 0, 1, 0))
+    async with lists.editing("BERGO.S") as (bergo, _):
+        assert [each.name for each in bergo.variants] == ["S", "Navy / M", "Navy / L", "Navy / XL"]
+        assert bergo.name == "Bergo"
+
+
+async def test_doubtful_rows_get_warnings_in_a_dry_run(lists: Lists) -> None:
+    await lists.take(CLOTHES)
+    rows = "BERGO.S,0,\nBERGO.NAVY-M,25,\nBERGO.NAVY-L,380000,\nGAMIS-JAHIT,260000,5"
+    report = await lists.report(f"Kode,Harga,Stok\n{rows}", dry_run=True)
+    assert report.failed == 0
+    assert sorted((each.rows, each.code) for each in report.warnings) == [
+        ([2], "zero_price"),
+        ([3], "low_price"),
+        ([4], "large_price_change"),
+        ([5], "stock_not_imported"),
+    ]
+
+
+@pytest.mark.parametrize("all_or_nothing", [False, True])
+async def test_the_last_import_is_undone_once(
+    lists: Lists, monkeypatch: pytest.MonkeyPatch, all_or_nothing: bool
+) -> None:
+    await lists.take(CLOTHES)
+    before = await lists.written(with_cost=True)
+    monkeypatch.setattr(runner, "ROWS_PER_BATCH", 2)
+    wrong = (
+        "Kode,Nama,Kategori,Warna,Ukuran,Harga,Modal,Stok,Lacak stok\n"
+        "BERGO.S,Bergo,Salah,Merah,S,1000,900,50,\nT-M,Topi,,,M,9000,,1,\n"
+        "B-XL,Bergo,,Hijau,XL,9000,,1,\nT-L,Topi,,,L,9000,,1,\nGAMIS-JAHIT,,,,,,,3,ya"
+    )
+    assert await lists.take(wrong, all_or_nothing=all_or_nothing) == (3, 2, 0, 0)
+    assert await lists.take(wrong) == (0, 0, 5, 0)
+
+    assert await lists.undo() == ((3, 0, 2), [])
+    with pytest.raises(NothingToUndo):
+        await lists.undo()
+    assert await lists.written(with_cost=True) == before
+
+
+async def test_an_undo_keeps_later_edits(lists: Lists) -> None:
+    await lists.take(MENU)
+    await lists.take("sku,nama,harga,stok\n001,,1000,500\nCR-1,,1000,500\nT,Teh,4000,1")
+    async with lists.editing("001") as (product, variant):
+        product.set_price(variant.id, Money(90_000, "IDR"), at=NOW)
+    async with lists.editing("CR-1") as (product, variant):
+        product.set_stock(variant.id, 18, at=NOW)
+    async with lists.editing("T") as (product, _):
+        product.describe(description="Melati", at=NOW)
+
+    assert await lists.undo() == (
+        (0, 0, 2),
+        [("001", "price", "edited"), ("CR-1", "on_hand", "edited"), ("Teh", "", "edited")],
+    )
+    text = (await lists.written()).decode()
+    assert all(row in text for row in ("Biji,,90000,12,", "Roti,,22000,18,", "Melati,4000,1,yes"))

@@ -10,13 +10,8 @@ from commerce_agent.domain.entities.channel import (
     ChannelState,
 )
 from commerce_agent.domain.entities.customer import AddressTaken, Customer, CustomerNotFound
-from commerce_agent.domain.entities.product import (
-    Product,
-    ProductDraft,
-    ProductNotFound,
-    SkuTaken,
-    VariantDraft,
-)
+from commerce_agent.domain.entities.product import Product, ProductDraft
+from commerce_agent.domain.entities.product_errors import ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.tenant import (
     ShopProfile,
     SlugTaken,
@@ -24,6 +19,7 @@ from commerce_agent.domain.entities.tenant import (
     TenantNotFound,
     TenantStatus,
 )
+from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.ids import CustomerId, ProductId
 from commerce_agent.domain.value_objects.locale import Language

@@ -7,14 +7,10 @@ from commerce_agent.application.services.channels.secrets import (
     ChannelSecrets,
 )
 from commerce_agent.domain.entities.channel import BadChannel, ChannelKind, ChannelState
-from commerce_agent.domain.entities.product import (
-    BadProduct,
-    ProductDraft,
-    ProductNotFound,
-    SkuTaken,
-    VariantDraft,
-)
+from commerce_agent.domain.entities.product import ProductDraft
+from commerce_agent.domain.entities.product_errors import BadProduct, ProductNotFound, SkuTaken
 from commerce_agent.domain.entities.tenant import ShopProfile, TenantStatus
+from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
 from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText

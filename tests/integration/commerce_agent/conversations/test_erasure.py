@@ -66,13 +66,14 @@ async def buys(chat_env: ChatEnv, customer: CustomerId, *, last: str) -> None:
         await rows.insert(chat_env.db, table, {"tenant_id": chat_env.tenant} | columns)
     states = ["confirmed", "paid", "shipped", "delivered"]
     for state in states[: states.index(last) + 1]:
+        if state == "paid" and last == "delivered":
+            paid = {"account": "allocated", "amount": fee}
+            await rows.money(chat_env.db, chat_env.tenant, order["id"], **paid)
         await chat_env.db.execute(
             "UPDATE orders SET status = $2, expires_at = now() + interval '1 hour' WHERE id = $1",
             order["id"],
             state,
         )
-    if last == "delivered":
-        await rows.money(chat_env.db, chat_env.tenant, order["id"], account="allocated", amount=fee)
 
 
 async def complains(chat_env: ChatEnv, customer: CustomerId, conversation: Any) -> None:

@@ -163,6 +163,7 @@ class Shop:
             note=word,
             tracking=word,
             called_off=reason | {"at": utc_now().isoformat()},
+            write_offs=[reason | {"kind": "waived", "amount": 0, "at": utc_now().isoformat()}],
             adjustments={"discount": reason, "shipping_fee": reason | {"amount": 0}},
         )
         item = {"product_id": self.product, "variant_id": self.variant, "sku": "K", "name": "K"}

@@ -11,7 +11,8 @@ from commerce_agent.application.services.notifications.templates import Notifica
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.product import ProductDraft, VariantDraft
+from commerce_agent.domain.entities.product import ProductDraft
+from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.delivery import PICK_UP, Delivery, DeliveryMethod
@@ -113,7 +114,7 @@ async def test_an_unpaid_order_is_recalled_once_and_then_given_up(sale: Sale) ->
     await sale.chat_env.db.jump(46 * 60)
     [reminder] = await sale.told()
     assert f"pesanan *{order.number}* (*Rp130.000*) kami simpan sampai" in reminder
-    assert "Bayar di sini" not in reminder  # there is no page yet
+    assert "http" not in reminder  # there is no page yet
     await sale.chat_env.db.jump(61 * 60)
     assert "belum dibayar" in (await sale.told())[1]
     assert len(await sale.told()) == 2

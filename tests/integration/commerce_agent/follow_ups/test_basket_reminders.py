@@ -87,3 +87,21 @@ async def test_a_shop_that_has_not_switched_it_on_plans_nothing(shop):
     await shop.customer("pesan 2 cinnamon roll")
 
     assert await shop.chat_env.count("follow_ups") == 0
+
+
+@pytest.mark.parametrize("has_other_item", [True, False])
+async def test_it_names_nothing_that_has_sold_out(shop, has_other_item):
+    await shop.customer("pesan 2 cinnamon roll")
+    await shop.chat_env.db.execute(
+        "UPDATE variants SET on_hand = 0 WHERE id IN (SELECT variant_id FROM order_lines)"
+    )
+    if has_other_item:
+        await shop.customer("pesan 1 butter croissant")
+
+    reminders = await shop.after(minutes=61)
+
+    assert [("Croissant" in each, "Cinnamon" in each) for each in reminders] == (
+        [(True, False)] * has_other_item
+    )
+    outcome = ("sent", None) if has_other_item else ("skipped", "sold_out")
+    assert await shop.outcomes(BASKET) == [outcome]

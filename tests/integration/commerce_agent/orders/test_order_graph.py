@@ -26,7 +26,9 @@ async def test_the_trigger_and_the_status_agree_on_every_pair(
     shop: OrderShop, test_database: TestDatabase, start: OrderStatus
 ) -> None:
     for target in OrderStatus:
-        await test_database.execute("DELETE FROM order_lines; DELETE FROM orders")
+        await test_database.execute(
+            "DELETE FROM sale_entries; DELETE FROM order_lines; DELETE FROM orders"
+        )
         await shop.draft()
         for step in _ARRIVE[start]:
             await test_database.execute(_MOVE, step)

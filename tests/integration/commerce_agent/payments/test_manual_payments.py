@@ -5,13 +5,10 @@ import asyncio
 import pytest
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.services.payments.manual_payments import (
-    AlreadyPaid,
-    AmountTooHigh,
-    AmountTooLow,
-    NothingToReverse,
-)
+from commerce_agent.application.services.payments.booking import AlreadyPaid
+from commerce_agent.application.services.payments.corrections import NothingToReverse
 from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
 from shared.kernel.money import CurrencyMismatch
 from tests.support.commerce.payments import TOTAL, record, reverse
 
@@ -95,7 +92,7 @@ async def test_reconciliation_skips_a_recorded_payment(payment_env):
         assert await uow.reconciliations.next(day) is None
 
 
-async def test_a_reversed_order_waits_again_unless_it_has_left(payment_env):
+async def test_a_reversed_order_waits_for_payment_again(payment_env):
     order = await payment_env.confirmed()
     await record(payment_env, order)
 
@@ -109,4 +106,6 @@ async def test_a_reversed_order_waits_again_unless_it_has_left(payment_env):
     await record(payment_env, order)
     await payment_env.orders.ship(payment_env.tenant_id, order.id)
     await reverse(payment_env, order)
-    assert await payment_env.standing(order) == ("refunded", 8, 0)
+    assert await payment_env.standing(order) == ("confirmed", 8, 0)
+    await record(payment_env, order)
+    assert await payment_env.standing(order) == ("shipped", 8, 0)

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from commerce_agent.application.services.customers.customer_service import CustomerService
-from commerce_agent.application.services.payments.manual_payments import AlreadyPaid
+from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.domain.entities.order import IllegalOrderTransition, RecapOutdated
 from commerce_agent.domain.entities.payment_proof import NoProofWaiting
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -130,7 +130,8 @@ async def test_a_late_proof_reserves_the_stock_until_it_is_decided(shop, end):
     assert await shop.standing(order) == (
         ("expired", 10, 0) if end == "rejected" else ("paid", 8, 0)
     )
-    assert await shop.tickets() == []
+    assert await shop.tickets() == ["proof_unchecked"]
+    assert await shop.db.fetchval("SELECT status FROM tickets") == "resolved"
 
 
 async def test_a_late_proof_for_sold_out_items_is_kept_and_staff_get_one_ticket(shop):
@@ -178,7 +179,7 @@ async def test_one_photo_for_two_orders_is_flagged_on_both(shop):
         (second.id, {first.id: first.number}),
     ]
     await shop.orders.cancel(shop.tenant_id, first.id, actor="Dewi")
-    assert (await shop.queries.counts(shop.tenant_id)).to_check == 1
+    assert (await shop.queries.counts(shop.tenant_id)).to_check == 2
 
 
 async def test_a_photo_is_no_proof_for_other_orders_and_those_are_not_shipped_unpaid(shop):

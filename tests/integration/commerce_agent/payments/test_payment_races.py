@@ -1,25 +1,15 @@
 """Concurrent operations on one order: the second sees the result of the first."""
 
 import asyncio
-from collections.abc import Awaitable
 
 from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.domain.entities.order import IllegalOrderTransition
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from shared.kernel.errors import DomainError
 from tests.support.commerce.payments import PRICE, PaymentEnv
+from tests.support.commerce.receipts import at_once
 
 TOTAL = 2 * PRICE
-
-
-async def at_once(*doing: Awaitable[object]) -> list[object]:
-    """Everything that was refused is an outcome; anything else is a fault."""
-    outcomes = await asyncio.gather(*doing, return_exceptions=True)
-    for outcome in outcomes:
-        if isinstance(outcome, BaseException) and not isinstance(outcome, DomainError):
-            raise outcome
-    return outcomes
 
 
 async def test_of_pay_and_expire_at_the_same_moment_the_goods_go_one_way(

@@ -167,6 +167,12 @@ async def test_a_late_payment_whose_use_is_taken_is_to_be_refunded(payment_env):
     assert await payment_env.money() == {"captured": 60_000, "unapplied": -60_000}
     assert await payment_env.tickets() == ["voucher_used_up"]
 
+    await manual.apply(
+        payment_env.tenant_id, payment.id, order.id, actor="Ani", honour_voucher=True
+    )
+    assert await payment_env.standing(order) == ("paid", 9, 1)
+    assert await payment_env.db.fetchval("SELECT max_uses FROM vouchers") == 2
+
 
 async def test_a_voucher_that_changed_since_the_recap_needs_a_new_one(payment_env):
     voucher = await a_voucher(payment_env)
@@ -224,3 +230,23 @@ async def test_a_providers_refund_of_one_unit_is_booked_on_its_line(payment_env)
     [share] = refund.shares
     assert (share.item, share.quantity, share.amount, share.discount) == ("1", 1, 61_667, 3_333)
     assert (await payment_env.money())["refunded"] == -61_667
+
+
+@pytest.mark.parametrize("has_expired", [False, True])
+async def test_a_change_keeps_a_voucher_that_has_ended_while_its_order_stands(
+    payment_env, has_expired
+):
+    orders, tenant = payment_env.orders, payment_env.tenant_id
+    voucher = await a_voucher(payment_env, max_uses=1)
+    order = await confirm(payment_env, await shown(payment_env))
+    await VoucherService(orders.uow).change(
+        tenant, voucher.id, lambda terms: replace(terms, ends_at=order.confirmed_at)
+    )
+    draft = await orders.changes.start(tenant, order.id)
+    if has_expired:
+        await payment_env.later(minutes=61)
+        await payment_env.work()
+
+    changed = await confirm(payment_env, (await orders.show(tenant, draft.id)).order)
+
+    assert changed.total.amount == order.total.amount + (5_000 if has_expired else 0)

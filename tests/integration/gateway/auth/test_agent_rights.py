@@ -28,7 +28,7 @@ async def test_an_agent_needs_the_right_and_others_do_not(http, gateway_db, righ
     async def change(headers, **rights):
         return await http.patch(f"{base}/agent-rights", json=rights, headers=headers)
 
-    none = {"refund": False, "export": False, "discount": False}
+    none = dict.fromkeys(("refund", "export", "discount", "take_cash", "check_proofs"), False)
     assert (await http.get(f"{base}/agent-rights", headers=agent)).json() == none
     before = await digest(gateway_db, shop)
     for answer in await ask(agent):

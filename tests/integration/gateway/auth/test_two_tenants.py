@@ -93,6 +93,7 @@ async def test_their_things_cannot_be_named_in_a_body_or_a_query(
 
 
 THEIRS = {
+    "id": "product_id",  # a goods receipt's, which the caller chooses
     "assignee": "user_id",
     "actor_id": "user_id",
     "subject_id": "product_id",

@@ -28,6 +28,7 @@ UNFILTERED = (
     "AS test_order",
     "SELECT bool_and(channels.kind",
     "AS chat FROM customers",
+    "conversations.customer_id = (SELECT orders.customer_id",  # whether the buyer has a chat
     # The next rank on a board.
     "INSERT INTO tickets",
 )
@@ -109,7 +110,7 @@ async def test_every_statement_about_conversations_has_the_filter(http, gateway_
             shown.append(f"{method} {path}")
 
     assert {sql: paths for sql, paths in unfiltered.items() if sql not in UNFILTERED} == {}
-    assert shown == ["GET /console/orders/{order_id:uuid}"]  # its link to the chat is a 404
+    assert shown == []
     assert unfiltered.keys() == set(UNFILTERED)
     assert len(filtered) > 50
     assert (await http.get("/v1/crm/tickets", headers=bearer)).status_code == 200, "still signed in"

@@ -6,11 +6,18 @@ import re
 import pytest_asyncio
 
 from tests.support.gateway.app import JPEG, a_shop, is_problem, running, settings_for
-from tests.support.gateway.console import INDONESIAN, console_member, field_errors, finished, upload
+from tests.support.gateway.console import (
+    INDONESIAN,
+    console_member,
+    field_errors,
+    finished,
+    text_of,
+    upload,
+)
 from tests.support.gateway.reports import at
 from tests.support.gateway.reports import books as books
 
-TEA = {"name": "Teh <b>Manis</b>", "price-0": "5.000", "stock-0": "1.200"}
+TEA = {"name": "Teh <b>Manis</b>", "price": "5.000", "stock": "1.200"}
 NEW = "/console/products/new/upload"
 
 
@@ -25,18 +32,21 @@ async def variants(db, shop):
 
 
 async def test_a_product_is_added_whole_or_not_at_all(http, gateway_db, shop, owner):
-    two = TEA | {"variant-0": "Kecil", "variant-3": "Besar", "price-3": "8rb", "stock-3": "0"}
+    two = TEA | {"axis-0": "Ukuran", "values-0": "Kecil, Besar"}
+    grid = await text_of(http, "/console/products/grid?axis-0=Ukuran&values-0=Besar", owner)
+    [large] = re.findall(r'name="price-(\w+)"', grid)
+    two |= {f"price-{large}": "8rb", f"stock-{large}": "0"}
 
     async def add(fields, photo=JPEG):
         return await http.post(NEW, data=fields, files={"photos": ("a.jpg", photo)}, headers=owner)
 
-    assert field_errors(await add(two | {"price-3": "mahal"})).keys() == {"price-3"}
-    assert field_errors(await add(two | {"stock-0": "1,5"})).keys() == {"stock-0"}
+    assert field_errors(await add(two | {f"price-{large}": "x"})).keys() == {f"price-{large}"}
+    assert field_errors(await add(two | {"stock": "1,5"})).keys() == {"stock"}
     assert field_errors(await add(two, b"<svg>")).keys() == {"photos"}
     assert await variants(gateway_db, shop) == []
 
     assert (await add(two)).status_code == 204
-    assert "sku-3" in field_errors(await add(two))
+    assert "sku" in field_errors(await add(two))
     made = await variants(gateway_db, shop)
     assert [(v["price"], v["on_hand"]) for v in made] == [(5000, 1200), (8000, 0)]
     for path in ("?q=manis", "?show=sold-out", f"/{made[0]['product_id']}"):
@@ -67,7 +77,7 @@ async def test_an_agent_sets_stock_but_no_price(http, gateway_db, shop, owner, a
 async def test_the_list_pages_by_name(http, gateway_db, shop, owner):
     names = [f"Menu {number // 2:02}" for number in reversed(range(28))]
     for number, name in enumerate(names):
-        await http.post(NEW, data=TEA | {"name": name, "sku-0": f"M{number}"}, headers=owner)
+        await http.post(NEW, data=TEA | {"name": name, "sku": f"M{number}"}, headers=owner)
 
     first = (await http.get("/console/products", headers=owner)).text
     second = (await http.get(re.search(r'"([^"]+cursor=[^"]+)"', first)[1], headers=owner)).text
@@ -94,6 +104,10 @@ async def test_an_import_is_mapped_previewed_and_applied_once(http, gateway_db, 
     [run] = await gateway_db.fetch("SELECT * FROM import_runs WHERE tenant_id = $1", shop.id)
     assert (run["attempt"], run["file"]) == (3, None)
     assert "3,cuan," in (await http.get(f"{address}/errors", headers=owner)).text
+
+    assert f"{address}/undo" in (await http.get("/console/products/import", headers=owner)).text
+    assert "Impor dibatalkan" in (await http.post(f"{address}/undo", headers=owner)).text
+    assert await variants(gateway_db, shop) == []
 
 
 async def test_an_imported_customer_is_found_blocked_and_erased(http, gateway_db, shop, owner):

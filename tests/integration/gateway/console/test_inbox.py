@@ -191,6 +191,8 @@ async def test_an_order_shows_what_fulfils_it_and_its_payment_link_is_sent(
     sent = (await rest("GET", f"/conversations/{id_of(chat)}/messages"))["data"][0]["text"]
     assert "Rp36.000" in sent
     assert "/pay/" in sent
+    assert "Kopi × 2" in sent  # staff made the order, so the customer has seen no recap
+    assert "Jl. Dago 10" in sent
 
     paid = {"method": "cash", "amount": {"amount": 36_000, "currency": "IDR"}}
     await rest("POST", f"{order}/record-payment", paid)

@@ -154,4 +154,4 @@ async def test_an_expired_order_that_was_replaced_leads_to_its_replacement(
 
     text = await text_of(http, page, owner)
     assert f'{new["id"]}">Replaced by order {new["number"]}' in text
-    assert f"{page}/record-payment" not in text
+    assert "Nothing is due" in await text_of(http, f"{page}/record-payment", owner)

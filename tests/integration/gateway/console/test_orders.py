@@ -17,7 +17,7 @@ async def test_an_order_goes_from_cash_to_delivered_and_refunded_once(
     assert "record-payment" not in await text_of(http, url, agent)
     assert (await http.post(f"{url}/record-payment", data=cash, headers=agent)).status_code == 403
     short = await http.post(f"{url}/record-payment", data=cash | {"amount": "14rb"}, headers=owner)
-    assert "Rp143.000" in field_errors(short)["amount"]
+    assert "Rp129.000 less than the Rp143.000 due" in short.text
 
     for action, data in (
         ("record-payment", cash),
@@ -128,7 +128,7 @@ async def test_unapplied_money_outlasts_its_ticket_until_it_is_refunded(
     assert (page.count("Rp7.000"), "return the overpayment" in page) == (1, False)
     await http.post(refunds[0], data={"amount": "7.000"}, headers=owner)
     assert "All money is accounted for" in await text_of(http, "/console/payments", owner)
-    assert "Partly refunded" in await text_of(http, "/console/payments?tab=received", owner)
+    assert "\N{MINUS SIGN}Rp7.000" in await text_of(http, "/console/payments?tab=received", owner)
     assert "Nothing compared" in await text_of(http, "/console/payments?tab=reconciliation", owner)
 
     other = await http.post("/v1/crm/tickets", json={"subject": "Kulkas"}, headers=orders_api.key)

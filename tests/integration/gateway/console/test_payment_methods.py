@@ -37,8 +37,8 @@ async def uow(gateway_db):
         yield partial(SqlUnitOfWork, database)
 
 
-async def place(orders_api, method):
-    await orders_api.must("PUT", "/payment-methods", METHODS)
+async def place(orders_api, method, **settings):
+    await orders_api.must("PUT", "/payment-methods", METHODS | settings)
     basket = await orders_api.basket()
     await orders_api.must("PUT", f"/orders/{basket['id']}/payment-method", {"method": method})
     shown = await orders_api.must("POST", f"/orders/{basket['id']}/show")
@@ -58,7 +58,7 @@ async def test_the_settings_are_read_as_written_and_qris_needs_its_image(http, o
     await orders_api.must("PUT", "/payment-methods", with_qris)
 
     saved = await orders_api.must("GET", "/payment-methods")
-    assert (saved["methods"], saved["cod"]) == (["qris"], METHODS["cod"])
+    assert (saved["methods"], saved["cod"]) == (["qris"], METHODS["cod"] | {"percent": 0})
     assert {"link": 30, "cod": 600, "qris": 180}.items() <= saved["hold_minutes"].items()
     assert (await http.get(saved["qris_image_url"])).content == PNG
     assert (await orders_api.must("GET", "/selling"))["hold_minutes"] == 30
@@ -183,6 +183,48 @@ async def test_a_proof_is_rejected_and_the_next_approved(http, orders_api, shop,
     assert "&lt;b&gt;Buram" in await text_of(http, page, owner)
 
 
+async def test_a_proof_is_booked_with_the_amount_that_came(http, orders_api, shop, uow, owner):
+    order = await place(orders_api, "bank_transfer")
+    url, page = f"/orders/{order['id']}", f"/console/orders/{order['id']}"
+    prove = partial(send_proof, uow, shop.id, UUID(orders_api.customer), caption="sudah transfer")
+    approve = partial(http.post, f"{page}/approve-proof", headers=owner)
+    await prove()
+
+    assert (await orders_api.ask("POST", f"{url}/approve-proof", {"amout": 1})).status_code == 422
+    for amount in ("0", "1.000", "900.000.000", "banyak"):
+        assert set(field_errors(await approve(data={"amount": amount}))) == {"amount"}
+    form = {"amount": "1rb", "allow_partial": "true", "paid_at": "2020-01-02T09:30"}
+    assert (await approve(data=form)).status_code == 204
+    await prove()
+    body = {"amount": {"amount": 2_000, "currency": "IDR"}, "allow_partial": True}
+    part_paid = await orders_api.must("POST", f"{url}/approve-proof", body)
+    assert (part_paid["status"], part_paid["amount_paid"]["amount"]) == ("confirmed", 3_000)
+    await prove()
+    assert (await approve(data={"paid_at": ""})).status_code == 204
+
+    await prove()
+    assert "already paid" in await text_of(http, "/console/payments?tab=check", owner)
+    assert 'name="as_unapplied"' in await text_of(http, f"{page}/approve-proof", owner)
+    assert "<form" in await text_of(http, f"{page}/dismiss-proof", owner)
+    assert (await http.post(f"{page}/dismiss-proof", headers=owner)).status_code == 204
+    assert is_problem(await orders_api.ask("POST", f"{url}/dismiss-proof"), 409, "no_proof_waiting")
+
+
+async def test_a_proof_names_the_account_that_it_came_into(http, orders_api, shop, uow, owner):
+    order = await place(orders_api, "bank_transfer")
+    accounts = [ACCOUNT, ACCOUNT | {"bank": "Mandiri", "number": "987654"}]
+    settings = {"methods": ["bank_transfer"], "bank_accounts": accounts}
+    await orders_api.must("PUT", "/payment-methods", settings)
+    await send_proof(uow, shop.id, UUID(orders_api.customer))
+    url = f"/console/orders/{order['id']}/approve-proof"
+
+    assert 'value="Mandiri 987654"' in await text_of(http, url, owner)
+    await http.post(url, data={"paid_into": "Mandiri 987654"}, headers=owner)
+
+    [entry] = (await orders_api.must("GET", "/reports/cash-book"))["data"]
+    assert entry["account"] == "Mandiri 987654"
+
+
 async def test_the_settings_page_completes_the_payment_step(http, orders_api, owner):
     form = {"methods": ["bank_transfer", "qris", "cod"], "first": "qris", "cod_fee": "2rb"}
     save = partial(http.post, f"{SETTINGS}/upload", headers=owner)
@@ -198,3 +240,47 @@ async def test_the_settings_page_completes_the_payment_step(http, orders_api, ow
     assert (settings["methods"], settings["cod"]["fee"]) == (["qris", "bank_transfer", "cod"], 2000)
     assert "1234567890" in await text_of(http, SETTINGS, owner)
     assert "Take bank transfers" not in await text_of(http, "/console/setup", owner)
+
+
+@pytest.mark.parametrize(
+    ("step", "rounding", "total"), [(0, None, 148_218), (100, -18, 148_200), (500, -218, 148_000)]
+)
+async def test_a_cod_total_gets_its_percentage_and_is_then_rounded(
+    orders_api, step, rounding, total
+):
+    order = await place(orders_api, "cod", cash_rounding=step, cod={"fee": 2_000, "percent": 2.25})
+    await orders_api.must("POST", f"/orders/{order['id']}/hand-over")
+
+    charges = {each["kind"]: each["amount"]["amount"] for each in order["charges"]}
+    assert (charges["payment_fee"], charges.get("rounding")) == (5_218, rounding)
+    assert order["total"]["amount"] == total
+    report = (await orders_api.must("GET", "/reports/charges"))["total"]
+    assert (report["rounding"]["amount"], report["sales"]["amount"]) == (rounding or 0, total)
+    (row,) = csv.DictReader((await orders_api.ask("GET", "/orders/export")).text.splitlines())
+    assert row["rounding"] == str(rounding or 0)
+
+
+async def test_a_request_without_the_newer_settings_keeps_them(orders_api):
+    newer = {"cash_rounding": 500, "unique_amount_qris": False, "cod": {"percent": 3}}
+    await orders_api.must("PUT", "/payment-methods", METHODS | newer | {"unique_amount": True})
+
+    order = await place(orders_api, "bank_transfer", unique_amount=True)
+
+    saved = await orders_api.must("GET", "/payment-methods")
+    assert (saved["cash_rounding"], saved["cod"]["percent"]) == (500, 3)
+    assert saved["unique_amount_qris"] is False
+    assert order["charges"][-1]["kind"] == "unique_amount"
+    refused = await orders_api.ask("PUT", "/payment-methods", METHODS | {"cash_rounding": 250})
+    assert is_problem(refused, 422, "bad_payment_settings")
+
+
+async def test_qris_gets_no_unique_code_from_the_page_unless_asked(http, orders_api, owner):
+    form = {"methods": "qris", "unique_amount": "on"}
+    files = {"qris_image": ("qr.png", PNG)}
+    await http.post(f"{SETTINGS}/upload", data=form, files=files, headers=owner)
+    url = f"/orders/{(await orders_api.basket())['id']}/show"
+    assert (await orders_api.must("POST", url))["order"]["total"]["amount"] == 143_000
+
+    await http.post(f"{SETTINGS}/upload", data=form | {"unique_amount_qris": "on"}, headers=owner)
+
+    assert (await orders_api.must("POST", url))["order"]["total"]["amount"] > 143_000

@@ -1,21 +1,16 @@
 """The scripts of the settings pages and the service worker, in Chromium on a phone's screen."""
 
-import asyncio
-from contextlib import asynccontextmanager
-
 import httpx2
 import orjson
 import pytest
 from playwright.async_api import expect
 
-from gateway.main import serve
 from tests.support.browser import TIMEOUT_MS, open_browser
 from tests.support.console import PHONE, page_problems
-from tests.support.gateway.app import settings_for
 from tests.support.gateway.console import console_member
+from tests.support.gateway.served import served
 from tests.support.gateway.staff import PASSWORD, add_member, token_of
 from tests.support.gateway.team import push_keys
-from tests.support.servers.ports import free_port
 
 pytestmark = pytest.mark.browser
 
@@ -28,20 +23,6 @@ PUSH_MANAGER = """(subscription) => {
     PushManager.prototype.subscribe = async () =>
         (current = { endpoint: subscription.endpoint, toJSON: () => subscription });
 }"""
-
-
-@asynccontextmanager
-async def served(database):
-    port, stop = free_port(), asyncio.Event()
-    server = asyncio.create_task(serve(settings_for(database, http_port=port), stop))
-    url = f"http://127.0.0.1:{port}"
-    async with httpx2.AsyncClient(transport=httpx2.AsyncHTTPTransport(retries=8)) as http:
-        await http.get(f"{url}/health")
-    try:
-        yield url
-    finally:
-        stop.set()
-        await server
 
 
 async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):

@@ -124,3 +124,15 @@ async def test_a_product_is_sent_with_its_prices_and_the_draft_stays(http, shop,
     latest = (await http.get(f"{url}/messages", headers=ani)).json()["data"][0]
     assert latest["text"] == "*Kopi Susu*\nKecil: Rp18.000\nBesar: Rp25.000 (habis)"
     assert (await http.get(f"{url}/draft", headers=ani)).json()["text"] == "Ini ya"
+
+    body = {"name": "Agen", "percent_off": 50}
+    choice = {
+        "price_list_id": (await http.post(f"{base}/price-lists", json=body, headers=key)).json()[
+            "id"
+        ]
+    }
+    customer = (await http.get(url, headers=ani)).json()["customer_id"]
+    await http.put(f"{base}/customers/{customer}/price-list", json=choice, headers=key)
+    await http.post(f"{url}/send-product", json={"product_id": made.json()["id"]}, headers=ani)
+    latest = (await http.get(f"{url}/messages", headers=ani)).json()["data"][0]
+    assert "Kecil: Rp9.000" in latest["text"]

@@ -6,6 +6,10 @@ from tests.support.gateway.orders import orders_api as orders_api
 TOTAL = {"amount": 143_000, "currency": "IDR"}
 
 
+def idr(amount):
+    return {"amount": amount, "currency": "IDR"}
+
+
 async def test_a_transfer_is_recorded_with_its_own_scope_and_closes_the_link(
     orders_api, shop, gateway_db
 ):
@@ -35,3 +39,37 @@ async def test_a_transfer_is_recorded_with_its_own_scope_and_closes_the_link(
     is_problem(await orders_api.ask("POST", url, {"reason": " "}), 422, "bad_text")
     assert (await orders_api.must("POST", url, {"reason": "salah pesanan"}))["status"] == "reversed"
     assert (await orders_api.must("GET", f"/orders/{order['id']}"))["status"] == "confirmed"
+
+
+async def test_parts_and_stray_money_are_booked_once_moved_corrected_and_waived(orders_api):
+    order, other = await orders_api.confirmed(), await orders_api.confirmed()
+    path, night = f"/orders/{order['id']}", "2026-01-05T16:30:00Z"
+    url = f"{path}/record-payment"
+    part = {"method": "cash", "amount": idr(80_000), "allow_partial": True, "paid_at": night}
+    for wrong, code in (
+        ({"allow_partial": False}, "amount_too_low"),
+        ({"amount": idr(0)}, "amount_too_low"),
+        ({"paid_at": "2999-01-01T00:00:00Z"}, "bad_receipt"),
+        ({"method": "bank_transfer", "paid_into": "999"}, "bad_receipt"),
+        ({"as_unapplied": True, "fee": idr(5)}, "bad_fee"),
+    ):
+        is_problem(await orders_api.ask("POST", url, part | wrong), 422, code)
+
+    for _ in range(2):
+        first = (await orders_api.ask("POST", url, part, {"idempotency-key": "dp"})).json()
+    seen = await orders_api.must("GET", path)
+    assert (seen["amount_paid"], seen["amount_due"]) == (idr(80_000), idr(63_000))
+
+    shared = {"method": "cash", "amount": idr(205_000), "allow_overpayment": True}
+    shared["orders"] = [{"order_id": other["id"]}]
+    [surplus] = (await orders_api.must("POST", "/payments/record", shared))["data"]
+    await orders_api.must("POST", f"/payments/{surplus['id']}/apply", {"order_id": order["id"]})
+    right = await orders_api.must("POST", f"/payments/{first['id']}/correct", {"method": "qris"})
+    waived = await orders_api.must("POST", f"{path}/waive", {"reason": "pembulatan"})
+
+    assert (right["corrects"], right["paid_at"]) == (first["id"], night)
+    assert (waived["status"], waived["amount_paid"]) == ("paid", idr(142_000))
+    listed = await orders_api.http.get(
+        "/v1/crm/payments", params={"order_id": order["id"]}, headers=orders_api.key
+    )
+    assert [each["received"]["amount"] for each in listed.json()["data"]] == [80_000, 205_000, 0]

@@ -1,16 +1,23 @@
 """Alerts by Web Push, read by a local push service that decrypts them, and by WhatsApp."""
 
+import re
 from base64 import urlsafe_b64decode
+from functools import partial
 
 import orjson
 import pytest_asyncio
 from py_vapid import Vapid
 
+from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastDraft, PauseReason
 from commerce_agent.domain.entities.conversation import HandOver
+from commerce_agent.domain.entities.product import ProductDraft
+from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.clock import utc_now
 from shared.kernel.ids import new_id
+from shared.kernel.money import Money
 from tests.support.fakes.receiver import Reply
 from tests.support.fakes.waha_webhooks import SECRET, Webhooks
 from tests.support.gateway.app import KEYS, a_shop, is_problem
@@ -213,6 +220,24 @@ async def test_owners_hear_of_a_broadcast_that_stops_by_itself(platform, shop):
         ("Broadcast opt_outs berhenti otomatis", f"/console/broadcasts/{broadcast.id}")
     ]
     assert agent.alerts == []
+
+
+async def test_low_stock_is_announced_for_at_most_five_variants_of_one_action(platform, shop):
+    agent = await a_browser(platform, shop)
+    products = ProductService(partial(SqlUnitOfWork, platform.agent.work.database), utc_now)
+    variants = [
+        VariantDraft(sku=f"K{n}", name=f"No. {n}", price=Money(1, "IDR"), on_hand=9, low_stock_at=2)
+        for n in range(7)
+    ]
+    product = await products.create(shop.id, ProductDraft(name="Kaos", variants=variants))
+
+    for units in (2, 1):
+        await products.set_available(shop.id, product.id, None, units)
+        await platform.work()
+
+    assert len(agent.alerts) == 5
+    assert re.fullmatch(r"Stok Kaos No\. \d menipis", agent.alerts[0]["title"])
+    assert agent.alerts[0]["body"].endswith("Sisa 2.")
 
 
 async def test_each_outage_is_announced_once(platform, shop):

@@ -119,14 +119,14 @@ async def test_discounts_and_tax_reach_the_refund_the_reports_and_the_export(ord
     [refund] = (await orders_api.must("GET", url))["refunds"]["done"]
     assert refund["shares"] == [
         {"item": "1", "quantity": 1, "amount": 57_750, "net": 50_000, "service": 2_500,
-         "tax": 5_250, "discount": 15_000},
+         "tax": 5_250, "discount": 15_000, "restocked": 1},
     ]  # fmt: skip
 
     total = (await orders_api.must("GET", "/reports/charges"))["total"]
     assert {name: value["amount"] for name, value in total.items() if name != "date"} == {
         "items": 130_000, "discounts": 45_000, "shipping": 20_000, "service": 6_000, "tax": 10_500,
         "other_fees": 0, "sales": 121_500, "included_service": 0, "included_tax": 0,
-        "refunded_tax": 5_250, "net_tax": 5_250,
+        "refunded_tax": 5_250, "net_tax": 5_250, "rounding": 0,
     }  # fmt: skip
     sold = {"orders_paid": 1, "sales": rupiah(121_500)}
     methods = await orders_api.must("GET", "/reports/payment-methods")

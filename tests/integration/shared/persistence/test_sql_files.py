@@ -87,13 +87,14 @@ def functions_in_files():
 
 
 def test_the_files_list_the_statuses_that_order_status_does():
-    paid, to_fulfil = set(order_status.PAID_STATUSES), set(order_status.TO_FULFIL_STATUSES)
+    paid = set(order_status.PAID_STATUSES)
 
     found = {name: order_status_lists(body) for name, body in functions_in_files().items()}
 
     assert {name: lists for name, lists in found.items() if lists} == {
-        "orders_follow_the_graph": [to_fulfil, paid - to_fulfil],
+        "orders_follow_the_graph": [paid],
         "orders_follow_status": [paid - {OrderStatus.PAID}],
+        "record_sale": [paid],
         "follow_up_obstacle": [{status for status in OrderStatus if status.is_final}],
     }
 

@@ -24,7 +24,7 @@ from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.sla import Sla
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentAccountId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentSettings, PaymentStatus
 from commerce_agent.domain.value_objects.service_rules import DEFAULT_SLA_TARGETS, BusinessHours
 from shared.kernel.ids import TenantId, new_id
 from shared.kernel.money import Money
@@ -88,10 +88,12 @@ class Shop:
             stock=self,
             tickets=self,
             now=_given(NOW),
-            orders=SimpleNamespace(is_replaced=_given(False)),
+            orders=SimpleNamespace(get=_given(self.order), is_replaced=_given(False)),
             payments=SimpleNamespace(of_order=_given([self.payment])),
             ticket_boards=SimpleNamespace(default=_given(SimpleNamespace(id=new_id()))),
-            tenants=SimpleNamespace(get=_given(SimpleNamespace(id=TENANT, sla=SLA))),
+            tenants=SimpleNamespace(
+                get=_given(SimpleNamespace(id=TENANT, sla=SLA, payment_settings=PaymentSettings()))
+            ),
             tx=SimpleNamespace(tenant_id=TENANT, enqueue=nothing),
         )
 

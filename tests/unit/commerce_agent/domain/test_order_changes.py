@@ -25,7 +25,7 @@ from tests.support.commerce.entities import AT, MOST, confirmed
         ({"status": OrderStatus.PAID}, "paid"),
         ({"status": OrderStatus.EXPIRED}, "not_awaiting_payment"),
         ({"fulfilment_status": FulfilmentStatus.PROCESSING}, "prepared"),
-        ({"proof_at": AT}, "proof"),
+        ({"status": OrderStatus.EXPIRED, "proof_at": AT}, "proof"),
     ],
 )
 def test_only_an_unpaid_untouched_order_is_changed(state, reason):

@@ -6,18 +6,14 @@ from typing import Any
 
 import pytest
 
-from commerce_agent.domain.entities.product import (
-    MAX_PRICE,
-    MAX_STOCK,
-    MAX_VARIANTS,
+from commerce_agent.domain.entities.product import MAX_VARIANTS, Product, ProductDraft
+from commerce_agent.domain.entities.product_errors import (
     BadProduct,
-    Product,
-    ProductDraft,
     SkuTaken,
     StockBelowReserved,
-    VariantDraft,
     VariantNotFound,
 )
+from commerce_agent.domain.entities.variant import MAX_PRICE, MAX_STOCK, VariantDraft
 from commerce_agent.domain.events.product_events import (
     PriceChanged,
     ProductCreated,
@@ -117,7 +113,7 @@ def test_stock_is_what_is_on_hand_less_what_is_promised() -> None:
         ({"images": ["a//b.png"]}, BadProduct),
         ({"images": ["a\\..\\b.png"]}, BadProduct),
         ({"images": ["http://x/y.png"]}, BadProduct),
-        ({"images": ["a.png"] * 11}, BadText),
+        ({"images": ["a.png"] * 31}, BadText),
     ],
 )
 def test_a_product_out_of_bounds_is_refused(

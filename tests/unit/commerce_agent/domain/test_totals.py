@@ -104,6 +104,7 @@ def orders(draw):
         tax=TaxRule(rate=draw(rates), service_rate=draw(rates), included=draw(st.booleans())),
         payment_fee=draw(amounts),
         unique_amount=draw(st.integers(0, 999)),
+        round_to=draw(st.sampled_from([0, 100, 500])),
     )
 
 

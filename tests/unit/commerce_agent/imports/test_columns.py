@@ -33,7 +33,7 @@ def test_usual_customer_headers(header):
 
 
 @pytest.mark.parametrize(
-    "header", ["Harga Beli", "Harga (Modal)", "Harga (ribuan)", "Price (USD)", "Stok (min)"]
+    "header", ["Harga Grosir", "Harga (Lama)", "Harga (ribuan)", "Price (USD)", "Stok (min)"]
 )
 def test_another_figure_is_not_taken_for_price_or_stock(header):
     parsed = products(f"sku,{header}\nA,2000")
@@ -88,7 +88,7 @@ def test_titles_hints_totals_and_repeated_headers_are_named_and_not_imported():
 
 def test_a_header_of_two_rows():
     parsed = products("Kode,Nama,Harga,\n,,Beli,Jual\nA,Teh,3000,4000")
-    assert (parsed.values("price"), parsed.not_read) == ([4000], ["Harga Beli"])
+    assert parsed.values("price", "cost") == [(4000, 3000)]
 
 
 def test_the_first_visible_sheet_with_a_header_is_read_and_the_others_named():
@@ -111,7 +111,7 @@ def test_a_menu_without_codes_gets_them_from_its_names():
 
 
 def test_a_row_of_such_a_menu_needs_a_name():
-    assert products("Nama,Ukuran,Harga\nTeh,S,4000\n,L,6000").faults == [(3, "missing_cell")]
+    assert products("Nama,Ukuran,Harga\nTeh,,4000\n,L,6000").faults == [(3, "missing_cell")]
 
 
 def test_different_names_get_different_valid_skus():

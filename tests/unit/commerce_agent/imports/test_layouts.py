@@ -82,6 +82,49 @@ def test_two_products_with_one_title_stay_apart():
             ],
         ),
         (
+            "olsera",
+            "name,variant_names,sku,buy_price,sell_price,pos_sell_price,stock_qty,published\n"
+            "Soto,Kecil,S-K,5000.00,0.00,12000.00,4,1\nRawon,,R,9000.00,25000.00,24000.00,3,0",
+            [
+                ("S-K", "Soto", "Kecil", None, 12_000, 4, True),
+                ("R", "Rawon", None, None, 25_000, 3, False),
+            ],
+        ),
+        (
+            "tokopedia",
+            "Error Message,Nama Produk*,SKU Name,Status*,Jumlah Stok*,Harga (Rp)*\n"
+            'Kosongkan,Nama barangnya,Boleh kosong,Aktif atau Nonaktif,Angka saja,"Rupiah, bulat"\n'
+            ",Wajan,W-1,Aktif,7,68000\n,Sutil,,Nonaktif,3,9000",
+            [
+                ("W-1", "Wajan", None, None, 68_000, 7, True),
+                ("SUTIL", "Sutil", None, None, 9000, 3, False),
+            ],
+        ),
+        (
+            "tiktok",
+            "product_id,category,product_name,sku_id,variation_value,price,quantity,seller_sku\n"
+            "V3,Sales_Information,,,,,,\n"
+            "ID Produk,Kategori,Nama Produk,ID SKU,Nilai Variasi,Harga,Kuantitas,SKU Penjual\n"
+            "171,Tas,Tote,181,Hitam,39000,25,T-H\n172,Tas,Pouch,182,Default,9000,2,P",
+            [
+                ("T-H", "Tote", "Hitam", "Tas", 39_000, 25, None),
+                ("P", "Pouch", None, "Tas", 9000, 2, None),
+            ],
+        ),
+        (
+            "kasir_pintar",
+            "kode_barang_edit,nama_barang_edit,harga_jual_edit,harga_beli_edit,stok_edit\n"
+            "Kode harus unik,Nama barang,Angka,Angka,Angka\n899001,Kecap,17500,15800,40",
+            [("899001", "Kecap", None, None, 17_500, 40, None)],
+        ),
+        (
+            "generic",
+            "Nama Produk,Nama Varian 1,Pilihan Varian 1,Tampilkan di menu (Y/T),Harga Modal #1,"
+            "Harga Jual Satuan #1,SKU Satuan #1,Harga Jual Satuan #2,SKU Satuan #2\n"
+            "Bakwan,-,-,T,900,2000,BW,18000,BW10",
+            [("BW", "Bakwan", None, None, 2000, None, False)],
+        ),
+        (
             "square",
             "Token,Item Name,Variation Name,SKU,Categories,Price,Archived,"
             "Current Quantity Braga,New Quantity Braga\nT1,Kopi,250 g,K250,Biji,85000.00,N,8,",

@@ -16,7 +16,9 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.events.order_events import (
     OrderExpired,
     OrderPaid,
+    OrderPartPaid,
     OrderProofRejected,
+    OrderRestRequested,
     OrderShipped,
 )
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
@@ -26,6 +28,7 @@ from commerce_agent.domain.value_objects.ids import BroadcastId, KnowledgeId, Me
 from shared.channels.attention import Attention
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, new_id
+from shared.kernel.money import Money
 from shared.messaging.port import Claim, Queue, Task
 from shared.security.crypto import TenantCipher
 
@@ -130,13 +133,23 @@ def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
     """Yield the customer notification tasks that a domain event triggers."""
     if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
         yield notification_task(NotificationKind(event.name), event.order_id)
-    elif isinstance(event, OrderProofRejected):  # an order can have several
-        task = notification_task(NotificationKind.PROOF_REJECTED, event.order_id)
+    elif isinstance(event, OrderProofRejected | OrderRestRequested):  # an order can have several
+        is_rest = isinstance(event, OrderRestRequested)
+        kind = NotificationKind.REST_DUE if is_rest else NotificationKind.PROOF_REJECTED
+        task = notification_task(kind, event.order_id)
         yield replace(task, key=f"{task.key} {event.occurred_at.isoformat()}")
+    elif isinstance(event, OrderPartPaid) and not event.is_carried:
+        part = Money(event.amount, event.currency)  # one transaction can apply several receipts
+        yield _money_task(NotificationKind.PART_PAID, event.order_id, str(new_id()), part)
     elif isinstance(event, PaymentRefunded):
         yield _payment_notification_task(NotificationKind.REFUNDED, event)
-    elif isinstance(event, PaymentReceived) and not event.applied:
+    elif isinstance(event, PaymentReceived) and not (event.applied or event.is_correction):
         yield _payment_notification_task(NotificationKind.UNMATCHED, event)
+
+
+def reversal_task(order_id: UUID, payment_id: UUID, amount: Money) -> Task:
+    """Build the task that tells a customer that staff took back a recorded payment."""
+    return _money_task(NotificationKind.PAYMENT_REVERSED, order_id, str(payment_id), amount)
 
 
 def _payment_notification_task(
@@ -144,11 +157,15 @@ def _payment_notification_task(
 ) -> Task:
     """Build a task keyed by payment and time, because an order can have several such events."""
     occurrence = f"{event.payment_id} {event.occurred_at.isoformat()}"
+    return _money_task(occasion, event.order_id, occurrence, Money(event.amount, event.currency))
+
+
+def _money_task(occasion: NotificationKind, order_id: UUID, occurrence: str, money: Money) -> Task:
     return Task(
         queue=Queue.CRM_TASKS,
         kind=NOTIFICATION_TASK,
-        key=f"{occasion} {event.order_id} {occurrence}",
-        payload={"amount": event.amount, "currency": event.currency},
+        key=f"{occasion} {order_id} {occurrence}",
+        payload={"amount": money.amount, "currency": money.currency},
     )
 
 

@@ -19,6 +19,7 @@ from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.send_store import SendStore
+from commerce_agent.application.ports.imports.import_changes import ImportChanges
 from commerce_agent.application.ports.inbound import Inbox, Intake, OutOfOrderEventStore
 from commerce_agent.application.ports.knowledge import UnansweredQuestions
 from commerce_agent.application.ports.notifications import NotificationTemplateStore
@@ -45,6 +46,7 @@ from commerce_agent.domain.repositories.payment_repository import (
     PaymentAccountRepository,
     PaymentRepository,
 )
+from commerce_agent.domain.repositories.price_list_repository import PriceListRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
@@ -72,8 +74,10 @@ class UnitOfWork(Protocol):
     channels: ChannelRepository
     payment_accounts: PaymentAccountRepository
     products: ProductRepository
+    import_changes: ImportChanges
     stock: Stock
     orders: OrderRepository
+    price_lists: PriceListRepository
     vouchers: VoucherRepository
     payments: PaymentRepository
     payment_proofs: PaymentProofStore

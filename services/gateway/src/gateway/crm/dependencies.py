@@ -30,7 +30,7 @@ from commerce_agent.domain.value_objects.ids import UserId
 from gateway.application.services.assistant import AssistantJobs, ReplyFacts, StaffAssistant
 from gateway.application.services.conversations.attachments import ChatFiles
 from gateway.application.services.conversations.outreach import Outreach
-from gateway.domain.entities.api_key import Caller, Scope
+from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.domain.entities.staff import MembersOnly
 from gateway.wiring.container import Container, HelpdeskServices
 from shared.kernel.clock import utc_now
@@ -148,6 +148,22 @@ class PathTenant:
         return caller.tenant_id
 
 
+class Collector:
+    """Like `PathTenant` for ``payments:record``, but also open to agents with the right."""
+
+    opens = (Scope.PAYMENTS_RECORD,)
+
+    def __init__(self, right: Right) -> None:
+        self._right = right
+
+    async def __call__(self, tenant_id: str, request: Request) -> TenantId:
+        caller = await current_caller(request)
+        if caller.tenant_id is None:
+            raise TenantHidden
+        caller.require_may_collect(self._right)
+        return caller.tenant_id
+
+
 class CallerTenant:
     """Dependency for the caller's tenant, on routes without one in the path.
 
@@ -251,6 +267,7 @@ async def get_assistant(request: Request) -> StaffAssistant:
             knowledge=container.knowledge.search,
             catalogue=container.catalogue_search,
             orders=container.order_queries,
+            price_lists=container.price_lists,
         ),
         jobs=AssistantJobs(
             submissions=container.job_submissions,
@@ -274,6 +291,7 @@ async def get_outreach(request: Request) -> Outreach:
         orders=container.order_queries,
         payments=container.payments,
         payment_settings=container.payment_settings,
+        price_lists=container.price_lists,
         now=utc_now,
     )
 

@@ -17,7 +17,7 @@ from gateway.interface.i18n.translations import N_, _, use_language
 from gateway.interface.pages import page
 from shared.kernel.errors import DomainError
 
-_PAGES: Final = (b"/console/", b"/simulator/", b"/docs/")
+_PAGES: Final = (b"/console/", b"/simulator/", b"/docs/", b"/shop/")
 _SERVER_ERROR: Final = N_("Something went wrong on our side. Try again in a moment.")
 _BY_STATUS: Final = {
     404: N_("This page does not exist. The link may be mistyped or out of date."),
@@ -52,7 +52,7 @@ def _problem(request: Request, error: Exception) -> Problem:
         return errors.error_response(error, request.scope)
     if isinstance(error, FieldError):
         field = {"pointer": f"#/{error.field}", "detail": error.message}
-        return Problem(status=422, code="validation_failed", detail=error.message, errors=[field])
+        return Problem(status=422, code=error.code, detail=error.message, errors=[field])
     return errors.internal_error()
 
 

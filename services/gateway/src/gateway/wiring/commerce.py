@@ -1,6 +1,7 @@
 """Builds the services of a shop: catalogue, orders, payments, broadcasts and knowledge."""
 
 import random
+from datetime import timedelta
 from functools import partial
 
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
@@ -17,6 +18,7 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
@@ -27,8 +29,12 @@ from commerce_agent.application.services.payments.payment_service import Payment
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
+from commerce_agent.application.services.price_lists import PriceListService
+from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.application.services.variants import VariantService
 from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.infrastructure.cache.announcements import CacheChangeNotifier
 from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
@@ -37,6 +43,9 @@ from commerce_agent.infrastructure.payment.sandbox_client import notification
 from commerce_agent.infrastructure.persistence.broadcasts.queries import SqlBroadcastQueries
 from commerce_agent.infrastructure.persistence.catalogue.queries import SqlProductQueries
 from commerce_agent.infrastructure.persistence.catalogue.search import SqlCatalogueSearch
+from commerce_agent.infrastructure.persistence.catalogue.stock_queries import SqlStockQueries
+from commerce_agent.infrastructure.persistence.catalogue.storefront import SqlStorefrontQueries
+from commerce_agent.infrastructure.persistence.channels.queries import SqlChannelQueries
 from commerce_agent.infrastructure.persistence.customers.queries import (
     SqlCustomerQueries,
     SqlCustomerTimeline,
@@ -48,8 +57,10 @@ from commerce_agent.infrastructure.persistence.orders.queries import (
     SqlOrderOverviews,
     SqlOrderQueries,
 )
+from commerce_agent.infrastructure.persistence.orders.receivables import SqlReceivableQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
@@ -57,6 +68,8 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
 from commerce_agent.infrastructure.sheets.files import SpreadsheetFiles
 from gateway.application.services.product_images import ProductImageService
+from gateway.application.services.storefront.catalogue import StorefrontCatalogue
+from gateway.application.services.storefront.images import StorefrontImages
 from gateway.wiring.container import BroadcastServices, CommerceServices, KnowledgeServices
 from gateway.wiring.resources import Resources
 from shared.kernel.clock import utc_now
@@ -81,6 +94,20 @@ def build_knowledge(resources: Resources) -> KnowledgeServices:
     )
 
 
+def _build_storefront(resources: Resources, tenants: TenantService) -> StorefrontCatalogue:
+    database = resources.database
+    return StorefrontCatalogue(
+        tenants=tenants,
+        tenant_queries=SqlTenantQueries(database),
+        channels=SqlChannelQueries(database),
+        products=SqlProductQueries(database),
+        queries=SqlStorefrontQueries(database),
+        # without embeddings, so that visitors cause no model calls
+        search=SqlCatalogueSearch(database, words_ttl=timedelta(minutes=1)),
+        connections=max(1, resources.settings.database.database_pool_size // 4),
+    )
+
+
 def build_commerce(resources: Resources) -> CommerceServices:
     database = resources.database
     uow = partial(SqlUnitOfWork, database)
@@ -101,11 +128,17 @@ def build_commerce(resources: Resources) -> CommerceServices:
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)
     manual_payments = ManualPaymentService(uow, checks, random.Random())
+    tenants = TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now)
     return CommerceServices(
-        tenants=TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now),
+        tenants=tenants,
+        storefront=_build_storefront(resources, tenants),
+        storefront_images=StorefrontImages(resources.media),
         tenant_queries=SqlTenantQueries(database),
         products=product_service,
+        variants=VariantService(uow, utc_now),
         product_queries=products,
+        stock=StockService(uow, utc_now),
+        stock_queries=SqlStockQueries(database),
         catalogue_search=SqlCatalogueSearch(database, semantic=resources.semantic),
         pictures=ProductImageService(resources.media, product_service),
         catalogue_sheets=catalogue_sheets,
@@ -113,13 +146,19 @@ def build_commerce(resources: Resources) -> CommerceServices:
         reports=ReportService(
             SqlReportTotals(database), SqlTenantQueries(database), products, files, utc_now
         ),
+        cash_book=CashBookService(
+            SqlCashBookQueries(database), SqlTenantQueries(database), files, utc_now
+        ),
         customer_sheets=customer_sheets,
         customer_timeline=SqlCustomerTimeline(database),
         import_wizard=wizard,
         orders=OrderService(uow, checks),
         order_queries=SqlOrderQueries(database),
         order_overviews=overviews,
-        order_export=OrderExport(files, overviews, SqlTenantQueries(database)),
+        order_export=OrderExport(
+            files, overviews, SqlTenantQueries(database), SqlReportTotals(database)
+        ),
+        price_lists=PriceListService(uow),
         vouchers=VoucherService(uow),
         voucher_queries=SqlVoucherQueries(database),
         order_adjustments=OrderAdjustmentService(uow),
@@ -131,6 +170,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         payment_proofs=PaymentProofService(uow, manual_payments),
         payment_checks=SqlPaymentCheckQueries(database),
         cash_orders=CashOrderService(uow, manual_payments),
+        deposits=DepositService(uow),
+        receivables=SqlReceivableQueries(database),
         payment_queries=SqlPaymentQueries(database),
         payment_accounts=resources.gateways.accounts,
         payment_probe=PaymentAccountProbe(resources.gateways),

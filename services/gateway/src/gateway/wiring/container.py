@@ -13,6 +13,8 @@ from commerce_agent.application.queries.conversation_queries import Conversation
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.receivables import ReceivableQueries
+from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
 from commerce_agent.application.services.catalogue import ProductService
@@ -42,6 +44,7 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.orders.staff_orders import StaffOrderService
@@ -55,14 +58,18 @@ from commerce_agent.application.services.payments.payment_account_service import
 from commerce_agent.application.services.payments.payment_service import PaymentService
 from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.sandbox_page import SandboxPage
+from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
+from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.tickets.boards import (
     TicketBoardService,
     TicketTemplateService,
 )
 from commerce_agent.application.services.tickets.ticket_service import TicketService
+from commerce_agent.application.services.variants import VariantService
 from commerce_agent.application.services.vouchers import VoucherService
 from commerce_agent.application.services.whatsapp_templates import (
     ChatTemplates,
@@ -108,6 +115,8 @@ from gateway.application.services.setup.numbers import HostedNumbers
 from gateway.application.services.setup.opening import SetupLinks, ShopOpening
 from gateway.application.services.setup.playground import Playground
 from gateway.application.services.setup.public_address import PublicAddressCheck
+from gateway.application.services.storefront.catalogue import StorefrontCatalogue
+from gateway.application.services.storefront.images import StorefrontImages
 from gateway.application.services.webhooks import PaymentWebhookAccess, WebhookAccess
 from gateway.application.services.whatsapp.sending import WhatsAppSender
 from gateway.application.services.whatsapp.sessions import WhatsAppSessions
@@ -237,9 +246,14 @@ class CommerceServices:
     tenants: TenantService
     tenant_queries: TenantQueries
     products: ProductService
+    variants: VariantService
     product_queries: ProductQueries
+    stock: StockService
+    stock_queries: StockQueries
     catalogue_search: CatalogueSearch
     pictures: ProductImageService
+    storefront: StorefrontCatalogue
+    storefront_images: StorefrontImages
     catalogue_sheets: CatalogueSheets
     customer_queries: CustomerQueries
     customer_sheets: CustomerSheets
@@ -247,6 +261,7 @@ class CommerceServices:
     order_queries: OrderQueries
     order_overviews: OrderOverviews
     order_export: OrderExport
+    price_lists: PriceListService
     vouchers: VoucherService
     voucher_queries: SqlVoucherQueries
     order_adjustments: OrderAdjustmentService
@@ -258,11 +273,14 @@ class CommerceServices:
     payment_proofs: PaymentProofService
     payment_checks: SqlPaymentCheckQueries
     cash_orders: CashOrderService
+    deposits: DepositService
+    receivables: ReceivableQueries
     payment_queries: SqlPaymentQueries
     payment_accounts: PaymentAccountService
     payment_probe: PaymentAccountProbe
     sandbox_page: SandboxPage
     reports: ReportService
+    cash_book: CashBookService
     customer_timeline: SqlCustomerTimeline
     import_wizard: ImportWizard
 

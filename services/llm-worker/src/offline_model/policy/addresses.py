@@ -9,6 +9,7 @@ from offline_model.parsing.changes import Kind
 from offline_model.parsing.destinations import Destination, bare_address
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.messages import ParsedMessage
+from offline_model.parsing.phrases import ATTACHED
 from offline_model.parsing.sentences import plain
 
 _ADDRESS_FRAGMENT: Final = re.compile(
@@ -110,7 +111,8 @@ def bare_addresses(dialogue: Dialogue, known: str) -> dict[int, str]:
     """
     found: dict[int, str] = {}
     continues = begins = False
-    for at, (incoming, text) in enumerate(zip(dialogue.incoming, dialogue.texts, strict=True)):
+    typed = (ATTACHED.sub("", text) for text in dialogue.texts)
+    for at, (incoming, text) in enumerate(zip(dialogue.incoming, typed, strict=True)):
         if incoming.purchase.destination is not None:
             continues = bool(incoming.purchase.destination.address)
             begins = incoming.purchase.destination.method == "shipping" and not continues

@@ -8,9 +8,9 @@ from pathlib import PurePosixPath
 from typing import Any, Final
 
 from messenger.domain import OutgoingMessage
-from messenger.infrastructure.images import needs_rgb, to_jpeg, to_png
 from messenger.infrastructure.media import JPEG, MediaNotSupported, mimetype_of, path_of, point_of
 from shared.channels.choices import MAX_BODY_LENGTH
+from shared.media.conversion import needs_rgb, to_jpeg, to_png
 from shared.media.folder import MediaStore
 from shared.media.kinds import extension_of, image_type, is_private, product_image_url
 from shared.media.shop import ShopMedia

@@ -10,12 +10,12 @@ from typing import Any
 import httpx2
 
 from messenger.domain import OutgoingMessage
-from messenger.infrastructure.images import needs_rgb, to_jpeg
 from messenger.infrastructure.media import JPEG, MediaNotSupported, mimetype_of, path_of, point_of
 from shared.channels.errors import NotSent, SessionNotReady
 from shared.channels.events import MessageEvent
 from shared.channels.json_fields import Unreadable
 from shared.kernel.errors import Forbidden, Unavailable
+from shared.media.conversion import needs_rgb, to_jpeg
 from shared.media.folder import MediaStore
 from shared.media.kinds import image_type, is_opus, is_private, product_image_url
 from shared.media.shop import ShopMedia

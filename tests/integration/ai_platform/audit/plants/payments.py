@@ -1,3 +1,5 @@
+from uuid import UUID
+
 from tests.integration.ai_platform.audit.plants.inbox_and_queue import LONG_AGO
 from tests.integration.ai_platform.audit.plants.planting import plant
 from tests.support import rows
@@ -55,7 +57,67 @@ async def nobody_has_paid_it(story: Story) -> set[str]:
 @plant("order-paid-wrong")
 async def it_is_called_off_and_keeps_its_money(story: Story) -> set[str]:
     await _unguarded(story, "UPDATE orders SET status = 'refunded'")
+    await story.insert("sale_entries", order_id=story.order, kind="refunded", at=story.at(3600))
     return {f"order:{story.order}"}
+
+
+async def part_paid(story: Story, amount: int = 10_000) -> UUID:
+    """An order of 27,000 with a down payment, whose rest is due in an hour."""
+    order = await story.held_order()
+    await story.money(order, amount, applied=True)
+    await story.db.execute(
+        "UPDATE orders SET expires_at = NULL, due_at = $2 WHERE id = $1", order, story.at(3600)
+    )
+    return order
+
+
+@plant("order-paid-wrong")
+async def it_counts_more_than_its_entries(story: Story) -> set[str]:
+    order = await part_paid(story)
+    await story.db.execute("UPDATE orders SET paid = paid + 1 WHERE id = $1", order)
+    return {f"order:{order}"}
+
+
+@plant("order-paid-wrong")
+async def it_is_covered_and_still_waits(story: Story) -> set[str]:
+    return {f"order:{await part_paid(story, 27_000)}"}
+
+
+@plant("order-paid-wrong")
+async def a_part_counts_as_all(story: Story) -> set[str]:
+    await _unguarded(
+        story,
+        "UPDATE ledger_entries SET amount = amount / 3;"
+        " UPDATE payments SET captured = 15000, allocated = 15000; UPDATE orders SET paid = 15000",
+    )
+    return {f"order:{story.order}"}
+
+
+@plant("order-paid-wrong")
+async def a_rest_was_waived_and_paid_too(story: Story) -> set[str]:
+    await story.db.execute("""UPDATE orders SET write_offs = '[{"amount": 500}]'""")
+    return {f"order:{story.order}"}
+
+
+@plant("payment-moved-wrong")
+async def it_pays_another_order_without_an_entry(story: Story) -> set[str]:
+    order = await story.held_order()
+    await story.db.execute("UPDATE payments SET moved = jsonb_build_object($1::uuid, 5)", order)
+    return {f"payment:{story.payment}"}
+
+
+@plant("order-credit-undated")
+async def a_part_paid_order_will_expire(story: Story) -> set[str]:
+    order = await part_paid(story)
+    await story.db.execute("UPDATE orders SET expires_at = due_at WHERE id = $1", order)
+    return {f"order:{order}"}
+
+
+@plant("order-credit-undated")
+async def it_is_collected_later_and_never_due(story: Story) -> set[str]:
+    order = await story.held_order()
+    await story.db.execute("UPDATE orders SET collect_later = true WHERE id = $1", order)
+    return {f"order:{order}"}
 
 
 @plant("transaction-counted-twice")
@@ -120,3 +182,15 @@ async def a_payment_may_go_anywhere(story: Story) -> set[str]:
     await story.db.execute("SET CONSTRAINTS ALL IMMEDIATE")  # nothing may be pending
     await story.db.execute("ALTER TABLE payments DISABLE TRIGGER payments_follow_the_graph")
     return {"table:payments"}
+
+
+@plant("payment-graph-unguarded")
+async def sales_are_not_recorded(story: Story) -> set[str]:
+    await story.db.execute("DROP TRIGGER record_sale ON orders")
+    return {"table:orders"}
+
+
+@plant("payment-graph-unguarded")
+async def orders_do_not_follow_the_ledger(story: Story) -> set[str]:
+    await story.db.execute("DROP TRIGGER ledger_pays_orders ON ledger_entries")
+    return {"table:ledger_entries"}

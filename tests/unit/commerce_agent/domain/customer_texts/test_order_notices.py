@@ -10,6 +10,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
     PLACEHOLDERS,
     NotificationKind,
     UnknownPlaceholder,
+    examples_for,
     render_notification,
     validate_notification_template,
 )
@@ -89,3 +90,9 @@ def test_only_the_keyword_alone_opts_in():
     assert is_opt_in_keyword(" Mulai! ")
     assert not is_opt_in_keyword("mulai jam berapa?")
     assert not is_opt_in_keyword(None)
+
+
+def test_examples_name_the_shop_and_use_its_initials() -> None:
+    examples = examples_for("Sekar Busana")
+    assert (examples["shop"], examples["number"]) == ("Sekar Busana", "SB-2611-0042")
+    assert "SB-2611-0042" in examples["receipt"]

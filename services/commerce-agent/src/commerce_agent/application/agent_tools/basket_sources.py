@@ -102,7 +102,7 @@ def _safely_named(context: AgentContext, item: LeftOut) -> LeftOut:
         return item
     name = tidy_line(item.name, longest=_MAX_NAME_LENGTH)
     is_safe = is_harmless(name, context.written, currency=context.currency)
-    return replace(item, name=name if name and is_safe else "…")
+    return replace(item, name=name if name and is_safe else item.listed_name or "…")
 
 
 def _left_out_data(context: AgentContext, item: LeftOut) -> dict[str, Any]:

@@ -7,18 +7,26 @@ from typing import Any
 
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.prices import (
+    price_data,
+    quantity_price_facts,
+    terms_data,
+)
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import (
     ProductQueries,
     ProductRow,
     VariantRow,
+    for_sale,
 )
 from commerce_agent.application.services.follow_ups.stock_requests import (
     StockAlertsOff,
     StockRequestService,
 )
+from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.customer import RecipientOptedOut
-from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.services.search.query_terms import pieces_of
+from commerce_agent.domain.value_objects.axes import image_of
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
@@ -30,7 +38,9 @@ MAX_PRODUCTS = 8
 
 _MAX_SUMMARY_LENGTH = 160
 _MAX_LISTED_VARIANTS = 8
-_BRIEF_KEYS = ("code", "name", "variants", "options")
+_BRIEF_KEYS = ("code", "name", "variants", "options", "terms")
+_NO_COUNT = {"id": "selalu ada", "en": "plenty"}
+"""The stock of what is made to order, in words that a reply can quote."""
 _WILL_NOT_NOTIFY = {"will_notify": False, "note": "No message will follow. Do not promise one."}
 _STATES_BEFORE_BROWSING = frozenset(
     {ConversationState.GREETING, ConversationState.COMPLETED, ConversationState.SUPPORT}
@@ -49,6 +59,7 @@ class CatalogueTools:
     search: CatalogueSearch
     products: ProductQueries
     stock_requests: StockRequestService | None = None
+    price_lists: PriceListService | None = None
 
     async def search_products(
         self, context: AgentContext, *, query: str, category: str | None = None
@@ -58,8 +69,10 @@ class CatalogueTools:
             context.tenant_id, query, category=category, limit=MAX_PRODUCTS
         )
         rows = [
-            replace(row, variants=row.variants[:_MAX_LISTED_VARIANTS])
-            for row in found.products[:MAX_PRODUCTS]
+            replace(row, variants=_listed_variants(row.variants, query))
+            for row in await at_their_prices(
+                context, self.price_lists, found.products[:MAX_PRODUCTS]
+            )
         ]
         data: dict[str, Any] = {
             "products": [_product_data(context, row, short=True) for row in rows],
@@ -99,15 +112,15 @@ class CatalogueTools:
             raise NotForSale
         row = replace(row, variants=wanted)
         code, codes = _codes(context, row)
-        stock = sum(max(variant.stock, 0) for variant in wanted)
         data = {
             "code": codes[handle.variant_id] if handle.variant_id else code,
             "name": row.name,
             "variants": [_variant(context, codes[v.id], v) for v in wanted],
-            **_stock_data(stock),
+            **terms_data(row),
+            **_stock_data(context, *wanted),
         }
         outcome = _outcome(context, data, [row])
-        if not notify or stock:
+        if not notify or any(each.in_stock for each in wanted):
             return outcome
         if self.stock_requests is not None:
             recorded = replace(outcome, result=as_result(data | {"will_notify": True}))
@@ -123,24 +136,34 @@ class CatalogueTools:
         return replace(outcome, result=as_result(data | _WILL_NOT_NOTIFY))
 
     async def send_product_image(self, context: AgentContext, *, product: str) -> ToolOutcome:
-        """Attach the product's first image to the reply.
+        """Attach the variant's own image, or else the product's first, to the reply.
 
         Raises:
             UnknownHandle, NotForSale: as `get_product_details`.
         """
         row = await self._row(context, product)
         code, _ = _codes(context, row)
-        image = first_image(context.tenant_id, row.images)
+        wanted = context.handles.get(product).variant_id
+        own = (image_of(row.axes, each.attributes) for each in row.variants if each.id == wanted)
+        image = first_image(context.tenant_id, (*filter(None, own), *row.images))
         data = {"product": code, "name": row.name, "sent_with_reply": image is not None}
         return replace(_outcome(context, data, [row]), images=(image,) if image else ())
 
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)
-        for row in await self.products.get_many(context.tenant_id, [handle.product_id]):
-            variants = tuple(variant for variant in row.variants if variant.active)
-            if row.active and variants:
-                return replace(row, variants=variants)
-        raise NotForSale
+        rows = await self.products.get_many(context.tenant_id, [handle.product_id])
+        if not (offered := await at_their_prices(context, self.price_lists, for_sale(rows))):
+            raise NotForSale
+        return offered[0]
+
+
+async def at_their_prices(
+    context: AgentContext, price_lists: PriceListService | None, rows: Sequence[ProductRow]
+) -> Sequence[ProductRow]:
+    """Return products at the prices of the conversation's customer."""
+    if price_lists is None or not context.has_price_list:
+        return rows
+    return await price_lists.priced_for(context.tenant_id, context.customer_id, rows)
 
 
 def describe_products(context: AgentContext, rows: Sequence[ProductRow]) -> ToolOutcome:
@@ -149,6 +172,18 @@ def describe_products(context: AgentContext, rows: Sequence[ProductRow]) -> Tool
     cards = (_product_data(context, row) for row in rows)
     brief = [{key: card[key] for key in _BRIEF_KEYS if key in card} for card in cards]
     return _outcome(context, {"products_shown_earlier": brief}, rows)
+
+
+def _listed_variants(variants: Sequence[VariantRow], query: str) -> tuple[VariantRow, ...]:
+    """Shorten a long list of variants to those that share most words with the query."""
+    asked = set(pieces_of(query.casefold()))
+
+    def shared_words(variant: VariantRow) -> int:
+        text = " ".join((variant.name, *variant.attributes.values()))
+        return len(asked.intersection(pieces_of(text.casefold())))
+
+    best = sorted(variants, key=shared_words, reverse=True)[:_MAX_LISTED_VARIANTS]
+    return tuple(variant for variant in variants if variant in best)
 
 
 def _product_data(context: AgentContext, row: ProductRow, *, short: bool = False) -> dict[str, Any]:
@@ -161,6 +196,7 @@ def _product_data(context: AgentContext, row: ProductRow, *, short: bool = False
         "variants": [_variant(context, codes[variant.id], variant) for variant in row.variants],
         "description": description,
         **options_data(context, row.option_groups),
+        **terms_data(row),
     }
 
 
@@ -168,13 +204,16 @@ def _variant(context: AgentContext, code: str, variant: VariantRow) -> dict[str,
     return {
         "code": code,
         **({"name": variant.name} if variant.name else {}),
-        "price": format_money(variant.price, context.language),
-        **_stock_data(max(variant.stock, 0)),
+        **price_data(context, variant),
+        **_stock_data(context, variant),
     }
 
 
-def _stock_data(stock: int) -> dict[str, Any]:
+def _stock_data(context: AgentContext, *variants: VariantRow) -> dict[str, Any]:
     """Describe the stock level, with an explicit flag if it is sold out."""
+    if not all(each.track_stock for each in variants):
+        return {"stock": _NO_COUNT.get(context.language, _NO_COUNT["en"])}
+    stock = sum(max(each.stock, 0) for each in variants)
     return {"stock": stock} if stock else {"stock": stock, "available": False}
 
 
@@ -196,9 +235,11 @@ def _outcome(
             row.name,
             each.name,
             each.price.amount,
-            max(each.stock, 0),
+            max(each.stock, 0) if each.track_stock else None,
             row.description,
             surcharge_facts(row.option_groups),
+            quantity_prices=quantity_price_facts(each),
+            is_made_to_order=not each.track_stock,
         )
         for row in rows
         for each in row.variants

@@ -263,5 +263,5 @@ def _terms(asked: PendingRecap, order: Order) -> Terms:
         delivery=asked.delivery,
         address=asked.address,
         product=_only_product(order),
-        numbers=frozenset([order.total.amount, *quantity]),
+        numbers=frozenset([order.total.amount, order.due_now.amount, *quantity]),
     )

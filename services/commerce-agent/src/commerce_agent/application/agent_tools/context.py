@@ -64,6 +64,8 @@ class AgentContext:
     opening_hours: BusinessHours = field(default_factory=BusinessHours)
     last_delivery: Delivery | None = None
     """Where the customer's latest shipped order went."""
+    has_price_list: bool = False
+    """Read with the turn, so that tools need no lookup for other customers."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

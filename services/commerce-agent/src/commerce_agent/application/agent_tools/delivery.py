@@ -24,7 +24,7 @@ from commerce_agent.application.ports.delivery import (
     CouriersUnavailable,
     TrackingNotFound,
 )
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.delivery import DeliveryService, Item, ShippingQuoteNeeded
 from commerce_agent.application.services.knowledge.questions import QuestionService
 from commerce_agent.application.services.orders.items import OrderItem
@@ -280,7 +280,7 @@ class DeliveryTools:
         handle = context.handles.get(code)
         rows = await self.products.get_many(context.tenant_id, [handle.product_id])
         variants = [
-            v for r in rows for v in r.variants if v.active and handle.variant_id in (None, v.id)
+            v for r in for_sale(rows) for v in r.variants if handle.variant_id in (None, v.id)
         ]
         if not variants:
             raise NotForSale

@@ -31,6 +31,7 @@ from commerce_agent.domain.value_objects.delivery import (
     Location,
 )
 from commerce_agent.domain.value_objects.phone import parse_phone
+from commerce_agent.domain.value_objects.ready_day import ReadyDay
 
 LAST_ADDRESS = "last_address"
 """The delivery method that ships to where the customer's last order went."""
@@ -153,7 +154,12 @@ def with_recipient(
 
 
 def with_time(
-    context: AgentContext, delivery: Delivery | None, note: str | None, time: str | None, saved: str
+    context: AgentContext,
+    delivery: Delivery | None,
+    note: str | None,
+    time: str | None,
+    saved: str,
+    ready: ReadyDay | None = None,
 ) -> DeliveryDetails:
     """Set the time. ``saved`` is the order's note so far. Raises `UnsafeFreeText`.
 
@@ -170,7 +176,7 @@ def with_time(
     if not time:
         return DeliveryDetails(delivery, note)
     moment = read_time(
-        _with_day(context, delivery, time, note or saved), context.opening_hours, context.now
+        _with_day(context, delivery, time, note or saved, ready), context.opening_hours, context.now
     )
     if moment is not None or means_at_once(time):
         return DeliveryDetails(replace(delivery, scheduled_for=moment), note)
@@ -190,26 +196,32 @@ def time_in(context: AgentContext, order: Order, remarks: str) -> datetime | Non
     words = " ".join(filter(is_only_time, remarks.split(", ")))
     if not (words and context.delivery.takes_times and order.delivery):
         return None
-    words = _with_day(context, order.delivery, words, order.note)
+    words = _with_day(context, order.delivery, words, order.note, order.ready)
     return read_time(words, context.opening_hours, context.now)
 
 
 def fits_recap(context: AgentContext, order: Order, time: datetime) -> bool:
     """Check that a time is available, and that the recap names no other."""
     try:
-        check_time(time, context.opening_hours, context.delivery.lead_time, context.now)
+        check_time(
+            time, context.opening_hours, context.delivery.lead_time, context.now, order.ready
+        )
     except TimeNotAvailable:
         return False
     return order.delivery is not None and order.delivery.scheduled_for in (None, time)
 
 
-def _with_day(context: AgentContext, delivery: Delivery, time: str, note: str) -> str:
-    """Add the day to a bare hour: that of the order's time, or one in the note ("buat besok")."""
+def _with_day(
+    context: AgentContext, delivery: Delivery, time: str, note: str, ready: ReadyDay | None
+) -> str:
+    """Add the day to a bare hour: the order's, one in the note ("buat besok") or the ready day."""
     if names_day(time):
         return time
     if delivery.scheduled_for is not None and delivery.scheduled_for > context.now:
         return f"{delivery.scheduled_for:%Y-%m-%d} {time}"
     days = [each for each in note.split(";") if is_only_time(each) and names_day(each)]
+    if ready is not None and not days:
+        days = [ready.day.isoformat()]
     return " ".join((*days[-1:], time))
 
 

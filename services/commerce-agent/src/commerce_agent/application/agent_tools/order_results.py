@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Any, Final
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.agent_tools.basket_lines import line_details
 from commerce_agent.application.agent_tools.context import (
@@ -17,6 +18,7 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.order_errors import BelowMinimum
 from commerce_agent.domain.services.customer_texts.delivery import last_address_text, time_text
 from commerce_agent.domain.services.customer_texts.orders import (
     basket_text,
@@ -28,11 +30,12 @@ from commerce_agent.domain.services.customer_texts.orders import (
     recap_buttons,
     recap_text,
 )
+from commerce_agent.domain.services.customer_texts.prices import minimum_text
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
+from commerce_agent.domain.services.deposits import dues_of
 from commerce_agent.domain.services.pricing import ChargeKind, sum_of, until_free_shipping
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import (
     AmountFact,
@@ -70,13 +73,28 @@ def order_fact(order: Order) -> OrderFact:
         amounts=tuple(_amounts(order)),
         tracking=order.tracking,
         unpaid_progress=order.unpaid_progress,
+        part_paid=order.paid if order.is_part_paid else 0,
     )
+
+
+def _parts(order: Order) -> dict[str, int]:
+    """Return the amounts of an open order that is not paid all at once, by name."""
+    paid, now, rest = dues_of(order)
+    if not order.amount_due.amount or not (order.deposit or paid):
+        return {}
+    parts = {"deposit": order.deposit, "paid_so_far": paid, "still_due": rest}
+    if order.deposit > paid:
+        parts["rest_after_deposit"] = order.total.amount - order.deposit
+        parts["due_now"] = now
+    return {name: amount for name, amount in parts.items() if amount > 0}
 
 
 def _amounts(order: Order) -> Iterator[AmountFact]:
     """Yield an order's computed amounts. A charge has the role of the same name as its kind."""
     yield AmountFact(AmountRole.SUBTOTAL, order.subtotal.amount)
     yield AmountFact(AmountRole.TOTAL, order.total.amount)
+    for part in _parts(order).values():  # a reply may call any of them the amount to pay
+        yield AmountFact(AmountRole.TOTAL, part)
     surcharges = {each.surcharge.amount for line in order.lines for each in line.options}
     yield from (AmountFact(AmountRole.OTHER, each) for each in sorted(surcharges) if each)
     for charge in (*order.charges, *order.included_charges):
@@ -209,6 +227,15 @@ def insufficient_stock(order: Order, error: OutOfStock) -> ToolOutcome:
     )
 
 
+def below_minimum(context: AgentContext, order: Order, error: BelowMinimum) -> ToolOutcome:
+    """Build the result that asks the customer for more of a product, in place of the recap."""
+    question = minimum_text(context.language, **error.data)
+    block = Block(name=BASKET_BLOCK, text=f"{basket_text(order, context.language)}\n\n{question}")
+    outcome = _outcome(context, {}, [order], block, state=ConversationState.ORDERING)
+    advice = "The block asks the customer to add more. Call quote_total again after that."
+    return replace(outcome, result=error_result(error.code, advice, block=block.mark, **error.data))
+
+
 def one_order(context: AgentContext, order: Order) -> ToolOutcome:
     """Build the result of an order lookup.
 
@@ -285,8 +312,7 @@ def _fact(context: AgentContext, order: Order) -> OrderFact:
 
 def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
     """Return how much an open basket lacks for free shipping, or ``None`` if not applicable."""
-    is_pick_up = order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
-    if is_pick_up or not (order.is_open and order.lines):
+    if order.is_pick_up or not (order.is_open and order.lines):
         return None
     return until_free_shipping(
         order.subtotal, context.shipping, has_zones=context.delivery.has_fees
@@ -302,9 +328,15 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         card["replaces"] = order.replaces_number
     if order.number:
         card |= {"number": order.number, "status": order.status.value}
+    if order.ready is not None:
+        card["ready_on"] = order.ready.day.isoformat()
     if order.payment_method is not None:
         card["payment"] = order.payment_method.value
-    if order.awaits_cash:
+    for name, amount in _parts(order).items():
+        card[name] = format_money(Money(amount, order.currency), context.language)
+    if order.is_on_credit and order.due_at is not None:
+        card["due_on"] = order.due_at.astimezone(ZoneInfo(context.timezone)).date().isoformat()
+    if order.runs_unpaid:
         card |= {"paid": False, "fulfilment": order.fulfilment_status.value}
     if order.proof_at is not None:
         card["proof"] = "waiting for staff"
@@ -347,5 +379,6 @@ def _line(context: AgentContext, line: OrderLine) -> dict[str, Any]:
         "name": line.name,
         "quantity": line.quantity,
         "price": format_money(line.unit_price, context.language),
+        **({"price_kind": line.price_kind.value} if line.saving else {}),
         "amount": format_money(line.amount, context.language),
     }

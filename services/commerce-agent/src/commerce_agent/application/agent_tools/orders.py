@@ -26,7 +26,7 @@ from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import (
@@ -42,6 +42,7 @@ from commerce_agent.domain.entities.order import (
     OrderNotOpen,
     RecapOutdated,
 )
+from commerce_agent.domain.entities.order_errors import BelowMinimum
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.option_choice import OptionRequest
@@ -193,7 +194,7 @@ class OrderTools:
         )
         note = None if note is None else validate_free_text(context, note)
         destination = with_recipient(context, destination, recipient, recipient_phone)
-        details = with_time(context, destination, note, time, draft.note)
+        details = with_time(context, destination, note, time, draft.note, draft.ready)
         destination, note = details.delivery, details.note
         if destination != draft.delivery or note is not None:
             await self.orders.set_delivery(
@@ -247,7 +248,7 @@ class OrderTools:
         except AnswersSomethingElse as error:
             ask_again = partial(order_results.recap_after_refusal, context, error)
             return await self._show(context, order.id, to_outcome=ask_again)
-        except (RecapOutdated, VoucherRefused):
+        except (RecapOutdated, VoucherRefused, BelowMinimum):
             return await self._show(context, order.id)
         return None
 
@@ -299,9 +300,12 @@ class OrderTools:
     ) -> ToolOutcome | None:
         effect = context.change(to_outcome or partial(order_results.recap, context))
         show = partial(self.orders.show, context.tenant_id, order_id, effect=effect)
-        if self.shipping is not None:
-            return await self.shipping.check_out(context, order_id, show, courier=courier)
-        await show()
+        try:
+            if self.shipping is not None:
+                return await self.shipping.check_out(context, order_id, show, courier=courier)
+            await show()
+        except BelowMinimum as error:
+            return order_results.below_minimum(context, await self._draft(context), error)
         return None
 
     async def _draft(self, context: AgentContext) -> Order:
@@ -324,7 +328,7 @@ class OrderTools:
         if handle.variant_id is not None:
             return handle.product_id, handle.variant_id
         rows = await self.products.get_many(context.tenant_id, [handle.product_id])
-        variants = [variant for row in rows for variant in row.variants if variant.active]
+        variants = [variant for row in for_sale(rows) for variant in row.variants]
         if not variants:
             raise NotForSale
         if len(variants) > 1:
@@ -335,7 +339,7 @@ class OrderTools:
 
 
 def _require_customer_may_cancel(order: Order) -> None:
-    if order.proof_at or order.unpaid_progress or order.is_free_and_in_shop:
+    if order.proof_at or order.paid or order.unpaid_progress or order.is_free_and_in_shop:
         raise OnlyStaffCancel
 
 

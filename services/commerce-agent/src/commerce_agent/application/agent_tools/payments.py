@@ -22,6 +22,7 @@ from commerce_agent.application.services.payments.payment_service import (
     NoPaymentAccount,
     PaymentService,
 )
+from commerce_agent.application.services.payments.proof_filing import take_claim
 from commerce_agent.application.services.payments.status_sync import PaymentConflict
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
@@ -37,9 +38,11 @@ from commerce_agent.domain.services.customer_texts.payments import (
     payment_text,
     unapplied_money,
 )
+from commerce_agent.domain.services.customer_texts.proofs import proof_text
 from commerce_agent.domain.services.payments import PaymentOffer
+from commerce_agent.domain.services.pricing import total_before_payment
 from commerce_agent.domain.services.reply_check.links import link_fact
-from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
+from commerce_agent.domain.services.text.message_text import describes_file
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -61,6 +64,10 @@ _FALLBACK_NOTE: Final = (
     "There is no link or code now. The order stands, and the block says what the customer can do."
     " Do not call this again. If they choose another way to pay, call change_order, then"
     " quote_total with it."
+)
+_PROOF_NOTE: Final = (
+    "Staff are checking the file, and the block says so. It may be no receipt, or pay only a part:"
+    " say neither that money has arrived nor that nothing is due. Answer what else they asked."
 )
 _UNCONFIRMED_NOTE: Final = (
     "A payment was reported and staff are confirming it. Do not say that nothing was paid, and do"
@@ -90,7 +97,7 @@ class PaymentTools:
         target = await self.orders.find(
             context, order, OrderStatus.CONFIRMED, OrderStatus.DRAFT, None
         )
-        if target.proof_at is not None:  # the account number would invite a second payment
+        if target.proof_at is not None and target.status is not OrderStatus.CONFIRMED:
             return await self.check_payment_status(context, order=order)
         if (instructions := _instructions(context, target)) is not None:
             return _direct_payment(context, target, instructions)
@@ -113,20 +120,32 @@ class PaymentTools:
     async def check_payment_status(
         self, context: AgentContext, *, order: str | None = None
     ) -> ToolOutcome:
-        """Report the status that the provider confirms. Raises `NoOrder`, `UnknownOrder`."""
-        target = await self._order_of_new_proof(context) or await self.orders.find(
-            context, order, OrderStatus.CONFIRMED, OrderStatus.PAID, None
-        )
+        """Report the status that the provider confirms, and hand staff a file sent as proof.
+
+        Raises `NoOrder`, `UnknownOrder`.
+        """
+        filed = await self._file_claim(context)
+        if filed == []:
+            block = Block(name="payment proof", text=proof_text([], context.language), is_owed=True)
+            result = as_result({"note": _PROOF_NOTE, "block": block.mark})
+            return ToolOutcome(result=result, facts=(STAFF_NOTIFIED,), blocks=(block,))
+        *others, target = filed or [await self._order_asked_about(context, order)]
         status = await self.payments.status(context.tenant_id, target.id, effect=context.effect())
         current, payment = status.order, status.payment
-        is_paid = current.status.is_paid
+        is_paid, has_proof = current.status.is_paid, current.proof_at is not None
         is_open = payment is not None and payment.status.is_open and payment.is_issued
         text = payment_text(current, status.payments, context.language)
-        is_unconfirmed = is_being_confirmed(current, status.payments)
-        if payment is not None and is_open and not is_paid and not is_unconfirmed:
+        is_unconfirmed = has_proof or is_being_confirmed(current, status.payments)
+        if has_proof and (waiting := [each for each in others if each.proof_at]):
+            text = proof_text([*waiting, current], context.language)
+        elif payment is not None and is_open and not is_paid and not is_unconfirmed:
             text = f"{text}\n\n{_how_to_pay(context, current, payment).text}"
-        elif current.awaits_cash and (instructions := _instructions(context, current)):
-            text = f"{text}\n\n{instructions.text}"
+        elif current.awaits_cash and not has_proof and (cash := _instructions(context, current)):
+            text = f"{text}\n\n{cash.text}"
+        for each in others:
+            context.handles.show_order(each.id, each.number or "")
+        note = _PROOF_NOTE if has_proof else _UNCONFIRMED_NOTE
+        is_owed = is_unconfirmed or filed is not None
         outcome = _outcome(
             context,
             current,
@@ -134,12 +153,13 @@ class PaymentTools:
                 "paid": is_paid,
                 "status": "reversed" if current.is_reversed else current.status.value,
                 "is_fresh": status.is_fresh,
-                **({"note": _UNCONFIRMED_NOTE} if is_unconfirmed else {}),
+                **({"note": note} if is_unconfirmed else {}),
                 **_money(context, status.payments),
             },
-            Block(name=f"payment {current.number}", text=text, is_owed=is_unconfirmed),
-            state=ConversationState.COMPLETED if is_paid else None,
+            Block(name=f"payment {current.number}", text=text, is_owed=is_owed),
+            state=ConversationState.COMPLETED if is_paid and not has_proof else None,
             more=tuple(_money_facts(status.payments)),
+            others=others,
         )
         return replace(outcome, facts=(STAFF_NOTIFIED,)) if is_unconfirmed else outcome
 
@@ -154,7 +174,8 @@ class PaymentTools:
             is_outage=is_outage,
             effect=context.effect(),
         )
-        settings = context.payment_settings.with_courier_fee(order.delivery)
+        total = total_before_payment(order.subtotal, order.charges)
+        settings = context.payment_settings.for_order(order.delivery, total)
         offer = PaymentOffer(settings=settings, alternatives=tuple(methods))
         text = fallback_text(order, offer, context.language, is_outage=is_outage)
         block = Block(name=f"payment {order.number}", text=text)
@@ -162,12 +183,25 @@ class PaymentTools:
         outcome = _outcome(context, order, data, block, state=ConversationState.PAYMENT)
         return outcome if methods else replace(outcome, facts=(STAFF_NOTIFIED,))
 
-    async def _order_of_new_proof(self, context: AgentContext) -> Order | None:
-        """Return the order for which a pending message was filed as proof, if there is one."""
-        if all(each.content_type != PAYMENT_PROOF for each in context.heard):
+    async def _file_claim(self, context: AgentContext) -> list[Order] | None:
+        """Hand staff the file that came with the customer's words. Returns as `take_claim`."""
+        previous = [each.text for each in context.history if each.by == "customer"][-1:]
+        if not any(map(describes_file, (*previous, *(each.text for each in context.heard)))):
             return None
-        waiting = [each for each in await self.orders.placed(context) if each.proof_at]
-        return max(waiting, key=lambda each: each.proof_at or context.now, default=None)
+        said_in = [each.message_id for each in context.heard]
+        async with self.payments.uow(context.tenant_id, context.effect()) as uow:
+            ids = await take_claim(uow, context.customer_id, context.conversation_id, said_in)
+            orders = None if ids is None else [await uow.orders.get(each) for each in ids]
+            await uow.commit()
+        return orders
+
+    async def _order_asked_about(self, context: AgentContext, number: str | None) -> Order:
+        """Return the named order, else the latest if its proof waits, else the likeliest."""
+        if number is None and (placed := await self.orders.placed(context)) and placed[0].proof_at:
+            return placed[0]
+        return await self.orders.find(
+            context, number, OrderStatus.CONFIRMED, OrderStatus.PAID, None
+        )
 
 
 def _instructions(context: AgentContext, order: Order) -> PaymentInstructions | None:
@@ -177,14 +211,22 @@ def _instructions(context: AgentContext, order: Order) -> PaymentInstructions | 
     )
 
 
+def _instructions_block(
+    context: AgentContext, order: Order, instructions: PaymentInstructions
+) -> Block:
+    """Say first that a file is being checked, so that nobody who has paid pays again."""
+    checking = [proof_text([order], context.language)] if order.proof_at else []
+    return Block(name=f"payment {order.number}", text="\n\n".join((*checking, instructions.text)))
+
+
 def _direct_payment(
     context: AgentContext, order: Order, instructions: PaymentInstructions
 ) -> ToolOutcome:
     outcome = _outcome(
         context,
         order,
-        {"payment": order.payment_method, "amount": format_money(order.total, context.language)},
-        Block(name=f"payment {order.number}", text=instructions.text),
+        {"payment": order.payment_method, "amount": format_money(order.due_now, context.language)},
+        _instructions_block(context, order, instructions),
         state=ConversationState.PAYMENT,
     )
     return replace(outcome, images=(instructions.image,) if instructions.image else ())
@@ -201,7 +243,7 @@ def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
         context,
         order,
         {"amount": format_money(payment.amount, context.language), "closes_at": closes_at},
-        Block(name=f"payment {order.number}", text=instructions.text),
+        _instructions_block(context, order, instructions),
         state=ConversationState.PAYMENT,
         url=payment.url,
     )
@@ -246,13 +288,14 @@ def _outcome(
     state: ConversationState | None,
     url: str = "",
     more: tuple[AmountFact, ...] = (),
+    others: Sequence[Order] = (),
 ) -> ToolOutcome:
     assert order.number is not None
     context.handles.show_order(order.id, order.number)
     return ToolOutcome(
         result=as_result({"order": order.number, **data, "block": block.mark}),
         facts=(link_fact(url),) if url else (),
-        known=TurnFacts(orders=(order_fact(order),), amounts=more),
+        known=TurnFacts(orders=tuple(map(order_fact, (*others, order))), amounts=more),
         handles=context.handles.take_new(),
         state=state,
         blocks=(block,),

@@ -1,13 +1,14 @@
 """The state of a sale that the model sees without a tool call: basket and earlier products."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools import order_results
-from commerce_agent.application.agent_tools.catalogue import describe_products
+from commerce_agent.application.agent_tools.catalogue import at_their_prices, describe_products
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
+from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 
@@ -23,6 +24,7 @@ class SaleOverview:
 
     customer_orders: CustomerOrders
     products: ProductQueries
+    price_lists: PriceListService | None = None
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
         products = await self._products(context)
@@ -44,9 +46,5 @@ class SaleOverview:
     async def _products(self, context: AgentContext) -> ToolOutcome:
         shown = context.handles.product_ids[-MAX_EARLIER_PRODUCTS:]
         rows = await self.products.get_many(context.tenant_id, shown) if shown else ()
-        for_sale = [
-            replace(row, variants=variants)
-            for row in rows
-            if row.active and (variants := tuple(each for each in row.variants if each.active))
-        ]
-        return describe_products(context, for_sale) if for_sale else ToolOutcome(result="")
+        offered = await at_their_prices(context, self.price_lists, for_sale(rows))
+        return describe_products(context, offered) if offered else ToolOutcome(result="")

@@ -3,10 +3,12 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
+from uuid import UUID
 
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.services.search.preferences import ProductOrder
+from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 
@@ -81,6 +83,9 @@ class Stock(Protocol):
     SKUs are always locked in the same order, to prevent deadlocks. Each operation runs once per
     order: the order's status, read under its lock, says which is next. A test order moves nothing,
     but is refused like any other if the stock is too low.
+
+    Whether an order moves a variant is decided when it reserves: if the variant is made to order
+    then, it never does. Switching ``track_stock`` later changes nothing for that order.
     """
 
     async def reserve(self, order: Order) -> None:
@@ -109,4 +114,8 @@ class Stock(Protocol):
 
     async def put_back(self, order: Order) -> None:
         """Restock units that were sold but never shipped."""
+        ...
+
+    async def received(self, receipt_id: UUID) -> Mapping[VariantId, int]:
+        """Return the units that a goods receipt has added; none if it is not booked."""
         ...

@@ -1,10 +1,11 @@
 """Port for the stored totals that reports are made from."""
 
-from collections.abc import Sequence
-from datetime import date
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime
 from enum import StrEnum
 from typing import Final, NamedTuple, Protocol
 
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.period import Period
 from shared.kernel.ids import TenantId
 
@@ -21,6 +22,18 @@ class Metric(StrEnum):
     """Minor units, by currency."""
     REFUNDS = "refunds"
     """Minor units, by currency."""
+    REVERSALS = "reversals"
+    """Minor units, by currency."""
+    TAKEN_OFF = "taken_off"
+    """Minor units that left an order and became unapplied, by currency."""
+    UNAPPLIED = "unapplied"
+    """The change in unapplied money: minor units, by currency."""
+    ORDER_TOTALS = "order_totals"
+    """Minor units of paid orders, by currency."""
+    KEPT_DEPOSITS = "kept_deposits"
+    """Minor units that stayed on cancelled orders, by currency."""
+    WRITE_OFFS = "write_offs"
+    """Minor units of paid orders, by `WriteOffKind`."""
     CHARGES = "charges"
     """Minor units of paid orders, by charge kind, ``subtotal`` and ``included <kind>``."""
     REFUNDED_TAX = "refunded_tax"
@@ -39,6 +52,12 @@ class Metric(StrEnum):
     """By product id."""
     PRODUCT_SALES = "product_sales"
     """Minor units, by product id."""
+    VARIANT_UNITS = "variant_units"
+    """By variant id."""
+    VARIANT_SALES = "variant_sales"
+    """Minor units, by variant id."""
+    PROFIT = "profit"
+    """Minor units: the ``sales`` of items with a cost, that ``cost``, and ``uncosted`` sales."""
     FUNNEL = "funnel"
     """Chats, by the stage they reached: ``chats``, ``started``, ``placed``, ``paid``."""
     OUTCOMES = "outcomes"
@@ -69,6 +88,34 @@ class DayTotal(NamedTuple):
     value: int
 
 
+class AxisTotal(NamedTuple):
+    axis: str
+    value: str
+    units: int
+    sales: int
+
+
+class OrderFigure(NamedTuple):
+    at: datetime
+    metric: str
+    key: str
+    value: int
+
+
+class OrderBooks(Protocol):
+    """What single orders add to the reports."""
+
+    async def booked(self, tenant_id: TenantId, period: Period, zone: str) -> Sequence[OrderId]:
+        """List the orders with an entry in the period, newest first."""
+        ...
+
+    async def figures(
+        self, tenant_id: TenantId, order_ids: Sequence[OrderId]
+    ) -> Mapping[OrderId, Sequence[OrderFigure]]:
+        """Return the figures of each order, oldest first."""
+        ...
+
+
 class ReportTotals(Protocol):
     """A shop's totals by day, in its time zone. Zero totals are left out."""
 
@@ -90,4 +137,10 @@ class ReportTotals(Protocol):
         keys: Sequence[str] | None = None,
     ) -> dict[str, int]:
         """Sum a metric over a period for each key, or for ``keys`` only. Largest first."""
+        ...
+
+    async def by_axis(
+        self, tenant_id: TenantId, period: Period, *, limit: int
+    ) -> Sequence[AxisTotal]:
+        """Sum sold units by the variants' present attributes: the ``limit`` best of each axis."""
         ...

@@ -41,7 +41,10 @@ class OrderFilter:
     awaits_cash: bool = False
     """Only cash and COD orders that are not paid yet."""
     cash_in_statuses: bool = False
-    """Let ``statuses`` also match the fulfilment of unpaid cash and COD orders."""
+    """Let ``statuses`` also match the fulfilment of cash, COD and credit orders.
+
+    `OrderStatus.PAID` then also matches credit orders that wait to be prepared.
+    """
 
     def __post_init__(self) -> None:
         if self.first_day and self.last_day and self.first_day > self.last_day:

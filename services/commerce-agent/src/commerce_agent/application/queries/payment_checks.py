@@ -1,11 +1,12 @@
 """Read models for money that staff collect themselves: proofs to check, and cash orders."""
 
+from collections import Counter
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from commerce_agent.domain.entities.payment_proof import PaymentProof
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -15,6 +16,8 @@ class ProofOverview:
     proof: PaymentProof
     also_sent_for: Mapping[OrderId, str]
     """Order numbers by id."""
+    other_unpaid: Mapping[OrderId, str] = field(default_factory=dict)
+    """The customer's other orders that await payment, which the same transfer may cover."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -24,3 +27,12 @@ class UnpaidCounts:
     to_check: int
     cash: Mapping[FulfilmentStatus, int]
     """Cash and COD orders."""
+    credit: Mapping[FulfilmentStatus, int] = field(default_factory=Counter)
+    """Other orders that are part-paid or collected later."""
+
+    def listed_as(self, status: str) -> int:
+        """Count those that `OrderFilter.cash_in_statuses` adds to a status with work to do."""
+        if status == OrderStatus.PAID:
+            return self.credit[FulfilmentStatus.UNFULFILLED]
+        begun = FulfilmentStatus.PROCESSING
+        return self.cash[begun] + self.credit[begun] if status == OrderStatus.PROCESSING else 0

@@ -1,19 +1,24 @@
 """Read models of the catalogue for the console, the REST API and agent tools."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import OptionGroup
+from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VariantRow:
+    """A variant as customers and the model may see it, so without its cost."""
+
     id: VariantId
     sku: str
     name: str
@@ -25,6 +30,20 @@ class VariantRow:
     attributes: Mapping[str, str]
     active: bool
     weight_grams: int = 0
+    track_stock: bool = True
+    low_stock_at: int | None = None
+    quantity_prices: tuple[QuantityPrice, ...] = ()
+    is_list_price: bool = False
+    """True if `price` comes from the price list of the customer who is shown this row."""
+
+    @property
+    def in_stock(self) -> bool:
+        return not self.track_stock or self.stock > 0
+
+    @property
+    def lower_prices(self) -> tuple[QuantityPrice, ...]:
+        """The quantity prices that apply: a price cut or a price list can leave some above it."""
+        return tuple(each for each in self.quantity_prices if each.price.amount < self.price.amount)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,6 +59,19 @@ class ProductRow:
     created_at: datetime
     updated_at: datetime
     option_groups: tuple[OptionGroup, ...] = ()
+    deposit: DepositRule | None = None
+    axes: tuple[Axis, ...] = ()
+    lead_days: int = 0
+    min_quantity: int = 1
+
+
+def for_sale(products: Iterable[ProductRow]) -> list[ProductRow]:
+    """Leave out the products and variants that are off sale."""
+    return [
+        replace(product, variants=variants)
+        for product in products
+        if product.active and (variants := tuple(each for each in product.variants if each.active))
+    ]
 
 
 class ProductQueries(Protocol):

@@ -24,6 +24,7 @@ class TenantRow:
     created_at: datetime
     ai_paused_at: datetime | None = None
     ai_paused_by: str | None = None
+    storefront_enabled: bool = False
 
 
 class TenantQueries(Protocol):

@@ -2,20 +2,19 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from types import EllipsisType
 from typing import Literal
 
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.entities.product import (
-    BadProduct,
-    Product,
-    ProductDraft,
-    SkuTaken,
-    Variant,
-    VariantDraft,
-)
+from commerce_agent.domain.entities.product import Product, ProductDraft
+from commerce_agent.domain.entities.product_errors import BadProduct, SkuTaken
+from commerce_agent.domain.entities.variant import Variant, VariantDraft
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import OptionGroup
+from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -98,8 +97,12 @@ class ProductService:
         active: bool | None = None,
         expected_version: int | None = None,
         option_groups: Sequence[OptionGroup] | None = None,
+        deposit: DepositRule | EllipsisType | None = ...,
+        axes: Sequence[Axis] | None = None,
+        lead_days: int | None = None,
+        min_quantity: int | None = None,
     ) -> Product:
-        """Update a product. ``None`` leaves a field unchanged.
+        """Update a product. ``None`` leaves a field unchanged, but removes the ``deposit`` rule.
 
         Raises:
             ProductNotFound, VersionConflict, BadProduct, BadText: nothing is changed.
@@ -114,6 +117,11 @@ class ProductService:
                 product.set_images(images, at=at)
             if option_groups is not None:
                 product.set_option_groups(option_groups, at=at)
+            if deposit is not ...:
+                product.set_deposit(deposit, at=at)
+            if axes is not None:
+                product.set_axes(axes, at=at)
+            product.set_order_terms(lead_days=lead_days, min_quantity=min_quantity, at=at)
             if active is not None:
                 product.restore(at=at) if active else product.retire(at=at)
             await uow.commit()
@@ -162,6 +170,22 @@ class ProductService:
         """Take a product off sale."""
         return await self.update(tenant_id, product_id, active=False)
 
+    async def delete(
+        self, tenant_id: TenantId, product_id: ProductId, *, expected_version: int | None = None
+    ) -> bool:
+        """Delete a product, or archive one that is in use. Return whether it was deleted.
+
+        Raises:
+            ProductNotFound, VersionConflict: nothing is changed.
+        """
+        async with self.uow(tenant_id) as uow:
+            product = await _get_at_version(uow, product_id, expected_version)
+            deleted = await uow.products.delete_unused([product], at=self.now())
+            if not deleted:
+                product.retire(at=self.now())
+            await uow.commit()
+        return bool(deleted)
+
     async def add_variant(
         self,
         tenant_id: TenantId,
@@ -193,8 +217,12 @@ class ProductService:
         active: bool | None = None,
         expected_version: int | None = None,
         weight_grams: int | None = None,
+        track_stock: bool | None = None,
+        quantity_prices: Sequence[QuantityPrice] | None = None,
+        low_stock_at: int | EllipsisType | None = ...,
+        cost: Money | EllipsisType | None = ...,
     ) -> Product:
-        """Update a variant atomically. ``None`` leaves a field unchanged.
+        """Update a variant atomically, as `Product.change_variant` does.
 
         ``attributes`` replaces all attributes. ``attribute_changes`` sets those that it names, and
         removes those whose value is ``None``.
@@ -215,6 +243,10 @@ class ProductService:
                 attributes=attributes,
                 active=active,
                 weight_grams=weight_grams,
+                track_stock=track_stock,
+                quantity_prices=quantity_prices,
+                low_stock_at=low_stock_at,
+                cost=cost,
                 at=at,
             )
             if price is not None:
@@ -239,19 +271,21 @@ class ProductService:
     async def set_available(
         self, tenant_id: TenantId, product_id: ProductId, variant_id: VariantId | None, units: int
     ) -> Product:
-        """Set the units that can still be sold, of one variant or of all. Zero means sold out.
+        """Set the units that can still be sold, of one variant or of all that have a count.
 
-        Units that orders have reserved stay reserved.
+        Zero means sold out. Units that orders have reserved stay reserved.
 
         Raises:
-            ProductNotFound, VariantNotFound, BadProduct: nothing is changed.
+            ProductNotFound, VariantNotFound, BadProduct, StockNotTracked: nothing is changed.
         """
         if units < 0:
             raise BadProduct("stock must not be negative")
         async with self.uow(tenant_id) as uow:
             product = await uow.products.get(product_id)
-            chosen = product.variants if variant_id is None else [product.variant(variant_id)]
+            counted = [each for each in product.variants if each.track_stock] or product.variants
+            chosen = counted if variant_id is None else [product.variant(variant_id)]
             for variant in chosen:
+                variant.require_tracked()
                 product.set_stock(variant.id, variant.reserved + units, at=self.now())
             await uow.commit()
         return product

@@ -37,6 +37,7 @@ from commerce_agent.application.services.follow_ups.stock_requests import StockR
 from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.orders.order_service import OrderService
 from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.domain.services.delivery.couriers import NoShippingRate
 from commerce_agent.domain.value_objects.custom_tool import CustomToolNotFound
@@ -81,8 +82,9 @@ class ChatbotOrchestrator:
         tool_caller: CustomToolCaller | None = None,
     ) -> None:
         self._llm_settings = setups
+        price_lists = PriceListService(orders.uow)
         self._catalogue = CatalogueTools(
-            search=search, products=products, stock_requests=stock_requests
+            search=search, products=products, stock_requests=stock_requests, price_lists=price_lists
         )
         self._customers = CustomerTools(customers)
         customer_orders = CustomerOrders(order_queries)
@@ -101,7 +103,7 @@ class ChatbotOrchestrator:
         )
         self._sources = BasketSources(orders, customer_orders)
         self._current_orders = CurrentOrders(customer_orders.orders)
-        self._overview = SaleOverview(customer_orders, products)
+        self._overview = SaleOverview(customer_orders, products, price_lists)
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
         self._custom = CustomToolExecutor(tool_caller) if tool_caller else _no_custom_tools

@@ -172,7 +172,7 @@ async def add_shipping_terms(
     rules, basic = tenant.delivery, tenant.selling.shipping
     if delivery.scheduled_for is not None:
         hours = opening_hours(tenant.business_hours, tenant.profile.hours)
-        check_time(delivery.scheduled_for, hours, rules.lead_time, at)
+        check_time(delivery.scheduled_for, hours, rules.lead_time, at, terms.ready)
         # The same moment, in the time zone in which the customer reads it.
         local = delivery.scheduled_for.astimezone(hours.zone)
         order.delivery = delivery = replace(delivery, scheduled_for=local)

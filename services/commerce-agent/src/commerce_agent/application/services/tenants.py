@@ -128,9 +128,10 @@ class TenantService:
             return (await uow.tenants.get(tenant_id)).selling
 
     async def set_selling_rules(self, tenant_id: TenantId, rules: SellingRules) -> SellingRules:
-        """Replace the selling rules. They also apply to open baskets."""
+        """Replace the selling rules but the low-stock limit. They also apply to open baskets."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
+            rules = replace(rules, low_stock_at=tenant.selling.low_stock_at)
             tenant.set_selling_rules(rules, at=self.now())
             await uow.commit()
         return rules
@@ -196,6 +197,14 @@ class TenantService:
             (await uow.tenants.get(tenant_id)).set_tax(rule, at=self.now())
             await uow.commit()
         return rule
+
+    async def set_storefront(self, tenant_id: TenantId, *, enabled: bool) -> Tenant:
+        """Switch the public catalogue on or off."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            tenant.set_storefront(enabled=enabled, at=self.now())
+            await uow.commit()
+        return tenant
 
     async def set_checking_model(self, tenant_id: TenantId, name: str | None) -> None:
         """Choose the model configuration that checks replies; ``None`` switches the check off."""

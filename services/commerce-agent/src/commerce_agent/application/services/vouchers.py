@@ -22,6 +22,7 @@ from commerce_agent.domain.entities.voucher import (
     parse_code,
 )
 from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.order_changes import has_lapsed
 from commerce_agent.domain.value_objects.ids import VoucherId
 from shared.kernel.ids import TenantId, new_id
 
@@ -91,9 +92,15 @@ async def apply_voucher(uow: UnitOfWork, order: Order, code: str, *, at: datetim
 
 
 async def refresh_voucher(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
-    """Give a basket its voucher's current terms, or drop the voucher if it is no longer valid."""
+    """Give a basket its voucher's current terms, or drop the voucher if it is no longer valid.
+
+    A change keeps the voucher of the order that it replaces, as it was when that was placed.
+    """
     applied = order.adjustments.voucher
     if applied is None or not order.is_open:
+        return
+    original = await uow.orders.get(order.replaces) if order.replaces else None
+    if original and not has_lapsed(original) and original.used_voucher == applied:
         return
     try:
         voucher = await uow.vouchers.find(applied.id)
@@ -109,11 +116,16 @@ async def refresh_voucher(uow: UnitOfWork, order: Order, *, at: datetime) -> Non
 async def take_voucher_use(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Check, under the voucher's lock, that an order may be confirmed with its voucher.
 
+    For a change that keeps its original's voucher, only the limits are checked.
+
     Raises:
         VoucherRefused: it has ended or been used up since the recap.
         RecapOutdated: its terms have changed since the recap.
     """
     if (applied := order.used_voucher) is None:
+        return
+    if order.replaces and (await uow.orders.get(order.replaces)).used_voucher == applied:
+        await retake_voucher_use(uow, order)
         return
     try:
         voucher = await uow.vouchers.lock(applied.id)
@@ -124,14 +136,19 @@ async def take_voucher_use(uow: UnitOfWork, order: Order, *, at: datetime) -> No
         raise RecapOutdated
 
 
-async def retake_voucher_use(uow: UnitOfWork, order: Order) -> None:
+async def retake_voucher_use(uow: UnitOfWork, order: Order, *, honour: bool = False) -> None:
     """Check that the use which an expired order released is still free, for its late payment.
 
-    The dates do not matter: the order was placed in time. Raises `VoucherRefused`.
+    The dates do not matter: the order was placed in time. With ``honour`` the limits do not matter
+    either, and a used-up voucher's limit rises to include this use. Raises `VoucherRefused`.
     """
     if (applied := order.used_voucher) is not None:
         voucher = await uow.vouchers.lock(applied.id)
-        voucher.require_use_left(await _other_uses(uow, voucher, order))
+        uses, limit = await _other_uses(uow, voucher, order), voucher.terms.max_uses
+        if not honour:
+            voucher.require_use_left(uses)
+        elif limit is not None and uses.total >= limit:
+            voucher.change(replace(voucher.terms, max_uses=uses.total + 1), uses=uses.total)
 
 
 async def _other_uses(uow: UnitOfWork, voucher: Voucher, order: Order) -> Uses:

@@ -17,35 +17,44 @@ from commerce_agent.domain.entities.order_errors import (
     OrderNotFound,
     OrderNotOpen,
     RecapOutdated,
+    RestUnpaid,
 )
 from commerce_agent.domain.entities.order_line import (
     OrderLine,
     PriceChange,
     canonical_line,
     new_line,
+    price_changes,
     with_price,
 )
 from commerce_agent.domain.entities.payment_proof import NoProofWaiting
 from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.entities.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,
+    OrderCreditGranted,
     OrderDelivered,
     OrderExpired,
     OrderHoldExtended,
     OrderLineSet,
     OrderPaid,
+    OrderPartPaid,
     OrderPrepared,
     OrderProofReceived,
     OrderProofRejected,
     OrderRefunded,
     OrderReopened,
     OrderRepriced,
+    OrderRestOverdue,
+    OrderRestRequested,
     OrderReturned,
     OrderReversed,
     OrderShipped,
     OrderStarted,
+    OrderWrittenOff,
 )
+from commerce_agent.domain.services.line_prices import NO_LOWER_PRICES, LowerPrices
 from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
@@ -58,18 +67,15 @@ from commerce_agent.domain.services.pricing import (
     price,
     total,
 )
-from commerce_agent.domain.value_objects.delivery import Delivery
-from commerce_agent.domain.value_objects.ids import (
-    CustomerId,
-    LineId,
-    OrderId,
-    ReplyId,
-    VariantId,
-)
+from commerce_agent.domain.value_objects.cancellation import CancellationRequest
+from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.deposits import DepositSettings
+from commerce_agent.domain.value_objects.ids import CustomerId, LineId, OrderId, ReplyId, VariantId
 from commerce_agent.domain.value_objects.options import ChosenOption
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Adjustments, AppliedVoucher, Refunds
+from commerce_agent.domain.value_objects.ready_day import ReadyDay, not_before
 from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel.errors import Detail
@@ -105,15 +111,8 @@ _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
 """Time a cancelling caller has to check the payment status before a worker takes over."""
 RECAP_TTL = timedelta(minutes=30)
 """Time during which the customer can confirm a recap."""
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class CancellationRequest:
-    """A cancellation that is pending until the order's payment status is known."""
-
-    actor: str
-    reason: str
-    at: datetime
+REST_TERM = DepositSettings().term
+"""Time to pay the rest of an order that has no due date and no agreed time."""
 
 
 @dataclass(eq=False, kw_only=True)
@@ -121,8 +120,9 @@ class Order(Aggregate):
     """One customer's purchase, in one currency.
 
     Lines, delivery and charges can change only in a draft, and each change invalidates the recap.
-    After confirmation only the statuses change. A cash or COD order stays ``confirmed`` while its
-    fulfilment advances; its payment then moves ``status`` to where the goods are.
+    After confirmation only the statuses and the money change. An order that `runs_unpaid` stays
+    ``confirmed`` while its fulfilment advances; its last payment then moves ``status`` to where the
+    goods are.
     """
 
     id: OrderId
@@ -162,7 +162,20 @@ class Order(Aggregate):
     replaces: OrderId | None = None
     """The unpaid order that this one changes. Confirming this order cancels that one."""
     replaces_number: str = ""
+    is_quiet_change: bool = False
+    """Staff began this change and asked that the customer is not told of it."""
     refunds: Refunds = field(default_factory=Refunds)
+    paid: int = 0
+    """The money applied to the order, less what was refunded, reversed or taken off again."""
+    write_offs: tuple[WriteOff, ...] = ()
+    deposit: int = 0
+    """The part of the total that is asked for first; zero if all of it is."""
+    due_at: datetime | None = None
+    """When the rest is due. An order that is part-paid or collected later always has one."""
+    collect_later: bool = False
+    """The goods may leave the shop before they are paid."""
+    rest_asked_at: datetime | None = None
+    ready: ReadyDay | None = None
 
     @classmethod
     def start(
@@ -208,22 +221,64 @@ class Order(Aggregate):
         return self.payment_method is not None and self.payment_method.is_paid_at_hand_over
 
     @property
+    def is_pick_up(self) -> bool:
+        return self.delivery is not None and self.delivery.method is DeliveryMethod.PICK_UP
+
+    @property
+    def is_collected_by_courier(self) -> bool:
+        """True for a COD order that has left the shop."""
+        return self.payment_method is PaymentMethod.COD and self.fulfilment_status.is_dispatched
+
+    @property
+    def needs_proof(self) -> bool:
+        """True for a transfer or QRIS order."""
+        return self.payment_method is not None and self.payment_method.needs_proof
+
+    @property
+    def needs_link(self) -> bool:
+        """True if the order is paid through a provider's link or code."""
+        return self.payment_method is None or self.payment_method.needs_provider
+
+    @property
     def awaits_cash(self) -> bool:
         """True for a cash or COD order that is placed and not paid yet."""
         return self.is_paid_at_hand_over and self.status is OrderStatus.CONFIRMED
 
     @property
+    def is_part_paid(self) -> bool:
+        return self.status is OrderStatus.CONFIRMED and self.paid > 0
+
+    @property
+    def is_on_credit(self) -> bool:
+        """True for a placed order that waits for its `due_at` instead of expiring."""
+        # An order that is ready for pick-up stays ready when its only payment is reversed.
+        is_ready = self.fulfilment_status.is_dispatched and not self.is_paid_at_hand_over
+        is_held = self.paid > 0 or self.collect_later or is_ready
+        return self.status is OrderStatus.CONFIRMED and is_held
+
+    @property
+    def runs_unpaid(self) -> bool:
+        """True if the shop works on the order before it is paid in full."""
+        return self.awaits_cash or self.is_on_credit
+
+    @property
     def unpaid_progress(self) -> OrderStatus | None:
-        """The status that an unpaid cash or COD order, once begun, would have if it were paid."""
+        """The status that an unpaid order, once begun, would have if it were paid."""
         started = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-        return OrderStatus(self.fulfilment_status.value) if self.awaits_cash and started else None
+        return OrderStatus(self.fulfilment_status.value) if self.runs_unpaid and started else None
+
+    @property
+    def is_held_for_proof(self) -> bool:
+        """True if only a waiting proof keeps the reservation from ending."""
+        is_kept = self.is_on_credit or self.unpaid_progress is not None
+        has_no_end = self.holds_stock and self.expires_at is None
+        return self.proof_at is not None and has_no_end and not is_kept
 
     @property
     def accepts_proof(self) -> bool:
         """True for an unpaid transfer or QRIS order. An expired one may have been paid late."""
         is_unpaid = self.status in (OrderStatus.CONFIRMED, OrderStatus.EXPIRED)
-        needs_proof = self.payment_method is not None and self.payment_method.needs_proof
-        return needs_proof and is_unpaid and self.called_off is None
+        return self.needs_proof and is_unpaid and self.called_off is None
 
     @property
     def is_free_and_in_shop(self) -> bool:
@@ -247,6 +302,48 @@ class Order(Aggregate):
     def total(self) -> Money:
         """The amount the customer pays, including charges."""
         return total(self.subtotal, self.charges)
+
+    @property
+    def amount_paid(self) -> Money:
+        return Money(self.paid, self.currency)
+
+    @property
+    def deposit_amount(self) -> Money | None:
+        return Money(self.deposit, self.currency) if self.deposit else None
+
+    @property
+    def written_off(self) -> Money:
+        return Money(sum(each.amount for each in self.write_offs), self.currency)
+
+    def written_off_as(self, kind: WriteOffKind) -> int:
+        return sum(each.amount for each in self.write_offs if each.kind is kind)
+
+    @property
+    def outstanding(self) -> Money:
+        """What it takes to pay the order in full. Refunded items need no payment."""
+        refunded = sum(each.amount for each in self.refunds.done)
+        settled = self.paid + self.written_off.amount + refunded
+        return Money(max(self.total.amount - settled, 0), self.currency)
+
+    @property
+    def amount_due(self) -> Money:
+        """What the customer owes: nothing once the order is paid or has ended."""
+        is_owed = self.status in (OrderStatus.DRAFT, OrderStatus.CONFIRMED)
+        return self.outstanding if is_owed else Money(0, self.currency)
+
+    @property
+    def is_deposit_due(self) -> bool:
+        """True if less than all that is outstanding is asked for next."""
+        return self.due_now != self.outstanding
+
+    @property
+    def due_now(self) -> Money:
+        """What to ask for next: the unpaid part of the deposit, or else all that is outstanding."""
+        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        is_deposit_next = not (is_begun or self.collect_later or self.rest_asked_at)
+        if is_deposit_next and 0 < self.deposit - self.paid < self.outstanding.amount:
+            return Money(self.deposit - self.paid, self.currency)
+        return self.outstanding
 
     @property
     def used_voucher(self) -> AppliedVoucher | None:
@@ -367,6 +464,7 @@ class Order(Aggregate):
         *,
         at: datetime,
         options: Mapping[LineId, tuple[ChosenOption, ...]] | None = None,
+        lower: LowerPrices = NO_LOWER_PRICES,
     ) -> tuple[PriceChange, ...]:
         """Update all lines to the variants' current prices and the surcharges in ``options``.
 
@@ -382,23 +480,23 @@ class Order(Aggregate):
             raise CurrencyMismatch(
                 Detail("this order's currency is %(currency)s", currency=self.currency)
             )
-        current = tuple(
+        current = lower.apply(
             with_price(each, asked[each.variant_id], (options or {}).get(each.id, each.options))
             if each.variant_id in asked
             else each
             for each in self.lines
         )
-        changes = tuple(
-            PriceChange(line=old, price=new.unit_price)
-            for old, new in zip(self.lines, current, strict=True)
-            if new.unit_price != old.unit_price
-        )
-        if current != self.lines:
-            self._set_lines(current)
+        changes = price_changes(self.lines, current)
+        self._set_lines(current)
         if changes:
             variant_ids = tuple(dict.fromkeys(each.line.variant_id for each in changes))
             self._record(OrderRepriced(**self._event_fields(at), variant_ids=variant_ids))
         return changes
+
+    def apply_prices(self, lower: LowerPrices) -> None:
+        """Give each line the lowest price that it reaches now. Raises `OrderNotOpen`."""
+        self._require_open()
+        self._set_lines(lower.apply(self.lines))
 
     def adjust(self, adjustments: Adjustments) -> None:
         """Replace the voucher and what staff have set. Raises `OrderNotOpen`."""
@@ -428,6 +526,7 @@ class Order(Aggregate):
         self._require_open()
         bill = self.bill(rule, terms)
         self.charges, self.included_charges = bill.charges, bill.included
+        self.deposit, self.ready = bill.deposit, terms.ready
         self.shown, self.shown_at, self.asked_in = self.recap, at, None
         return self.shown
 
@@ -472,7 +571,7 @@ class Order(Aggregate):
             self.note = optional_line(notes[:MAX_NOTE], field="note", longest=MAX_NOTE)
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=30)
-        self.confirmed_at, self.expires_at = at, self._reservation_end(hold, at)
+        self.confirmed_at, self.expires_at = at, self.reservation_start(at) + hold
         self._record(
             OrderConfirmed(
                 **self._event_fields(at),
@@ -483,6 +582,11 @@ class Order(Aggregate):
                 payment_method=self.payment_method,
             )
         )
+
+    def reservation_start(self, at: datetime, scheduled_for: datetime | None = None) -> datetime:
+        """Count from the agreed time or ready day for cash and COD, which are paid no earlier."""
+        agreed = scheduled_for or (self.delivery.scheduled_for if self.delivery else None)
+        return not_before(self.ready, max(at, agreed or at)) if self.is_paid_at_hand_over else at
 
     def hold_until(self, until: datetime, *, at: datetime) -> None:
         """Extend the stock reservation while a payment is in progress or its status is unknown.
@@ -496,6 +600,8 @@ class Order(Aggregate):
                     "an order that is %(status)s has no reserved stock", status=self.status.value
                 )
             )
+        if self.is_on_credit and self.called_off is None:
+            return
         self.expires_at = until
         self._record(OrderHoldExtended(**self._event_fields(at), expires_at=until))
 
@@ -504,23 +610,28 @@ class Order(Aggregate):
 
         ``is_reserved_again`` says that the caller has reserved an expired order's stock for it.
         """
-        if not self.accepts_proof:
+        if self.number is None:
             raise IllegalOrderTransition("the order is not waiting for a transfer or QRIS payment")
         self.proof_at = self.proof_at or at
-        if self.holds_stock or is_reserved_again:
+        if (self.holds_stock or is_reserved_again) and self.called_off is None:
             self.expires_at = None
         self._record(OrderProofReceived(**self._event_fields(at), number=self.number or ""))
 
-    def reject_proof(self, *, actor: str, hold: timedelta, at: datetime) -> None:
+    def close_proof(self, *, hold: timedelta, at: datetime) -> None:
         """Wait for payment again, with a new reservation time. Raises `NoProofWaiting`.
 
         An expired order gets none: the reservation for its late proof ends now.
         """
         if self.proof_at is None:
             raise NoProofWaiting
-        if self.holds_stock and self.expires_at is None:
-            self.expires_at = at if self.status is OrderStatus.EXPIRED else at + hold
+        if self.is_held_for_proof:
+            is_expired = self.status is OrderStatus.EXPIRED
+            self.expires_at = at if is_expired else self.reservation_start(at) + hold
         self.proof_at = None
+
+    def reject_proof(self, *, actor: str, hold: timedelta, at: datetime) -> None:
+        """Do as `close_proof`, because the money has not arrived."""
+        self.close_proof(hold=hold, at=at)
         self._record(
             OrderProofRejected(**self._event_fields(at), number=self.number or "", actor=actor)
         )
@@ -533,7 +644,15 @@ class Order(Aggregate):
         self.status = OrderStatus.EXPIRED
         self._record(OrderExpired(**self._event_fields(at), number=self.number or ""))
 
-    def request_cancellation(self, *, actor: str, reason: str, at: datetime) -> None:
+    def request_cancellation(
+        self,
+        *,
+        actor: str,
+        reason: str,
+        at: datetime,
+        notify: bool = False,
+        keep_deposit: bool = False,
+    ) -> None:
         """Record a cancellation request, pending a status check with the payment provider.
 
         Only the first request counts. Raises `IllegalOrderTransition`, `BadText`.
@@ -541,20 +660,119 @@ class Order(Aggregate):
         self._require_cancellable()
         if self.called_off is None:
             cleaned_reason = optional_line(reason, field="reason", longest=500)
-            self.called_off = CancellationRequest(actor=actor, reason=cleaned_reason, at=at)
+            self.called_off = CancellationRequest(
+                actor=actor, reason=cleaned_reason, at=at, notify=notify, keep_deposit=keep_deposit
+            )
             self.expires_at = at + _CANCELLATION_CHECK_TIMEOUT
 
     def cancel(self, *, actor: str, reason: str, at: datetime) -> None:
         """Cancel an unpaid order. Raises `IllegalOrderTransition`, `BadText`."""
         self._require_cancellable()
         cleaned_reason = optional_line(reason, field="reason", longest=500)
-        self.status, self.proof_at = OrderStatus.CANCELLED, None
+        self.status = OrderStatus.CANCELLED  # a waiting proof stays: its money may have arrived
         self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
 
-    def pay(self, *, at: datetime) -> None:
-        """Mark the order as paid. Raises `IllegalOrderTransition`."""
+    def receive(
+        self, amount: int, *, at: datetime, term: timedelta = REST_TERM, is_carried: bool = False
+    ) -> None:
+        """Count money that was applied to the order. `pay` follows if nothing is outstanding.
+
+        After a part payment the order no longer expires. An expired one is placed again, so the
+        caller must have reserved its stock.
+
+        Raises:
+            IllegalOrderTransition: the order does not wait for payment.
+            BadOrder: the amount is more than is outstanding.
+        """
+        self._require_settles(amount)
+        self.paid += amount
+        if not self.outstanding.amount:
+            return
+        self.status = OrderStatus.CONFIRMED
+        self._start_credit(at, term)
+        self._record(
+            OrderPartPaid(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount=amount,
+                amount_due=self.amount_due.amount,
+                currency=self.currency,
+                is_carried=is_carried,
+            )
+        )
+
+    def withdraw(self, amount: int) -> None:
+        """Count money that no longer pays the order. The caller decides what becomes of it."""
+        self.paid -= amount
+
+    def write_off(
+        self, amount: int, kind: WriteOffKind, *, reason: str, actor: str, at: datetime
+    ) -> None:
+        """Give up a part of the total. Raises `BadText`, and as `receive` does."""
+        self._require_settles(amount)
+        reason = optional_line(reason, field="reason", longest=500)
+        self.write_offs += (WriteOff(kind=kind, amount=amount, reason=reason, actor=actor, at=at),)
+        self._record(
+            OrderWrittenOff(
+                **self._event_fields(at),
+                number=self.number or "",
+                kind=kind.value,
+                amount=amount,
+                currency=self.currency,
+                actor=actor,
+            )
+        )
+
+    def allow_collect_later(
+        self,
+        *,
+        at: datetime,
+        due_at: datetime | None = None,
+        term: timedelta = REST_TERM,
+        actor: str = "",
+    ) -> None:
+        """Let the goods leave before they are paid. Raises `IllegalOrderTransition`."""
+        if self.status is not OrderStatus.CONFIRMED or self.called_off is not None:
+            raise IllegalOrderTransition(
+                "only an order that awaits payment can be collected later", status=self.status.value
+            )
+        if self.collect_later and due_at in (None, self.due_at):
+            return
+        self.collect_later, self.rest_asked_at = True, None
+        self.due_at = due_at or self.due_at or not_before(self.ready, at + term)
+        self._start_credit(at)
+        self._record(
+            OrderCreditGranted(
+                **self._event_fields(at), number=self.number or "", due_at=self.due_at, actor=actor
+            )
+        )
+
+    def request_rest(self, *, at: datetime, actor: str = "") -> None:
+        """Note that the customer is asked for all that is outstanding."""
+        self.rest_asked_at = at
+        self._record(
+            OrderRestRequested(**self._event_fields(at), number=self.number or "", actor=actor)
+        )
+
+    def report_overdue(self, *, at: datetime) -> None:
+        self._record(
+            OrderRestOverdue(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount_due=self.amount_due.amount,
+                currency=self.currency,
+            )
+        )
+
+    def pay(self, *, at: datetime, keeps_proof: bool = False) -> None:
+        """Mark the order as paid. Raises `IllegalOrderTransition`.
+
+        A cash or COD order's proof keeps waiting: its customer may have paid twice.
+        """
         self._require_transition(OrderStatus.PAID)
-        self.status, self.expires_at, self.proof_at = OrderStatus.PAID, None, None
+        self.status, self.expires_at = OrderStatus.PAID, None
+        if not (keeps_proof or self.is_paid_at_hand_over):
+            self.proof_at = None
         if self.fulfilment_status is not FulfilmentStatus.UNFULFILLED:
             self.status = OrderStatus(self.fulfilment_status.value)
         self._record(
@@ -587,7 +805,7 @@ class Order(Aggregate):
 
     def take_back(self, *, at: datetime) -> None:
         """Record that an unpaid parcel came back. Raises `IllegalOrderTransition`."""
-        if not self.awaits_cash or self.called_off is not None:
+        if not self.runs_unpaid or self.called_off is not None:
             raise IllegalOrderTransition(
                 "only an unpaid cash or COD order can be returned", status=self.status.value
             )
@@ -623,32 +841,67 @@ class Order(Aggregate):
     @property
     def can_reopen(self) -> bool:
         """True if the order would wait for payment again after a reversal."""
-        is_in_shop = self.status in (OrderStatus.PAID, OrderStatus.PROCESSING)
-        return is_in_shop or (self.status.is_paid and self.is_paid_at_hand_over)
+        return self.status.is_paid or self.status is OrderStatus.CONFIRMED
 
     def reopen(self, *, hold: timedelta, at: datetime) -> None:
-        """Wait for payment again, after a payment that was recorded by mistake is reversed.
+        """Wait for payment again, after money was withdrawn. Write-offs are taken back.
 
-        This change is outside the `OrderStatus` transitions. A cash or COD order keeps its
-        fulfilment.
+        This change is outside the `OrderStatus` transitions. An order that `runs_unpaid` keeps its
+        fulfilment, and one that has left the shop is collected later. Any other begins again.
 
         Raises:
-            IllegalOrderTransition: the order is not paid, or was prepaid and has left the shop.
+            IllegalOrderTransition: the order has ended.
         """
         if not self.can_reopen:
             raise IllegalOrderTransition(
                 Detail("an order that is %(status)s cannot be reopened", status=self.status.value)
             )
-        if not self.is_paid_at_hand_over:
-            self.fulfilment_status = FulfilmentStatus.UNFULFILLED
-        expires = self.fulfilment_status is FulfilmentStatus.UNFULFILLED
         self.status = OrderStatus.CONFIRMED
-        self.expires_at = self._reservation_end(hold, at) if expires else None
+        for kind in WriteOffKind:
+            if amount := self.written_off_as(kind):
+                self.write_offs += (
+                    WriteOff(kind=kind, amount=-amount, reason="", actor="", at=at),
+                )
+        is_ready = self.is_pick_up and self.fulfilment_status is FulfilmentStatus.SHIPPED
+        if self.fulfilment_status.is_dispatched and not (is_ready or self.is_paid_at_hand_over):
+            self.collect_later = True
+        if not self.runs_unpaid:
+            self.fulfilment_status = FulfilmentStatus.UNFULFILLED
+        if self.is_on_credit:
+            self._start_credit(at)
+        else:
+            self.due_at = self.rest_asked_at = None
+            if self.called_off is None or self.expires_at is None:
+                expires = self.fulfilment_status is FulfilmentStatus.UNFULFILLED
+                self.expires_at = self.reservation_start(at) + hold if expires else None
         self._record(
             OrderReopened(
                 **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
             )
         )
+
+    def _require_settles(self, amount: int) -> None:
+        self._require_transition(OrderStatus.PAID)
+        if not 0 < amount <= self.outstanding.amount:
+            raise BadOrder(
+                "The amount must be more than zero and at most what is still due.",
+                due=self.outstanding.amount,
+            )
+
+    def _start_credit(self, at: datetime, term: timedelta = REST_TERM) -> None:
+        """Replace the expiry with a due date: the agreed time, or else after ``term``."""
+        agreed = self.delivery.scheduled_for if self.delivery else None
+        due_at = agreed if agreed and agreed > at else at + term
+        self.due_at = self.due_at or not_before(self.ready, due_at)
+        if self.called_off is None:  # a pending cancellation is finished at that time
+            self.expires_at = None
+
+    def _needs_payment_for(self, target: FulfilmentStatus) -> bool:
+        """Check whether the goods would leave the shop unpaid. Ready for pick-up is not gone."""
+        if self.is_paid_at_hand_over or self.collect_later:
+            return False
+        gone = FulfilmentStatus.DELIVERED if self.is_pick_up else FulfilmentStatus.SHIPPED
+        return target is gone
 
     def _add_agreed_time(self, time: datetime) -> None:
         """Add the time that came with the yes. Raises `RecapOutdated` if the recap has another."""
@@ -657,14 +910,9 @@ class Order(Aggregate):
         self.delivery = replace(self.delivery, scheduled_for=time)
         self.shown = self.recap
 
-    def _reservation_end(self, hold: timedelta, at: datetime) -> datetime:
-        """Count from the agreed time for cash and COD, which cannot be paid before it."""
-        agreed = self.delivery.scheduled_for if self.delivery else None
-        return (max(at, agreed) if agreed and self.is_paid_at_hand_over else at) + hold
-
     def _fulfil(self, target: FulfilmentStatus) -> None:
-        """Advance the fulfilment. An unpaid cash order keeps its status and stops expiring."""
-        if not self.awaits_cash or self.called_off is not None:
+        """Advance the fulfilment. An unpaid order keeps its status and stops expiring."""
+        if not self.runs_unpaid or self.called_off is not None:
             self._require_transition(OrderStatus(target.value))
             self.status = OrderStatus(target.value)
         elif not self.fulfilment_status.can_transition_to(target):
@@ -677,6 +925,8 @@ class Order(Aggregate):
                 status=self.fulfilment_status.value,
                 target=target.value,
             )
+        elif self._needs_payment_for(target):
+            raise RestUnpaid(due=self.amount_due.amount)
         self.fulfilment_status, self.expires_at = target, None
 
     def _require_cancellable(self) -> None:
@@ -709,12 +959,14 @@ class Order(Aggregate):
         self._record(OrderLineSet(**self._event_fields(at), variant_id=variant_id, quantity=units))
 
     def _set_lines(self, lines: Iterable[OrderLine]) -> None:
-        self.lines = tuple(lines)
-        self._clear_recap()
+        if (changed := tuple(lines)) != self.lines:
+            self.lines = changed
+            self._clear_recap()
 
     def _clear_recap(self) -> None:
         """Clear the recap, and all charges but the discounts, which depend only on the lines."""
         self.charges, self.included_charges = discounts(self.lines, self.adjustments), ()
+        self.deposit, self.ready = 0, None
         self.shown = self.shown_at = self.asked_in = None
 
     def _canonical(self) -> str:
@@ -739,6 +991,8 @@ class Order(Aggregate):
                 ],
                 "note": self.note,
                 **({"payment": self.payment_method} if self.payment_method else {}),
+                **({"deposit": self.deposit} if self.deposit else {}),
+                **({"ready": self.ready.day.isoformat()} if self.ready else {}),
             },
             ensure_ascii=False,
             separators=(",", ":"),

@@ -20,6 +20,13 @@ class BadQuantity(Invalid):
     message = "The quantity must be at least 1 and within the shop's limit."
 
 
+class BelowMinimum(Conflict):
+    """``data`` holds the product's ``name``, its ``minimum`` and the order's ``quantity``."""
+
+    code = "below_minimum"
+    message = "The order has less of a product than its minimum quantity."
+
+
 class LineNotFound(NotFound):
     code = "order_line_not_found"
     message = "This item is not in the order."
@@ -66,3 +73,10 @@ class OrderNotChangeable(Conflict):
 
     code = "order_not_changeable"
     message = "The order can no longer be changed."
+
+
+class RestUnpaid(IllegalOrderTransition):
+    """``data['due']`` is the rest, in minor units."""
+
+    code = "rest_unpaid"
+    message = "A part of this order is still due. Record it, or choose to collect it later."

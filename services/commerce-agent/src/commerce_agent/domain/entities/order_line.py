@@ -3,6 +3,7 @@
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from enum import StrEnum
 from typing import Any
 from uuid import uuid5
 
@@ -15,6 +16,14 @@ from commerce_agent.domain.value_objects.text import optional_line
 from shared.kernel.money import Money
 
 MAX_LINE_NOTE = 200
+
+
+class PriceKind(StrEnum):
+    """Which of a variant's prices a line has."""
+
+    REGULAR = "regular"
+    QUANTITY = "quantity"
+    PRICE_LIST = "price_list"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,6 +42,9 @@ class OrderLine:
     quantity: int
     options: tuple[ChosenOption, ...] = ()
     note: str = ""
+    price_kind: PriceKind = PriceKind.REGULAR
+    saving: int = 0
+    """How far the unit price is below the regular one, in minor units."""
 
     @property
     def id(self) -> LineId:
@@ -46,6 +58,11 @@ class OrderLine:
     def surcharge(self) -> Money:
         """The part of the unit price that the options add."""
         return sum((each.surcharge for each in self.options), Money(0, self.unit_price.currency))
+
+    @property
+    def regular_unit_price(self) -> Money:
+        """The unit price without a quantity price or a price list."""
+        return Money(self.unit_price.amount + self.saving, self.unit_price.currency)
 
     @property
     def details(self) -> str:
@@ -68,6 +85,17 @@ class PriceChange:
 
     line: OrderLine
     price: Money
+
+
+def price_changes(
+    before: Sequence[OrderLine], after: Sequence[OrderLine]
+) -> tuple[PriceChange, ...]:
+    """Compare the same lines before and after they were priced again."""
+    return tuple(
+        PriceChange(line=old, price=new.unit_price)
+        for old, new in zip(before, after, strict=True)
+        if new.unit_price != old.unit_price
+    )
 
 
 def new_line(
@@ -103,11 +131,15 @@ def new_line(
 def with_price(line: OrderLine, price: Money, options: tuple[ChosenOption, ...]) -> OrderLine:
     """Return the line with these options, priced at the variant's ``price`` plus surcharges."""
     unit_price = sum((each.surcharge for each in options), price)
-    return replace(line, options=options, unit_price=unit_price)
+    return replace(
+        line, options=options, unit_price=unit_price, price_kind=PriceKind.REGULAR, saving=0
+    )
 
 
 def canonical_line(line: OrderLine) -> list[Any]:
-    """Return what the recap's hash covers. Only a line with options or a note lists them."""
+    """Return what the recap's hash covers. A line lists only as much as it needs."""
     plain = [line.sku, line.name, line.unit_price.amount, line.quantity]
     options = [[each.group, each.choice] for each in line.options]
+    if line.saving:
+        return [*plain, options, line.note, line.price_kind, line.saving]
     return [*plain, options, line.note] if options or line.note else plain

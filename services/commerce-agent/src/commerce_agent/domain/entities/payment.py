@@ -1,11 +1,13 @@
 """Payment entity: one attempt to pay for an order, with its balance and refunds."""
 
 import random
-from dataclasses import dataclass, field
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Final, TypedDict
 
 from commerce_agent.domain.events.payment_events import (
+    PaymentApplied,
     PaymentDisputed,
     PaymentEnded,
     PaymentReceived,
@@ -17,6 +19,7 @@ from commerce_agent.domain.events.payment_events import (
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import (
     Balance,
+    LedgerAccount,
     ManualMethod,
     PaymentCode,
     PaymentMethod,
@@ -64,6 +67,13 @@ class BadRefund(Invalid):
     message = "The refund must be greater than zero and at most the remaining amount."
 
 
+class BadApplication(Invalid):
+    """``data['left']`` is the most that can be moved."""
+
+    code = "bad_application"
+    message = "The amount must be more than zero and at most what is left of this payment."
+
+
 class RefundInProgress(Conflict):
     code = "refund_under_way"
     message = "An earlier refund of this payment is still in progress."
@@ -83,6 +93,9 @@ class Payment(Aggregate):
 
     The status is what the provider reported. The balance tracks the money, and the ledger mirrors
     it posting by posting. A payment that staff recorded has no account and no page.
+
+    Once it holds money it is a receipt. That money is applied to its own order or to others; what
+    is not belongs to the customer.
     """
 
     id: PaymentId
@@ -93,7 +106,7 @@ class Payment(Aggregate):
     reference: str
     """Our reference at the provider: ``[A-Za-z0-9-]{1,50}``, unique within the account."""
     amount: Money
-    """The amount requested: the order's total."""
+    """The amount requested."""
     created_at: datetime
     closes_at: datetime
     """Expiry time of the checkout page."""
@@ -134,6 +147,16 @@ class Payment(Aggregate):
     code_method: PaymentMethod | None = None
     """The kind of code that the provider is asked for; ``None`` for a checkout page."""
     code: PaymentCode | None = None
+    paid_at: datetime | None = None
+    """The date on the bank's statement, if staff gave one. The books go by the day of recording."""
+    paid_into: str = ""
+    """The shop's bank account that received a recorded payment."""
+    moved: Mapping[OrderId, int] = field(default_factory=dict)
+    """The part of the allocated money that pays other orders than its own."""
+    refund_order_id: OrderId | None = None
+    """The order whose money the requested refund takes first; ``None`` for the payment's own."""
+    corrects: PaymentId | None = None
+    """The reversed payment whose money this one holds, with another method, account or date."""
     _postings: list[Posting] = field(default_factory=list, init=False, repr=False)
 
     @classmethod
@@ -193,6 +216,8 @@ class Payment(Aggregate):
         actor: str,
         note: str,
         at: datetime,
+        paid_at: datetime | None = None,
+        paid_into: str = "",
     ) -> "Payment":
         """Create a payment for money that staff took themselves. `receive` books the money."""
         payment = cls(
@@ -210,6 +235,8 @@ class Payment(Aggregate):
             balance=Balance(currency=amount.currency),
             recorded_by=actor,
             note=note,
+            paid_at=paid_at,
+            paid_into=paid_into,
         )
         payment._record(
             PaymentRecorded(
@@ -226,6 +253,12 @@ class Payment(Aggregate):
     def is_recorded(self) -> bool:
         """True if staff took the money, so that there is no provider to ask."""
         return self.account_id is None
+
+    @property
+    def applied(self) -> dict[OrderId, int]:
+        """The allocated money by order, the payment's own first."""
+        own = self.balance.allocated - sum(self.moved.values())
+        return ({self.order_id: own} if own else {}) | dict(self.moved)
 
     @property
     def is_issued(self) -> bool:
@@ -328,8 +361,9 @@ class Payment(Aggregate):
         method: str,
         at: datetime,
         customer_fee: int = 0,
+        order_id: OrderId | None = None,
     ) -> None:
-        """Add a capture to the balance; ``applied`` means that it pays for the order.
+        """Add a capture to the balance; ``applied`` means that it pays ``order_id``, or its own.
 
         Raises:
             IllegalPaymentTransition: the capture was already counted.
@@ -341,7 +375,7 @@ class Payment(Aggregate):
         if self.balance.captured == 0:
             self.balance = Balance(currency=money.currency)
         self.balance, postings = self.balance.capture(money.amount, applied=applied)
-        self._postings.extend(postings)
+        self._post(postings, actor=self.recorded_by, order_id=order_id)
         self.paid_ids, self.method = (*self.paid_ids, paid_id), method
         self.customer_fee += customer_fee
         self.unconfirmed = None
@@ -351,10 +385,33 @@ class Payment(Aggregate):
                 amount=money.amount,
                 currency=money.currency,
                 applied=applied,
+                is_correction=self.corrects is not None,
             )
         )
 
-    def ask_refund(self, amount: int, *, actor: str, reason: str, by_hand: bool = False) -> None:
+    def apply(self, order_id: OrderId, amount: int, *, actor: str, at: datetime) -> None:
+        """Pay an order with unapplied money. Raises `BadApplication`, `RefundInProgress`."""
+        if self.refund_due is not None:
+            raise RefundInProgress
+        if not 1 <= amount <= self.balance.unapplied:
+            raise BadApplication(left=self.balance.unapplied)
+        self._move(order_id, amount, actor=actor, at=at)
+
+    def unapply(self, order_id: OrderId, amount: int, *, actor: str, at: datetime) -> None:
+        """Take money off an order; it is the customer's again. Raises `BadApplication`."""
+        if not 1 <= amount <= self.applied.get(order_id, 0):
+            raise BadApplication(left=self.applied.get(order_id, 0))
+        self._move(order_id, -amount, actor=actor, at=at)
+
+    def ask_refund(
+        self,
+        amount: int,
+        *,
+        actor: str,
+        reason: str,
+        by_hand: bool = False,
+        order_id: OrderId | None = None,
+    ) -> None:
         """Request a refund. A manual one (``by_hand``) replaces a refund pending at the provider.
 
         Raises:
@@ -368,7 +425,7 @@ class Payment(Aggregate):
         if self.refund_due is not None:
             self.drop_refund()
         self.refund_asked = self.balance.refunded + amount
-        self.refund_actor, self.refund_reason = actor, reason
+        self.refund_actor, self.refund_reason, self.refund_order_id = actor, reason, order_id
 
     def drop_refund(self) -> None:
         """Abandon the pending refund request."""
@@ -383,12 +440,15 @@ class Payment(Aggregate):
         target = PaymentStatus.REFUNDED if whole else PaymentStatus.PARTLY_REFUNDED
         if target is not self.status:
             self._transition_to(target, at)
-        self.balance, postings = self.balance.refund(amount)
-        self._postings.extend(postings)
+        first = self.refund_order_id if asked else None
+        balance, postings = self.balance.refund(amount)
+        self._withdraw(balance, postings, actor=self.refund_actor if asked else "", first=first)
         self.by_hand += amount if by_hand else 0
+        fields = self._event_fields(at)
+        fields["order_id"] = first or self.order_id
         self._record(
             PaymentRefunded(
-                **self._event_fields(at),
+                **fields,
                 amount=amount,
                 currency=self.balance.currency,
                 by_hand=by_hand,
@@ -403,8 +463,7 @@ class Payment(Aggregate):
         self._transition_to(PaymentStatus.REVERSED, at)
         self.reversed_by, self.reversal_reason = actor, reason
         taken = self.balance.left
-        self.balance, postings = self.balance.reverse()
-        self._postings.extend(postings)
+        self._withdraw(*self.balance.reverse(), actor=actor)
         self.paid_ids, self.refund_asked, self.customer_fee = (), self.balance.refunded, 0
         self._record(
             PaymentReversed(
@@ -463,6 +522,56 @@ class Payment(Aggregate):
         """Return and clear the ledger postings made since the last call."""
         postings, self._postings = self._postings, []
         return postings
+
+    def _move(self, order_id: OrderId, amount: int, *, actor: str, at: datetime) -> None:
+        self.balance, postings = self.balance.apply(amount)
+        self._post(postings, actor=actor, order_id=order_id)
+        self._record(
+            PaymentApplied(
+                **self._event_fields(at),
+                applied_to=order_id,
+                amount=amount,
+                currency=self.balance.currency,
+                actor=actor,
+            )
+        )
+
+    def _withdraw(
+        self,
+        balance: Balance,
+        postings: Sequence[Posting],
+        *,
+        actor: str,
+        first: OrderId | None = None,
+    ) -> None:
+        """Post money that leaves. Its allocated part is taken from one order after the other."""
+        applied = sorted(self.applied.items(), key=lambda each: each[0] != first)
+        self.balance = balance
+        for posting in postings:
+            if posting.debit is not LedgerAccount.ALLOCATED:
+                self._post([posting], actor=actor)
+                continue
+            left = posting.amount.amount
+            for order_id, held in applied:
+                if taken := min(left, held):
+                    part = replace(posting, amount=Money(taken, balance.currency))
+                    self._post([part], actor=actor, order_id=order_id)
+                    left -= taken
+
+    def _post(
+        self, postings: Sequence[Posting], *, actor: str, order_id: OrderId | None = None
+    ) -> None:
+        """Keep postings for the ledger, and `moved` in step with them."""
+        other = None if order_id == self.order_id else order_id
+        for posting in postings:
+            self._postings.append(replace(posting, actor=actor, order_id=other))
+            if other is not None:
+                sign = 1 if posting.credit is LedgerAccount.ALLOCATED else -1
+                moved = {
+                    **self.moved,
+                    other: self.moved.get(other, 0) + sign * posting.amount.amount,
+                }
+                self.moved = {key: amount for key, amount in moved.items() if amount}
 
     def _transition_to(self, target: PaymentStatus, at: datetime) -> None:
         if not self.status.can_become(target):

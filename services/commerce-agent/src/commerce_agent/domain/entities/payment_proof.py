@@ -1,8 +1,9 @@
-"""A photo or PDF that a customer sent as proof of a transfer or QRIS payment."""
+"""A photo or PDF that a customer sent as proof of a payment, or that may be one."""
 
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
+from typing import NamedTuple
 
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from shared.kernel.errors import Conflict, NotFound
@@ -23,7 +24,16 @@ class ProofStatus(StrEnum):
     APPROVED = "approved"
     REJECTED = "rejected"
     CLOSED = "closed"
-    """The order was cancelled, or paid through a provider, before anyone checked it."""
+    """Staff found nothing to book, or the order was paid through a provider first."""
+
+
+class ProofFile(NamedTuple):
+    """The fields that the proofs of one file share."""
+
+    id: MessageId
+    path: str
+    mimetype: str
+    digest: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,7 +41,7 @@ class PaymentProof:
     """A customer's claim to have paid. It never pays an order: only staff do."""
 
     id: MessageId
-    """The message that carried the file."""
+    """The message that carried the file. It has one proof for each order that it names."""
     order_id: OrderId
     path: str
     mimetype: str

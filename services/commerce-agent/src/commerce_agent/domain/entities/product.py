@@ -1,10 +1,22 @@
-"""Product entity and its variants, with prices and stock."""
+"""A product: its texts, terms and axes, and the changes to its variants."""
 
-import re
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
+from types import EllipsisType
 
+from commerce_agent.domain.entities.product_errors import (
+    BadProduct,
+    SkuTaken,
+    StockBelowReserved,
+    VariantNotFound,
+)
+from commerce_agent.domain.entities.variant import (
+    Variant,
+    VariantDraft,
+    validate_price,
+    validate_stock,
+)
 from commerce_agent.domain.events.product_events import (
     PriceChanged,
     ProductCreated,
@@ -13,69 +25,25 @@ from commerce_agent.domain.events.product_events import (
     ProductUpdated,
     StockSet,
     VariantAdded,
+    VariantDeleted,
     VariantUpdated,
 )
+from commerce_agent.domain.value_objects.axes import Axis, fit_axes, place_on, validate_axes
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from commerce_agent.domain.value_objects.locale import currency as read_currency
 from commerce_agent.domain.value_objects.options import OptionGroup, validate_option_groups
+from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
-from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
+from shared.kernel.errors import Detail
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
-from shared.kernel.money import CurrencyMismatch, Money
+from shared.kernel.money import Money
 from shared.media.shop import may_choose
 
-
-class ProductNotFound(NotFound):
-    code = "product_not_found"
-    message = "There is no such product."
-
-
-class VariantNotFound(NotFound):
-    code = "variant_not_found"
-    message = "This product has no such variant."
-
-
-class SkuTaken(Conflict):
-    """Duplicate SKU; ``data['skus']`` lists the conflicts."""
-
-    code = "sku_taken"
-    message = "Another variant of this shop has this SKU."
-
-    def __init__(self, skus: Sequence[str]) -> None:
-        super().__init__(
-            Detail("already in use: %(skus)s", skus=", ".join(skus[:5])), skus=list(skus)
-        )
-
-
-class StockBelowReserved(Conflict):
-    code = "stock_below_reserved"
-    message = "Stock cannot be lower than the quantity reserved for orders."
-
-
-class BadProduct(Invalid):
-    code = "bad_product"
-    message = "The product is not valid."
-
-
 MAX_VARIANTS = 100
-MAX_PRICE = 10**12
-"""In minor units. A higher price is assumed to be a typing error."""
-MAX_STOCK = 10**9
-MAX_WEIGHT_GRAMS = 10**6
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class VariantDraft:
-    """Unvalidated input for a variant."""
-
-    sku: str
-    price: Money
-    name: str = ""
-    on_hand: int = 0
-    attributes: Mapping[str, str] = field(default_factory=dict)
-    active: bool = True
-    weight_grams: int = 0
+MAX_IMAGES = 30
+MAX_LEAD_DAYS = 365
+MAX_MIN_QUANTITY = 10_000
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,33 +57,10 @@ class ProductDraft:
     images: Sequence[str] = ()
     active: bool = True
     option_groups: Sequence[OptionGroup] = ()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Variant:
-    """One size, flavour or packaging of a product: the unit that is priced, stocked and sold."""
-
-    id: VariantId
-    sku: str
-    name: str
-    """Empty for a product with only one variant."""
-    price: Money
-    on_hand: int = 0
-    reserved: int = 0
-    """Units reserved for confirmed orders. Only orders change it."""
-    attributes: Mapping[str, str] = field(default_factory=dict)
-    active: bool = True
-    weight_grams: int = 0
-    """The packed weight of one unit; 0 for the shop's default."""
-
-    @property
-    def stock(self) -> int:
-        """Units available for sale."""
-        return self.on_hand - self.reserved
-
-    @property
-    def is_available(self) -> bool:
-        return self.active and self.stock > 0
+    deposit: DepositRule | None = None
+    axes: Sequence[Axis] = ()
+    lead_days: int = 0
+    min_quantity: int = 1
 
 
 @dataclass(eq=False, kw_only=True)
@@ -133,6 +78,14 @@ class Product(Aggregate):
     active: bool = True
     version: int = 1
     option_groups: tuple[OptionGroup, ...] = ()
+    deposit: DepositRule | None = None
+    """``None`` if the shop's rule applies."""
+    axes: tuple[Axis, ...] = ()
+    """They list every value that a variant has. A variant need not have a value on each."""
+    lead_days: int = 0
+    """The days that the shop needs to make it."""
+    min_quantity: int = 1
+    """The fewest units in one order, over all variants."""
 
     @classmethod
     def create(
@@ -157,7 +110,11 @@ class Product(Aggregate):
             images=_images(draft.images, tenant_id),
             active=draft.active,
             option_groups=validate_option_groups(draft.option_groups, currency),
+            deposit=draft.deposit,
+            lead_days=_lead_days(draft.lead_days),
+            min_quantity=_min_quantity(draft.min_quantity),
         )
+        product.axes = validate_axes(draft.axes, product.images)
         for variant in draft.variants:
             product._append_variant(variant, currency=currency)
         product._record(ProductCreated(tenant_id=tenant_id, occurred_at=at, product_id=product.id))
@@ -188,6 +145,7 @@ class Product(Aggregate):
     def set_images(self, images: Iterable[str], *, at: datetime) -> None:
         """Replace the images. Raises `BadProduct` for a new path that the shop may not use."""
         self._change(at, images=_images(images, self.tenant_id, current=self.images))
+        self._fit_axes()
 
     def set_option_groups(self, groups: Sequence[OptionGroup], *, at: datetime) -> None:
         """Replace the option groups. Raises as `validate_option_groups` does."""
@@ -203,6 +161,23 @@ class Product(Aggregate):
         )
         groups[position : position + 1] = [group]
         self.set_option_groups(groups, at=at)
+
+    def set_deposit(self, rule: DepositRule | None, *, at: datetime) -> None:
+        self._change(at, deposit=rule)
+
+    def set_axes(self, axes: Sequence[Axis], *, at: datetime) -> None:
+        """Replace the axes. A value that a variant has stays. Raises `BadAxes`, `BadText`."""
+        self._change(at, axes=self._fitted(validate_axes(axes, self.images)))
+
+    def set_order_terms(
+        self, *, at: datetime, lead_days: int | None = None, min_quantity: int | None = None
+    ) -> None:
+        """Update the given terms. Raises `BadProduct`."""
+        self._change(
+            at,
+            lead_days=self.lead_days if lead_days is None else _lead_days(lead_days),
+            min_quantity=self.min_quantity if min_quantity is None else _min_quantity(min_quantity),
+        )
 
     def retire(self, *, at: datetime) -> None:
         """Withdraw the product from sale without affecting existing orders. Idempotent."""
@@ -222,17 +197,35 @@ class Product(Aggregate):
 
     def add_variant(self, draft: VariantDraft, *, at: datetime) -> Variant:
         """Add a variant. Raises the same errors as `create`."""
-        added = self._append_variant(draft, currency=self.variants[0].price.currency)
-        self._record(
-            VariantAdded(
-                tenant_id=self.tenant_id,
-                occurred_at=at,
-                product_id=self.id,
-                variant_id=added.id,
-                sku=added.sku,
+        self.replace_variants(added=[draft], at=at)
+        return self.variants[-1]
+
+    def replace_variants(
+        self, *, added: Sequence[VariantDraft], removed: Collection[VariantId] = (), at: datetime
+    ) -> None:
+        """Delete variants that were never ordered, and add others. Raises as `create` does."""
+        currency = self.variants[0].price.currency
+        changes = [(VariantDeleted, each) for each in self.variants if each.id in removed]
+        self.variants = tuple(each for each in self.variants if each.id not in removed)
+        new = [(VariantAdded, self._append_variant(each, currency=currency)) for each in added]
+        if not self.variants:
+            raise BadProduct("a product needs at least one variant")
+        for event, variant in (*changes, *new):
+            self._record(
+                event(
+                    tenant_id=self.tenant_id,
+                    occurred_at=at,
+                    product_id=self.id,
+                    variant_id=variant.id,
+                    sku=variant.sku,
+                )
             )
+
+    def sort_variants(self) -> None:
+        """Put the variants in the order of the axes. Those without a value come last."""
+        self.variants = tuple(
+            sorted(self.variants, key=lambda each: place_on(self.axes, each.attributes))
         )
-        return added
 
     def set_price(self, variant_id: VariantId, price: Money, *, at: datetime) -> None:
         """Set a variant's price. Confirmed orders keep their prices.
@@ -243,7 +236,7 @@ class Product(Aggregate):
             CurrencyMismatch: the price is in another currency.
         """
         variant = self.variant(variant_id)
-        checked = _price(price, variant.price.currency)
+        checked = validate_price(price, variant.price.currency)
         if checked == variant.price:
             return
         self._replace_variant(replace(variant, price=checked))
@@ -265,9 +258,12 @@ class Product(Aggregate):
             VariantNotFound: the variant does not belong to this product.
             BadProduct: the quantity is negative or above `MAX_STOCK`.
             StockBelowReserved: the quantity is below the reserved units.
+            StockNotTracked: the variant is made to order.
         """
         variant = self.variant(variant_id)
-        _validate_stock(on_hand)
+        validate_stock(on_hand)
+        if on_hand != variant.on_hand:
+            variant.require_tracked()
         if on_hand < variant.reserved:
             raise StockBelowReserved(sku=variant.sku, reserved=variant.reserved, wanted=on_hand)
         if on_hand == variant.on_hand:
@@ -292,20 +288,31 @@ class Product(Aggregate):
         attributes: Mapping[str, str] | None = None,
         active: bool | None = None,
         weight_grams: int | None = None,
+        track_stock: bool | None = None,
+        quantity_prices: Sequence[QuantityPrice] | None = None,
+        low_stock_at: int | EllipsisType | None = ...,
+        cost: Money | EllipsisType | None = ...,
     ) -> None:
-        """Update the given fields of a variant; ``None`` leaves a field unchanged."""
+        """Update the given fields of a variant.
+
+        ``None`` leaves a field unchanged, but clears ``low_stock_at`` and ``cost``.
+        """
         before = self.variant(variant_id)
         after = replace(
             before,
-            name=before.name if name is None else _variant_name(name),
-            attributes=before.attributes if attributes is None else _attributes(attributes),
+            name=before.name if name is None else name,
+            attributes=before.attributes if attributes is None else attributes,
             active=before.active if active is None else active,
-            weight_grams=before.weight_grams if weight_grams is None else _weight(weight_grams),
-        )
+            weight_grams=before.weight_grams if weight_grams is None else weight_grams,
+            track_stock=before.track_stock if track_stock is None else track_stock,
+            quantity_prices=before.quantity_prices
+            if quantity_prices is None
+            else tuple(quantity_prices),
+            low_stock_at=before.low_stock_at if low_stock_at is ... else low_stock_at,
+            cost=before.cost if cost is ... else cost,
+        ).validated()
         fields = tuple(
-            name
-            for name in ("name", "attributes", "active", "weight_grams")
-            if getattr(before, name) != getattr(after, name)
+            name for name in Variant.__slots__ if getattr(before, name) != getattr(after, name)
         )
         if not fields:
             return
@@ -323,24 +330,23 @@ class Product(Aggregate):
     def _append_variant(self, draft: VariantDraft, *, currency: str) -> Variant:
         if len(self.variants) >= MAX_VARIANTS:
             raise BadProduct(Detail("a product has at most %(limit)s variants", limit=MAX_VARIANTS))
-        sku = _sku(draft.sku)
-        if any(variant.sku == sku for variant in self.variants):
-            raise SkuTaken([sku])
-        variant = Variant(
-            id=VariantId(new_id()),
-            sku=sku,
-            name=_variant_name(draft.name),
-            price=_price(draft.price, currency),
-            on_hand=_validate_stock(draft.on_hand),
-            attributes=_attributes(draft.attributes),
-            weight_grams=_weight(draft.weight_grams),
-            active=draft.active,
-        )
+        variant = Variant.create(draft, currency=currency)
+        if any(each.sku == variant.sku for each in self.variants):
+            raise SkuTaken([variant.sku])
         self.variants = (*self.variants, variant)
+        self._fit_axes()
         return variant
 
     def _replace_variant(self, changed: Variant) -> None:
         self.variants = tuple(changed if v.id == changed.id else v for v in self.variants)
+        self._fit_axes()
+
+    def _fit_axes(self) -> None:
+        if self.axes:
+            self.axes = self._fitted(self.axes)
+
+    def _fitted(self, axes: Sequence[Axis]) -> tuple[Axis, ...]:
+        return fit_axes(axes, [each.attributes for each in self.variants], self.images)
 
     def _change(self, at: datetime, **values: object) -> None:
         changes = {name: value for name, value in values.items() if value != getattr(self, name)}
@@ -357,61 +363,22 @@ class Product(Aggregate):
             )
 
 
-_SKU = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]{0,63}")
+def _lead_days(days: int) -> int:
+    if not 0 <= days <= MAX_LEAD_DAYS:
+        raise BadProduct("a lead time is 0 to 365 days", field="lead_days")
+    return days
 
 
-def _sku(text: str) -> str:
-    sku = text.strip()
-    if not _SKU.fullmatch(sku):
-        raise BadProduct("a SKU must be 1 to 64 letters, digits or . _ / -")
-    return sku
-
-
-def _variant_name(text: str) -> str:
-    return optional_line(text, field="variant name", longest=100)
-
-
-def _price(price: Money, currency: str) -> Money:
-    if read_currency(price.currency) != currency:
-        raise CurrencyMismatch(
-            Detail(
-                "this shop's currency is %(currency)s, not %(other)s",
-                currency=currency,
-                other=price.currency,
-            )
-        )
-    if not 0 <= price.amount <= MAX_PRICE:
-        raise BadProduct("a price must not be negative or have more than 12 digits")
-    return price
-
-
-def _validate_stock(number: int) -> int:
-    if not 0 <= number <= MAX_STOCK:
-        raise BadProduct("stock must be between 0 and one billion")
-    return number
-
-
-def _weight(grams: int) -> int:
-    if not 0 <= grams <= MAX_WEIGHT_GRAMS:
-        raise BadProduct("a weight must be between 0 and 1000 kg")
-    return grams
-
-
-def _attributes(given: Mapping[str, str]) -> dict[str, str]:
-    if len(given) > 20:
-        raise BadProduct("a variant has at most 20 attributes")
-    return {
-        line(name, field="attribute name", longest=50): optional_line(
-            value, field="attribute", longest=200
-        )
-        for name, value in given.items()
-    }
+def _min_quantity(units: int) -> int:
+    if not 1 <= units <= MAX_MIN_QUANTITY:
+        raise BadProduct("a minimum quantity is 1 to 10,000 units", field="min_quantity")
+    return units
 
 
 def _images(
     paths: Iterable[str], tenant_id: TenantId, current: Sequence[str] = ()
 ) -> tuple[str, ...]:
-    cleaned = lines(paths, field="images", most=10, longest=300)
+    cleaned = lines(paths, field="images", most=MAX_IMAGES, longest=300)
     if not all(path in current or may_choose(tenant_id, path) for path in cleaned):
         raise BadProduct("an image must be one that this shop has uploaded", field="images")
     return cleaned

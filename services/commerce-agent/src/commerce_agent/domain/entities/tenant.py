@@ -162,6 +162,8 @@ class Tenant(Aggregate):
     payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
     custom_tools: tuple[CustomTool, ...] = ()
     is_being_deleted: bool = False
+    storefront_enabled: bool = False
+    """Whether the catalogue has a public page."""
 
     @classmethod
     def create(
@@ -243,6 +245,12 @@ class Tenant(Aggregate):
         if rule != self.tax:
             self.tax = rule
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("tax",)))
+
+    def set_storefront(self, *, enabled: bool, at: datetime) -> None:
+        """Switch the public catalogue on or off."""
+        if enabled != self.storefront_enabled:
+            self.storefront_enabled = enabled
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("storefront",)))
 
     def set_selling_rules(self, rules: SellingRules, *, at: datetime) -> None:
         """Replace the selling rules. Confirmed orders keep their terms."""

@@ -68,6 +68,65 @@ class OrderPaid(OrderEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class OrderPartPaid(OrderEvent):
+    """``amount`` was applied to the order, and ``amount_due`` is still to pay."""
+
+    name: ClassVar[str] = "order.part_paid"
+
+    number: str
+    amount: int
+    amount_due: int
+    currency: str
+    is_carried: bool = False
+    """The money came from the order that this one replaces."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderRestRequested(OrderEvent):
+    """The customer is asked for the rest. ``actor`` is empty if staff did not ask."""
+
+    name: ClassVar[str] = "order.rest_requested"
+
+    number: str
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderRestOverdue(OrderEvent):
+    """The day on which ``amount_due`` was due is over."""
+
+    name: ClassVar[str] = "order.rest_overdue"
+
+    number: str
+    amount_due: int
+    currency: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderCreditGranted(OrderEvent):
+    """Staff let the goods leave before they are paid, or moved the due date."""
+
+    name: ClassVar[str] = "order.credit_granted"
+
+    number: str
+    due_at: datetime
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderWrittenOff(OrderEvent):
+    """Staff gave up a part of the total; ``kind`` is a `WriteOffKind`."""
+
+    name: ClassVar[str] = "order.written_off"
+
+    number: str
+    kind: str
+    amount: int
+    currency: str
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderExpired(OrderEvent):
     name: ClassVar[str] = "order.expired"
 
@@ -134,7 +193,7 @@ class OrderReopened(OrderEvent):
 
     number: str
     expires_at: datetime | None
-    """``None`` for a cash or COD order that is already prepared."""
+    """``None`` if the order no longer expires."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

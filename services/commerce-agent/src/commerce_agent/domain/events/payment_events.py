@@ -45,6 +45,20 @@ class PaymentReceived(PaymentEvent):
     amount: int
     currency: str
     applied: bool
+    is_correction: bool = False
+    """The money is not new: a reversed payment had it with other details."""
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class PaymentApplied(PaymentEvent):
+    """Unapplied money now pays ``applied_to``. A negative amount was taken off that order."""
+
+    name: ClassVar[str] = "payment.applied"
+
+    applied_to: OrderId
+    amount: int
+    currency: str
+    actor: str
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -37,8 +37,24 @@ class ProductRestored(DomainEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class ProductDeleted(DomainEvent):
+    name: ClassVar[str] = "product.deleted"
+
+    product_id: ProductId
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class VariantAdded(DomainEvent):
     name: ClassVar[str] = "variant.added"
+
+    product_id: ProductId
+    variant_id: VariantId
+    sku: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class VariantDeleted(DomainEvent):
+    name: ClassVar[str] = "variant.deleted"
 
     product_id: ProductId
     variant_id: VariantId
@@ -71,3 +87,15 @@ class StockSet(DomainEvent):
     product_id: ProductId
     variant_id: VariantId
     on_hand: int
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class StockLow(DomainEvent):
+    """The available units fell from above the low-stock limit to it or below."""
+
+    name: ClassVar[str] = "variant.stock_low"
+
+    product_id: ProductId
+    variant_id: VariantId
+    available: int
+    limit: int

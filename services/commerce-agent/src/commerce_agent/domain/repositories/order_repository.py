@@ -32,6 +32,10 @@ class OrderRepository(Protocol):
         """Check whether a change of the order was placed. The caller holds the order's lock."""
         ...
 
+    async def is_ordered_again(self, order: Order) -> bool:
+        """Check for an order placed since this one expired, or a newer one of the same product."""
+        ...
+
     async def transfer_totals(
         self, amounts: range, *, for_order: Order, since: datetime | None = None
     ) -> set[int]:

@@ -11,8 +11,8 @@ from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, P
 class PaymentRepository(Protocol):
     """The payments of the unit of work's tenant.
 
-    A payment is guarded by its order's row lock, so load the order before changing the payment. Its
-    postings are written to the ledger together with it.
+    A payment is guarded by the row locks of its order and of those that it pays, so load them
+    before changing it. Its postings are written to the ledger together with it.
     """
 
     async def get(self, payment_id: PaymentId) -> Payment:
@@ -33,6 +33,10 @@ class PaymentRepository(Protocol):
 
     async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
         """Return an order's payment attempts, oldest first."""
+        ...
+
+    async def receipts_of(self, order_id: OrderId) -> Sequence[Payment]:
+        """Return an order's payments and those of other orders that ever paid it, oldest first."""
         ...
 
     def add(self, payment: Payment) -> None:

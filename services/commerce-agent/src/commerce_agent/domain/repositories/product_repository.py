@@ -1,10 +1,12 @@
 """Repository interface for products."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from datetime import datetime
 from typing import Protocol
 
 from commerce_agent.domain.entities.product import Product
-from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.stock import StockCause
 
 
 class ProductRepository(Protocol):
@@ -15,6 +17,10 @@ class ProductRepository(Protocol):
         ...
 
     async def find(self, product_id: ProductId) -> Product | None: ...
+
+    async def find_many(self, ids: Sequence[ProductId], *, lock: bool) -> tuple[Product, ...]:
+        """Return the products that exist, locked as in `find_listed`."""
+        ...
 
     async def taken_skus(self, skus: Iterable[str]) -> frozenset[str]:
         """Return the given SKUs that are already in use."""
@@ -32,4 +38,21 @@ class ProductRepository(Protocol):
 
     def add(self, product: Product) -> None:
         """Add a new product. The commit raises `SkuTaken` if a concurrent one took a SKU."""
+        ...
+
+    async def ordered_variants(self, product: Product) -> frozenset[VariantId]:
+        """Lock a product's variants, and return those that an order or a basket holds."""
+        ...
+
+    async def delete_unused(
+        self, products: Sequence[Product], *, at: datetime
+    ) -> tuple[Product, ...]:
+        """Delete the products that no order, basket, voucher or broadcast names, and return them.
+
+        Their stock movements and customers' requests for them are deleted too.
+        """
+        ...
+
+    def explain_stock(self, cause: StockCause) -> None:
+        """Say why this transaction changes counts. Otherwise the history calls them counted."""
         ...

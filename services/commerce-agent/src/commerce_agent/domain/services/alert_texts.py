@@ -24,6 +24,9 @@ _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
             "Broadcast {name} berhenti otomatis",
             "Cek penyebabnya sebelum melanjutkan.",
         ),
+        AlertKind.PART_PAID: ("Pesanan {name} dibayar sebagian", "Totalnya {amount}."),
+        AlertKind.REST_OVERDUE: ("Pesanan {name} belum lunas", "Jatuh temponya sudah lewat."),
+        AlertKind.LOW_STOCK: ("Stok {name} menipis", "Sisa {amount}."),
         None: ("Tes notifikasi", "Notifikasi dari toko Anda akan muncul seperti ini."),
     },
     Language.ENGLISH: {
@@ -42,6 +45,9 @@ _TEXTS: Final[Mapping[Language, Mapping[AlertKind | None, tuple[str, str]]]] = {
             "The broadcast {name} stopped automatically",
             "Check why before you resume it.",
         ),
+        AlertKind.PART_PAID: ("Order {name} is partly paid", "Its total is {amount}."),
+        AlertKind.REST_OVERDUE: ("Order {name} is not paid in full", "Its due date has passed."),
+        AlertKind.LOW_STOCK: ("{name} is running low", "{amount} left."),
         None: ("Test alert", "Alerts from your shop will look like this."),
     },
 }

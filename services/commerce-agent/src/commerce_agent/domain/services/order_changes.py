@@ -27,8 +27,9 @@ def require_changeable(order: Order) -> None:
 
 
 def has_lapsed(order: Order) -> bool:
-    """Check whether an order ended unpaid and has no proof. Its change becomes a new order."""
-    return order.status in (OrderStatus.CANCELLED, OrderStatus.EXPIRED) and order.proof_at is None
+    """Check whether an order ended and no proof can revive it. Its change becomes a new order."""
+    has_expired = order.status is OrderStatus.EXPIRED and order.proof_at is None
+    return has_expired or order.status is OrderStatus.CANCELLED
 
 
 def is_change_void(original: Order) -> bool:
@@ -79,7 +80,7 @@ def _carried_adjustments(order: Order) -> Adjustments:
 def _obstacle(order: Order) -> tuple[str, str] | None:
     if order.status.is_paid:
         return "paid", Detail("The order is paid and cannot be changed.")
-    if order.proof_at is not None:
+    if order.proof_at is not None and order.status is OrderStatus.EXPIRED:
         return "proof", Detail(
             "The order cannot be changed while its payment proof is being checked."
         )

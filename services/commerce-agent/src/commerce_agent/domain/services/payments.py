@@ -31,6 +31,7 @@ class Obstacle(StrEnum):
     OUTSIDE_AREA = "outside_cod_area"
     UNCLEAR_ADDRESS = "address_lacks_city_or_district"
     COURIER_TAKES_NO_CASH = "courier_service_collects_no_cash"
+    NEEDS_DEPOSIT = "deposit_must_be_paid_first"
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,13 +42,24 @@ class PaymentChoices:
 
     @classmethod
     def of(
-        cls, settings: PaymentSettings, delivery: Delivery, total: Money, *, has_provider: bool
+        cls,
+        settings: PaymentSettings,
+        delivery: Delivery,
+        total: Money,
+        *,
+        has_provider: bool,
+        needs_deposit: bool = False,
     ) -> "PaymentChoices":
         """Assess the methods for an order whose ``total`` has no payment fee or unique amount."""
         obstacles = {each: _obstacle(each, settings, delivery, total) for each in settings.methods}
         has_other = any(not (each.needs_provider or found) for each, found in obstacles.items())
         if has_other and not has_provider:  # without another, staff are asked to collect
             obstacles |= {each: Obstacle.NO_PROVIDER for each in obstacles if each.needs_provider}
+        fitting = [each for each, found in obstacles.items() if found is None]
+        if needs_deposit and not all(each.is_paid_at_hand_over for each in fitting):
+            obstacles |= {
+                each: Obstacle.NEEDS_DEPOSIT for each in fitting if each.is_paid_at_hand_over
+            }
         return cls(obstacles)
 
     @property
@@ -146,6 +158,8 @@ class PaymentIssue(StrEnum):
     OVERPAID = "overpaid"
     SURPLUS = "surplus"
     """Staff recorded more than the total: the order is paid, and the rest is owed."""
+    UNAPPLIED = "unapplied"
+    """Staff recorded money that pays no order, or took it off one."""
     WRONG_CURRENCY = "wrong_currency"
     PAID_TWICE = "paid_twice"
     PAID_AFTER_CANCELLATION = "paid_after_cancellation"
@@ -175,19 +189,21 @@ class PaymentIssue(StrEnum):
     """The provider answered something that could not be interpreted."""
 
 
-def find_payment_issue(order: Order, money: Money) -> PaymentIssue | None:
+def find_payment_issue(
+    order: Order, money: Money, asked: Money | None = None
+) -> PaymentIssue | None:
     """Return the reason a payment cannot be applied to the order, or ``None`` if it can.
 
-    Only the exact total is accepted. An expired order may still be paid; the caller checks its
-    stock.
+    Only exactly what was ``asked`` is accepted, by default the total. An expired order may still be
+    paid; the caller checks its stock.
     """
     if money.currency != order.total.currency:
         return PaymentIssue.WRONG_CURRENCY
-    if money.amount != order.total.amount:
-        short = money.amount < order.total.amount
-        return PaymentIssue.UNDERPAID if short else PaymentIssue.OVERPAID
+    expected = (order.total if asked is None else asked).amount
+    if money.amount != expected:
+        return PaymentIssue.UNDERPAID if money.amount < expected else PaymentIssue.OVERPAID
     if order.status in (OrderStatus.CONFIRMED, OrderStatus.EXPIRED):
-        return None
+        return PaymentIssue.OVERPAID if money.amount > order.outstanding.amount else None
     if order.status in (OrderStatus.CANCELLED, OrderStatus.REFUNDED):
         return PaymentIssue.PAID_AFTER_CANCELLATION
     return PaymentIssue.PAID_TWICE

@@ -1,7 +1,7 @@
 """The one formula for an order's total. All of its charges are calculated here.
 
 total = subtotal - discounts + shipping - shipping discount + service + added tax
-        + payment fee + unique amount
+        + payment fee + unique amount + rounding
 """
 
 from collections.abc import Iterable, Sequence
@@ -10,7 +10,8 @@ from enum import StrEnum
 
 from commerce_agent.domain.entities.order_line import OrderLine
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
-from commerce_agent.domain.value_objects.pricing import Adjustments, TaxRule
+from commerce_agent.domain.value_objects.pricing import Adjustments, TaxRule, divide_half_up
+from commerce_agent.domain.value_objects.ready_day import ReadyDay
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 
@@ -45,6 +46,8 @@ class ChargeKind(StrEnum):
     PAYMENT_FEE = "payment_fee"
     UNIQUE_AMOUNT = "unique_amount"
     """A few rupiah that tell one bank transfer from another."""
+    ROUNDING = "rounding"
+    """What makes a cash total payable in coins. It can be negative."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,6 +116,11 @@ class PriceTerms:
     payment_fee: int = 0
     payment_label: str = ""
     unique_amount: int = 0
+    round_to: int = 0
+    """The total becomes the nearest multiple of this, but never zero."""
+    deposit: int = 0
+    """What is paid in advance, without the unique amount."""
+    ready: ReadyDay | None = None
 
 
 NO_TERMS = PriceTerms()
@@ -126,6 +134,8 @@ class Bill:
     charges: tuple[Charge, ...]
     included: tuple[Charge, ...] = ()
     """Tax and service charge that the prices already contain."""
+    deposit: int = 0
+    """The first payment, which has the unique amount; zero if it is the total."""
 
     @property
     def total(self) -> Money:
@@ -159,13 +169,20 @@ def price(
         Charge(ChargeKind.SERVICE, Money(rule.service_fee, currency)),
         *(() if terms.tax.included else taxes),
     ]
-    if total(subtotal, found).amount:
+    if before_payment := total(subtotal, found).amount:
+        rounding = _rounding(before_payment + terms.payment_fee, terms.round_to)
         found += [
             Charge(ChargeKind.PAYMENT_FEE, Money(terms.payment_fee, currency), terms.payment_label),
             Charge(ChargeKind.UNIQUE_AMOUNT, Money(terms.unique_amount, currency)),
+            Charge(ChargeKind.ROUNDING, Money(rounding, currency)),
         ]
+    deposit = terms.deposit + terms.unique_amount
+    is_part = terms.deposit and deposit < total(subtotal, found).amount
     return Bill(
-        subtotal=subtotal, charges=_non_zero(*found), included=taxes if terms.tax.included else ()
+        subtotal=subtotal,
+        charges=_non_zero(*found),
+        included=taxes if terms.tax.included else (),
+        deposit=deposit if is_part and terms.deposit < before_payment else 0,
     )
 
 
@@ -213,6 +230,17 @@ def until_free_shipping(
 def total(subtotal: Money, charged: Sequence[Charge]) -> Money:
     """Return the subtotal plus fees, less discounts."""
     return sum((charge.amount for charge in charged), subtotal)
+
+
+def total_before_payment(subtotal: Money, charged: Sequence[Charge]) -> Money:
+    """Return the total without the charges that depend on the payment method."""
+    by_method = (ChargeKind.PAYMENT_FEE, ChargeKind.UNIQUE_AMOUNT, ChargeKind.ROUNDING)
+    return total(subtotal, [each for each in charged if each.kind not in by_method])
+
+
+def _rounding(amount: int, step: int) -> int:
+    rounded = divide_half_up(amount, step) * step if step else 0
+    return rounded - amount if rounded else 0
 
 
 def _non_zero(*found: Charge) -> tuple[Charge, ...]:

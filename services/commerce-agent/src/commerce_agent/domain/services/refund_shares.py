@@ -34,16 +34,17 @@ def allocate(amount: int, weights: Sequence[int]) -> list[int]:
 
 
 def paid_shares(order: Order) -> list[Share]:
-    """Split a priced order's total over its lines, its shipping and its fees."""
+    """Split a priced order's total over its lines, its shipping and its fees.
+
+    Rounding down by more than the fees lowers the other shares, so that none is negative.
+    """
     shipping_off = -sum_of(order.charges, ChargeKind.SHIPPING_DISCOUNT)
     shipping = sum_of(order.charges, ChargeKind.SHIPPING) - shipping_off
-    lines = _line_shares(order)
-    fees = order.total.amount - shipping - sum(each.amount for each in lines)
-    return [
-        *lines,
-        Share(item=SHIPPING, quantity=1, net=shipping, discount=shipping_off),
-        Share(item=FEES, quantity=1, net=fees),
-    ]
+    shares = _line_shares(order)
+    shares.append(Share(item=SHIPPING, quantity=1, net=shipping, discount=shipping_off))
+    fees = order.total.amount - _sum(shares)
+    shares.append(Share(item=FEES, quantity=1, net=max(fees, 0)))
+    return _lowered(shares, max(-fees, 0))
 
 
 def refundable(order: Order, left: int) -> list[Share]:
@@ -63,7 +64,7 @@ def by_items(shares: Sequence[Share], quantities: Mapping[str, int]) -> list[Sha
 def by_amount(shares: Sequence[Share], amount: int) -> list[Share]:
     """Take an amount out of all that is left, in proportion. No units count as returned."""
     if amount == _sum(shares):
-        return [each for each in shares if each.amount or each.discount]
+        return [each for each in shares if each.amount or each.discount or each.units]
     parts = allocate(amount, [each.amount for each in shares])
     return [
         _take(each, part, discount=divide_half_up(each.discount * part, each.amount))
@@ -82,27 +83,57 @@ def quote_refund(order: Order, items: RefundItems, *, left: int) -> list[Share]:
     return by_items(refundable(order, left), quantities)
 
 
-def ask_refund(order: Order, items: RefundItems, *, left: int) -> int:
+def ask_refund(order: Order, items: RefundItems, *, left: int, restock: bool | None = None) -> int:
     """Note which items the next refund is for, and return its amount. Raises `BadRefundItems`."""
     shares = quote_refund(order, items, left=left)
     if not _sum(shares):
         raise BadRefundItems
-    order.refunds = replace(order.refunds, asked={each.item: each.quantity for each in shares})
+    _note(order, shares, restock)
     return _sum(shares)
 
 
-def record_refund(order: Order, amount: int, *, left: int, as_asked: bool, at: datetime) -> None:
+def ask_refund_amount(order: Order, amount: int, *, restock: bool | None = None) -> None:
+    """Note that the next refund returns an amount of a paid order's money."""
+    _note(order, by_amount(refundable(order, order.paid), amount), restock)
+
+
+def record_refund(
+    order: Order, amount: int, *, left: int, as_asked: bool, at: datetime, restock: bool = False
+) -> None:
     """Add a completed refund of ``amount``, out of ``left``, to the order's refunds.
 
-    It is split over the items that were asked for if ``as_asked`` and they come to the amount.
+    If ``as_asked``, it pays what is owed of the requested refund, whose units count as refunded
+    with its last part. Any other money is split over the whole order.
     """
-    earlier = _unrecorded(_unrefunded(order), left)
-    shares = refundable(order, left)
-    taken = by_items(shares, order.refunds.asked) if as_asked else []
-    if _sum(taken) != amount or amount == left:
-        taken = by_amount(shares, amount)
-    added = (Refund(tuple(each), at) for each in (earlier, taken) if each)
-    order.refunds = Refunds(done=(*order.refunds.done, *added))
+    refunds, shares = order.refunds, refundable(order, left)
+    owed = _owed(refunds, shares)
+    requested = by_amount(owed, min(amount, _sum(owed))) if as_asked and amount < left else []
+    rest = amount - _sum(requested)
+    other = by_amount(_without(shares, requested), rest) if rest else []
+    taken = [
+        [replace(each, restocked=each.units if restock else 0) for each in part]
+        for part in (requested, other)
+    ]
+    added = (Refund(tuple(each), at) for each in (_unrecorded(_unrefunded(order), left), *taken))
+    done = (*refunds.done, *(each for each in added if each.shares))
+    owed = _without(owed, requested)
+    is_open = _sum(owed) and amount < left
+    order.refunds = replace(refunds, done=done, owed=tuple(owed)) if is_open else Refunds(done=done)
+
+
+def _note(order: Order, shares: Sequence[Share], restock: bool | None) -> None:
+    asked = {each.item: each.quantity for each in shares if each.quantity}
+    order.refunds = replace(order.refunds, asked=asked, owed=tuple(shares), restock=restock)
+
+
+def _owed(refunds: Refunds, shares: Sequence[Share]) -> list[Share]:
+    """Return the unpaid shares of the requested refund, cut to what other refunds have left."""
+    if not refunds.owed:  # an earlier release noted only the quantities
+        return by_items(shares, refunds.asked)
+    after = _without(shares, refunds.owed)
+    if all(min(each.net, each.service, each.tax, each.discount) >= 0 for each in after):
+        return list(refunds.owed)
+    return by_items(shares, refunds.asked)
 
 
 def _line_shares(order: Order) -> list[Share]:
@@ -141,10 +172,24 @@ def _after_discounts(order: Order) -> list[int]:
 
 
 def _unrefunded(order: Order) -> list[Share]:
-    shares = paid_shares(order)
+    """Take the refunds and the write-offs out of the paid shares, in the order they happened."""
+    shares, written_off = paid_shares(order), order.written_off.amount
     for refund in order.refunds.done:
+        if written_off and refund.at >= order.write_offs[-1].at:
+            shares, written_off = _lowered(shares, written_off), 0
         shares = _without(shares, refund.shares)
-    return shares
+    return _lowered(shares, written_off)
+
+
+def _lowered(shares: Sequence[Share], amount: int) -> list[Share]:
+    """Take money that never came out of the fees, then the prices, and the tax only after them."""
+    fees = min(amount, shares[-1].net)
+    left = _without(shares, [Share(item=FEES, net=fees)])
+    prices = min(amount - fees, sum(each.net for each in left))
+    cuts = allocate(prices, [each.net for each in left])
+    left = [replace(each, net=each.net - cut) for each, cut in zip(left, cuts, strict=True)]
+    cuts = allocate(amount - fees - prices, [each.amount for each in left])
+    return [each - _take(each, cut, discount=0) for each, cut in zip(left, cuts, strict=True)]
 
 
 def _unrecorded(shares: Sequence[Share], left: int) -> list[Share]:

@@ -33,6 +33,9 @@ class AlertKind(StrEnum):
     """A cash or COD order was placed. No payment announces it."""
     BROADCAST_STOPPED = "broadcast_stopped"
     """A broadcast paused itself."""
+    PART_PAID = "part_paid"
+    REST_OVERDUE = "rest_overdue"
+    LOW_STOCK = "low_stock"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,16 +16,16 @@ EVENTS: Final = frozenset(
         "job": "cancelled completed created failed retrying",
         "member": "added changed",
         "order": "cancelled confirmed delivered expired hold_extended line_set paid processing"
-        " proof_received proof_rejected refunded reopened"
-        " repriced returned reversed shipped started",
-        "payment": "disputed ended received recorded refunded reversed started",
+        " credit_granted part_paid proof_received proof_rejected refunded reopened rest_overdue"
+        " rest_requested repriced returned reversed shipped started written_off",
+        "payment": "applied disputed ended received recorded refunded reversed started",
         "payment_account": "added updated",
         "whatsapp_template": "status_changed",
-        "product": "created restored retired updated",
+        "product": "created deleted restored retired updated",
         "send": "cancelled failed sent unknown",
         "tenant": "ai_paused ai_resumed created resumed suspended updated",
         "ticket": "answered commented edited moved opened sla_breached sla_warned",
-        "variant": "added price_changed stock_set updated",
+        "variant": "added deleted price_changed stock_low stock_set updated",
         "webhook_endpoint": "stopped",
     }.items()
     for event in events.split()

@@ -10,6 +10,9 @@ from typing import Final
 from commerce_agent.domain.services.delivery.rules import Area
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.deposits import DepositSettings
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
@@ -187,6 +190,7 @@ class PaymentCode:
 
 
 MAX_BANK_ACCOUNTS: Final = 5
+CASH_ROUNDINGS: Final = (0, 100, 500)
 MIN_HOLD: Final = timedelta(minutes=5)
 MAX_HOLD: Final = timedelta(days=7)
 _DEFAULT_HOLDS: Final = {
@@ -226,6 +230,8 @@ class CodRule:
     """The terms of cash on delivery, in minor units. Raises `BadPaymentSettings`."""
 
     fee: int = 0
+    rate: Percent = field(default_factory=Percent)
+    """A share of the total that is added to ``fee``."""
     limit: int | None = None
     """The highest total, without the fee, that may be paid on delivery."""
     area: Area = field(default_factory=Area)
@@ -254,7 +260,12 @@ class PaymentSettings:
     """The media store path of the shop's static QRIS code."""
     unique_amount: bool = False
     """Add a few rupiah to transfer and QRIS totals, so that no two open orders have the same."""
+    unique_amount_qris: bool = True
+    """False leaves QRIS totals without the unique amount."""
+    cash_rounding: int = 0
+    """Cash and COD totals are rounded to this many rupiah; zero for not at all."""
     cod: CodRule = field(default_factory=CodRule)
+    deposits: DepositSettings = field(default_factory=DepositSettings)
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "methods", tuple(dict.fromkeys(self.methods)))
@@ -262,6 +273,8 @@ class PaymentSettings:
             raise BadPaymentSettings("Switch on at least one payment method.", field="methods")
         if any(not MIN_HOLD <= each <= MAX_HOLD for each in self.holds.values()):
             raise BadPaymentSettings("A reservation lasts 5 minutes to 7 days.", field="holds")
+        if self.cash_rounding not in CASH_ROUNDINGS:
+            raise BadPaymentSettings("Round cash to 100 or 500, or 0.", field="cash_rounding")
         if len(self.bank_accounts) > MAX_BANK_ACCOUNTS:
             raise BadPaymentSettings("Give at most 5 bank accounts.", field="bank_accounts")
         if PaymentMethod.BANK_TRANSFER in self.methods and not self.bank_accounts:
@@ -279,6 +292,16 @@ class PaymentSettings:
         if method is None:
             return link_hold
         return self.holds.get(method) or _DEFAULT_HOLDS.get(method, link_hold)
+
+    def adds_unique_amount(self, method: PaymentMethod) -> bool:
+        is_exempt = method is PaymentMethod.QRIS and not self.unique_amount_qris
+        return self.unique_amount and method.needs_proof and not is_exempt
+
+    def for_order(self, delivery: Delivery | None, total: Money) -> "PaymentSettings":
+        """Return the settings with one order's COD fee as a fixed amount. ``total`` excludes it."""
+        fee = min(self.cod.fee + self.cod.rate.of(total.amount), MAX_FEE)
+        cod = replace(self.cod, fee=fee, rate=Percent())
+        return replace(self, cod=cod).with_courier_fee(delivery)
 
     def with_courier_fee(self, delivery: Delivery | None) -> "PaymentSettings":
         """Raise the COD fee to what the delivery's courier charges for collecting the cash."""
@@ -310,6 +333,9 @@ class Posting:
     debit: LedgerAccount
     credit: LedgerAccount
     amount: Money
+    order_id: OrderId | None = None
+    """The order whose money `LedgerAccount.ALLOCATED` holds, unless it is the payment's own."""
+    actor: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -346,6 +372,14 @@ class Balance:
         """Return the balance and postings after the provider reverses the remaining amount."""
         after, postings = self._withdraw(self.left, LedgerAccount.CAPTURED)
         return replace(after, captured=self.captured - self.left), postings
+
+    def apply(self, amount: int) -> tuple["Balance", tuple[Posting, ...]]:
+        """Return the balance and postings after money is applied, or taken off if negative."""
+        after = replace(self, unapplied=self.unapplied - amount, allocated=self.allocated + amount)
+        return after, self._postings(
+            (LedgerAccount.UNAPPLIED, LedgerAccount.ALLOCATED, max(amount, 0)),
+            (LedgerAccount.ALLOCATED, LedgerAccount.UNAPPLIED, max(-amount, 0)),
+        )
 
     def _withdraw(self, amount: int, to: LedgerAccount) -> tuple["Balance", tuple[Posting, ...]]:
         unapplied = min(amount, self.unapplied)

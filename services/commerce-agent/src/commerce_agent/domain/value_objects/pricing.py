@@ -1,13 +1,14 @@
 """Values of an order's price: percentages, tax, discounts and the shares of refunds."""
 
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from decimal import Decimal
 from typing import Final
 from uuid import UUID
 
 from commerce_agent.domain.entities.order_line import OrderLine
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.text import line, optional_line
 from shared.kernel.errors import Conflict, Invalid
@@ -204,11 +205,15 @@ class Adjustments:
     shipping_fee: StaffShippingFee | None = None
     lapsed_code: str = ""
     """The code of a voucher that was dropped as no longer valid, so that the recap can say so."""
+    deposit: DepositRule | None = None
+    """The deposit that staff set for the whole order, in place of the rules."""
+    carried: int = 0
+    """What the order that this one replaces had received when the recap was made."""
 
 
 SHIPPING: Final = "shipping"
 FEES: Final = "fees"
-"""The flat service fee, the payment fee and the unique amount."""
+"""The flat service fee, the payment fee, the unique amount and the rounding."""
 
 
 class BadRefundItems(Invalid):
@@ -219,6 +224,11 @@ class BadRefundItems(Invalid):
 class SurplusFirst(Conflict):
     code = "surplus_first"
     message = "This payment holds money that does not pay for the order. Refund that first."
+
+
+class NothingToRestock(Invalid):
+    code = "nothing_to_restock"
+    message = "To put items back into stock, refund them by item or refund the whole order."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -244,6 +254,13 @@ class Share:
     tax: int = 0
     discount: int = 0
     """What the customer did not pay for this part, and so does not get back."""
+    restocked: int = 0
+    """The units that a refund put back into stock."""
+
+    @property
+    def units(self) -> int:
+        """The quantity, if the share is a line's."""
+        return 0 if self.item in (SHIPPING, FEES) else self.quantity
 
     @property
     def amount(self) -> int:
@@ -283,3 +300,20 @@ class Refunds:
     done: tuple[Refund, ...] = ()
     asked: Mapping[str, int] = field(default_factory=dict)
     """The quantities, by item, of the refund that was last requested and is not yet done."""
+    owed: tuple[Share, ...] = ()
+    """What is not yet paid out of that refund. Several receipts can each pay a part of it."""
+    restock: bool | None = None
+    """Whether its units return to stock; ``None`` if they do unless they have left the shop."""
+
+    @property
+    def amount_owed(self) -> int:
+        return sum(each.amount for each in self.owed)
+
+    def remaining(self, lines: Sequence[OrderLine]) -> tuple[OrderLine, ...]:
+        """Return an order's lines without the units that were refunded."""
+        shares = [share for each in self.done for share in each.shares]
+        left = (
+            (each, each.quantity - sum(s.quantity for s in shares if s.item == str(position)))
+            for position, each in enumerate(lines, start=1)
+        )
+        return tuple(replace(each, quantity=units) for each, units in left if units)

@@ -81,10 +81,23 @@ class ProductFact:
     variant: str
     price: int
     stock: int | None = None
-    """``None`` if unknown."""
+    """``None`` if unknown or not counted."""
     description: str = ""
     surcharges: tuple[tuple[str, int], ...] = ()
     """The names and prices of its priced options."""
+    quantity_prices: tuple[tuple[int, int], ...] = ()
+    """Pairs of a minimum quantity and its unit price."""
+    is_made_to_order: bool = False
+
+    @property
+    def in_stock(self) -> bool | None:
+        """``None`` if unknown."""
+        return self.is_made_to_order or (None if self.stock is None else self.stock > 0)
+
+    def price_for(self, quantity: int) -> int:
+        """Return the unit price that a quantity reaches."""
+        reached = (price for least, price in self.quantity_prices if quantity >= least)
+        return min((self.price, *reached))
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,7 +120,9 @@ class OrderFact:
     amounts: tuple[AmountFact, ...] = ()
     tracking: str = ""
     unpaid_progress: OrderStatus | None = None
-    """Where the goods of an unpaid cash or COD order are: processing, shipped or delivered."""
+    """Where the goods of an order are that is not paid in full: processing, shipped, delivered."""
+    part_paid: int = 0
+    """What has arrived for an order that still owes a rest, in minor units."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

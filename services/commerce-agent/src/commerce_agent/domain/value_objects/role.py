@@ -20,6 +20,14 @@ class Right(StrEnum):
     EXPORT = "export"
     DISCOUNT = "discount"
     """Set a discount or a shipping fee on one order."""
+    TAKE_CASH = "take_cash"
+    """Record cash for an order, and nothing else that `payments:record` allows."""
+    CHECK_PROOFS = "check_proofs"
+    """See, approve and reject payment proofs."""
+
+    @property
+    def collects_money(self) -> bool:
+        return self in (Right.TAKE_CASH, Right.CHECK_PROOFS)
 
 
 class Visibility(StrEnum):

@@ -2,11 +2,13 @@
 
 import hashlib
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
+from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from shared.kernel.errors import Invalid
 
 _PREFIX = re.compile(r"[A-Z0-9]{1,8}")
@@ -33,6 +35,8 @@ class SellingRules:
     """Time before the reservation ends at which a payment reminder is sent; zero for none."""
     quiet_hours: QuietHours = field(default_factory=QuietHours)
     vip: VipRule = field(default_factory=VipRule)
+    low_stock_at: int | None = None
+    """The low-stock limit of variants that have none of their own."""
 
     def __post_init__(self) -> None:
         if self.order_prefix and not _PREFIX.fullmatch(self.order_prefix):
@@ -47,6 +51,17 @@ class SellingRules:
             raise BadSellingRules(
                 "the reminder must be at most one day before the reservation ends"
             )
+
+    def most_of(self, min_quantity: int, steps: Iterable[QuantityPrice]) -> int:
+        """Return the most units of one variant that an order may have.
+
+        A product whose minimum or quantity price starts at `most_per_line` or above could not be
+        ordered on those terms, so it allows ten times that quantity.
+        """
+        start = max((min_quantity, *(step.min_quantity for step in steps)))
+        return (
+            min(10 * start, 100_000) if start >= max(self.most_per_line, 2) else self.most_per_line
+        )
 
     def reminder_at(self, expires_at: datetime) -> datetime | None:
         """Return the payment reminder's time, never before half of the reservation has passed."""

@@ -17,6 +17,10 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Order %(number)s: return the overpayment",
         "The order is paid. Return the difference to the customer, then record the refund.",
     ),
+    "unapplied": (
+        "Order %(number)s: money that pays for no order",
+        "This money is still the customer's. Refund it, or use it for one of their orders.",
+    ),
     "paid_twice": (
         "Order %(number)s: paid twice",
         "The order was already paid. Refund the second payment.",
@@ -44,6 +48,17 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Order %(number)s: a late payment proof, and now sold out",
         "The order had expired and its items are gone. If the money has arrived, restock and"
         " approve the proof, or return the money and reject the proof.",
+    ),
+    "proof_unfiled": (
+        "A customer says that they have paid, and sent a file",
+        "They have no order, or the file could not be stored. Look at it in the chat. If the money"
+        " has arrived, record it on their order; make the order first if there is none. Then tell"
+        " the customer the result.",
+    ),
+    "proof_unchecked": (
+        "Order %(number)s: a payment proof has waited for a day",
+        "The order does not expire, and its items stay reserved, until someone checks the proof."
+        " Approve it, reject it, or mark it as no receipt.",
     ),
     "wrong_environment": (
         "Order %(number)s: test and real payments are mixed up",
@@ -112,6 +127,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Order %(number)s: its items are still reserved",
         "The order should have expired or been cancelled, but a technical error prevents it. It is"
         " tried again every hour. Tell the person who runs this server.",
+    ),
+    "rest_overdue": (
+        "Order %(number)s: the rest is overdue",
+        "Ask the customer again, or give them a new due date. If the goods are still with you, you"
+        " can cancel the order and keep or refund the deposit.",
     ),
     "couriers_refuse": (
         "Biteship gives no shipping rates",

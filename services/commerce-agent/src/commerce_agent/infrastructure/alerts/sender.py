@@ -51,6 +51,11 @@ _ORDER: Final = text(
 _PAUSED_BROADCAST: Final = text(
     "SELECT name FROM broadcasts WHERE tenant_id = :tenant AND id = :id AND status = 'paused'"
 )
+_VARIANT: Final = text(
+    "SELECT trim(p.name || ' ' || v.name), CAST(v.on_hand - v.reserved AS text) FROM variants v"
+    " JOIN products p ON p.tenant_id = v.tenant_id AND p.id = v.product_id"
+    " WHERE v.tenant_id = :tenant AND v.id = :id"
+)
 _CHANNEL: Final = text(
     "SELECT coalesce(phone, name) FROM channels"
     " WHERE tenant_id = :tenant AND id = :id AND state <> 'working'"
@@ -178,7 +183,13 @@ async def _write(
     match alert.kind:
         case None:
             name, url = "", "/console/settings/alerts"
-        case AlertKind.ORDER_PAID | AlertKind.PAYMENT_PROOF | AlertKind.CASH_ORDER:
+        case (
+            AlertKind.ORDER_PAID
+            | AlertKind.PAYMENT_PROOF
+            | AlertKind.CASH_ORDER
+            | AlertKind.PART_PAID
+            | AlertKind.REST_OVERDUE
+        ):
             order = (await tx.connection.execute(_ORDER, subject)).one_or_none()
             name, url = order.number if order else None, f"/console/orders/{alert.subject_id}"
             if order:
@@ -190,6 +201,9 @@ async def _write(
         case AlertKind.BROADCAST_STOPPED:
             name = await tx.connection.scalar(_PAUSED_BROADCAST, subject)
             url = f"/console/broadcasts/{alert.subject_id}"
+        case AlertKind.LOW_STOCK:
+            name, amount = (await tx.connection.execute(_VARIANT, subject)).first() or (None, "")
+            url = "/console/products/stock"
         case _:
             query = VisibilityFilter.by(member.viewer).query(_CUSTOMER)
             name = await tx.connection.scalar(query, subject)

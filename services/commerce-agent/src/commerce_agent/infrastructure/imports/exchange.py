@@ -37,7 +37,7 @@ OUT_OF_MEMORY: Final = 3
 _REQUEST: Final = "request.json"
 _ROWS: Final = "rows.jsonl"
 _RESULT: Final = "result.json"
-_NUMBERS: Final = ("price", "on_hand", "weight_grams")
+_NUMBERS: Final = ("price", "cost", "on_hand", "weight_grams", "lead_days", "min_quantity")
 _ERRORS: Final = {kind.code: kind for kind in (UnreadableFile, MissingColumn, BadImportOption)}
 
 

@@ -8,6 +8,7 @@ import orjson
 from commerce_agent.application.agent_tools.knowledge import NEEDS_PERSON
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
+    HistoryMessage,
     JournalStep,
     ModelResponseStep,
     ToolRequest,
@@ -15,7 +16,12 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH
 from commerce_agent.domain.services.intents.safety import is_safety_question
-from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF, without_quote
+from commerce_agent.domain.services.reply_check.payment_claims import presents_payment, says_paid
+from commerce_agent.domain.services.text.message_text import (
+    PAYMENT_PROOF,
+    describes_file,
+    without_quote,
+)
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import SEARCH_KNOWLEDGE
@@ -38,9 +44,25 @@ _CHECK_STEP: Final = ModelResponseStep(
 )
 
 
-def proof_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
+def has_file(steps: Sequence[JournalStep], history: Sequence[HistoryMessage]) -> bool:
+    """Check for a file among the unanswered messages, or in the customer's one before them."""
+    previous = [each.text for each in history if each.by == "customer"][-1:]
+    pending = (each.text for each in view.customer_messages(steps))
+    return any(map(describes_file, (*previous, *pending)))
+
+
+def _is_claim(message: CustomerMessageStep) -> bool:
+    text = without_quote(message.text)
+    if describes_file(text):
+        return message.content_type == PAYMENT_PROOF or presents_payment(text.partition("]")[2])
+    return says_paid(text)
+
+
+def proof_step(
+    steps: Sequence[JournalStep], history: Sequence[HistoryMessage] = ()
+) -> ModelResponseStep | None:
     """Return the status check whose block tells the customer that staff will look at the proof."""
-    has_proof = any(each.content_type == PAYMENT_PROOF for each in view.customer_messages(steps))
+    has_proof = has_file(steps, history) and any(map(_is_claim, view.customer_messages(steps)))
     is_due = has_proof and not view.called_tool_since_last_message(steps, CHECK_PAYMENT)
     return _CHECK_STEP if is_due else None
 

@@ -254,7 +254,8 @@ class _AgentRun:
             return step
         if last is not None and last.pending():
             return None
-        if step := safety_step(self._turn, steps) or cart_step(steps) or proof_step(steps):
+        turn = self._turn
+        if step := safety_step(turn, steps) or cart_step(steps) or proof_step(steps, turn.history):
             return step
         if last is not None and last.is_waiting_draft:
             return None

@@ -154,7 +154,7 @@ class DraftCheck:
                 *(shop.name, shop.about, shop.address, shop.hours, *shop.policies),
                 *(each.text for each in history if each.by == "staff"),
             ),
-            values=tuple(map(link_fact, shop.links)),
+            values=tuple(map(link_fact, filter(None, (*shop.links, shop.storefront_url)))),
         )
         results: list[ToolOutcome | ToolResultStep] = [shown, *view.tool_result_steps(steps)]
         for result in results:

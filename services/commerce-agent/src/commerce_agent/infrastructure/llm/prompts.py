@@ -121,6 +121,7 @@ def _shop(shop: ShopInfo, language: str) -> list[str]:
         "Manner": shop.persona,
         "Tone": _TONES.get(shop.tone, ""),
     }
+    texts["Catalogue page, for customers who want to browse"] = shop.storefront_url
     lines += [f"{label}: {_one_line(text)}" for label, text in texts.items() if text.strip()]
     for label, values in (
         ("Policies", shop.policies),

@@ -36,6 +36,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.infrastructure.llm.code_steps import has_file
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
     MAX_CUSTOM_CALLS,
@@ -45,6 +46,7 @@ from commerce_agent.infrastructure.llm.tools.custom_tools import (
 )
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY, BasketChange
+from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from shared.kernel.errors import DomainError, Invalid, NotFound, Unavailable
 from shared.persistence.database import Contended, DatabaseUnavailable
@@ -169,6 +171,8 @@ class ToolCalls:
         # a confirmation is valid even if the state has changed since the recap
         asked = request.name == CONFIRM and self._turn.asked is not None
         state = ConversationState.CHECKOUT if asked else self.state
+        if request.name == CHECK_PAYMENT and has_file(self._journal.steps, self._turn.history):
+            state = ConversationState.PAYMENT  # a receipt can come at any time
         has_orders = self._handles.has_orders
         tool = self._tools.find(request.name, state, has_orders)
         if tool is None:
@@ -224,6 +228,7 @@ class ToolCalls:
             delivery=turn.shop.delivery,
             opening_hours=turn.shop.opening_hours,
             last_delivery=turn.customer.last_delivery,
+            has_price_list=turn.customer.has_price_list,
         )
 
 

@@ -144,7 +144,7 @@ _DUE_FOLLOW_UPS = _sweep(
         JOIN products p ON p.tenant_id = w.tenant_id AND p.id = w.product_id AND p.active
         JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
         WHERE w.state = 'waiting' AND v.id = coalesce(w.variant_id, v.id)
-          AND v.active AND v.on_hand > v.reserved) f
+          AND v.active AND (v.on_hand > v.reserved OR NOT v.track_stock)) f
     WHERE NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = f.tenant_id
                       AND q.queue = 'crm_tasks' AND q.kind = 'follow_up.due'
                       AND q.key = f.id::text)

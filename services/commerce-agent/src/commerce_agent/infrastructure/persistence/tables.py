@@ -313,6 +313,18 @@ turn_steps = Table(
 )
 """The journal of a turn. (turn, step, call) is the idempotency key of a tool's effect."""
 
+
+def _search_vector(config: str, source: str, weight: str) -> str:
+    """Index a text as its runs of letters and of digits, like `query_terms.pieces_of`.
+
+    Signs are replaced first: PostgreSQL would parse "Hot/Ice" as one word, a path.
+    """
+    spaced = (
+        rf"regexp_replace(translate({source}, '/._&+-@<>~', '          '), '[0-9]+', ' \& ', 'g')"
+    )
+    return f"setweight(to_tsvector('{config}', {spaced}), '{weight}')"
+
+
 products = Table(
     "products",
     metadata,
@@ -324,16 +336,25 @@ products = Table(
     Column("active", Boolean, nullable=False, server_default=text("true")),
     Column("images", JSONB, nullable=False, server_default=text("'[]'")),
     Column("option_groups", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("deposit", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("axes", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("lead_days", Integer, nullable=False, server_default="0"),
+    Column("min_quantity", Integer, nullable=False, server_default="1"),
+    Column("variant_words", Text, nullable=False, server_default=""),
     Column(
         "search",
         TSVECTOR,
         Computed(
-            # replace punctuation first: PostgreSQL would parse "Hot/Ice" as one word, a path
-            "setweight(to_tsvector('simple', translate(name, '/._&+-', '      ')), 'A') || "
-            "setweight(to_tsvector('indonesian', "
-            "translate(name || ' ' || category, '/._&+-', '      ')), 'B') || "
-            "setweight(to_tsvector('simple', translate(category, '/._&+-', '      ')), 'B') || "
-            "setweight(to_tsvector('indonesian', description), 'D')",
+            " || ".join(
+                (
+                    _search_vector("simple", "name", "A"),
+                    _search_vector("indonesian", "name || ' ' || category", "B"),
+                    _search_vector("simple", "category", "B"),
+                    # the filler keeps a phrase from running from one variant into the next
+                    _search_vector("simple", "replace(variant_words, chr(10), ' ǂ ')", "C"),
+                    _search_vector("indonesian", "description", "D"),
+                )
+            ),
             persisted=True,
         ),
     ),
@@ -342,10 +363,11 @@ products = Table(
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id"], ["tenants.id"]),
-    Index("ix_products_search", "search", postgresql_using="gin"),
     Index("ix_products_tenant_id_category", "tenant_id", "category"),
+    Index("ix_products_storefront", "tenant_id", "category", "id", postgresql_where=text("active")),
     Index("ix_products_tenant_id_name", "tenant_id", "name"),
 )
+"""``search`` has no index, because under row-level security ``@@`` cannot use one."""
 
 variants = Table(
     "variants",
@@ -363,6 +385,10 @@ variants = Table(
     Column("weight_grams", Integer, nullable=False, server_default="0"),
     Column("attributes", JSONB, nullable=False, server_default=text("'{}'")),
     Column("active", Boolean, nullable=False, server_default=text("true")),
+    Column("track_stock", Boolean, nullable=False, server_default=text("true")),
+    Column("low_stock_at", Integer),
+    Column("cost", BigInteger),
+    Column("quantity_prices", JSONB, nullable=False, server_default=text("'[]'")),
     PrimaryKeyConstraint("tenant_id", "id"),
     ForeignKeyConstraint(["tenant_id", "product_id"], ["products.tenant_id", "products.id"]),
     UniqueConstraint("tenant_id", "sku"),

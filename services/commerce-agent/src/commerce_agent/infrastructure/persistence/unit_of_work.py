@@ -13,6 +13,7 @@ from commerce_agent.application.ports.channels import ChannelHistory
 from commerce_agent.application.ports.conversations.message_store import MessageStore
 from commerce_agent.application.ports.conversations.participants import Participants
 from commerce_agent.application.ports.conversations.send_store import SendStore
+from commerce_agent.application.ports.imports.import_changes import ImportChanges
 from commerce_agent.application.ports.inbound import Inbox, Intake, OutOfOrderEventStore
 from commerce_agent.application.ports.knowledge import UnansweredQuestions
 from commerce_agent.application.ports.notifications import NotificationTemplateStore
@@ -67,6 +68,7 @@ from commerce_agent.domain.repositories.payment_repository import (
     PaymentAccountRepository,
     PaymentRepository,
 )
+from commerce_agent.domain.repositories.price_list_repository import PriceListRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
@@ -91,6 +93,7 @@ from commerce_agent.infrastructure.persistence.base.lazy import (
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.broadcasts.recipients import SqlBroadcastRecipients
 from commerce_agent.infrastructure.persistence.broadcasts.repository import SqlBroadcastRepository
+from commerce_agent.infrastructure.persistence.catalogue.import_changes import SqlImportChanges
 from commerce_agent.infrastructure.persistence.catalogue.repository import SqlProductRepository
 from commerce_agent.infrastructure.persistence.catalogue.stock import SqlStock
 from commerce_agent.infrastructure.persistence.channels.history import SqlChannelHistory
@@ -132,6 +135,7 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
     SqlPaymentAuditLog,
     SqlPaymentRepository,
 )
+from commerce_agent.infrastructure.persistence.price_lists import SqlPriceListRepository
 from commerce_agent.infrastructure.persistence.tables import customers as customer_rows
 from commerce_agent.infrastructure.persistence.tenants.members import SqlMemberRepository
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRepository
@@ -151,14 +155,15 @@ from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 
 _FLUSH_ORDER = (
-    "vouchers",
+    "vouchers", "price_lists",
     "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
     "tickets", "knowledge", "whatsapp_templates",
     "follow_ups",
     "broadcasts",
+    "stock",
 )  # fmt: skip
-"""The repositories that hold aggregates, in the order in which they are flushed."""
+"""The stores that hold aggregates or events, in the order in which they are flushed."""
 _ORDER_STATUS_EVENTS = (
     OrderConfirmed, OrderPaid, OrderShipped, OrderDelivered, OrderCancelled, OrderExpired,
     OrderReopened,
@@ -189,7 +194,9 @@ class SqlUnitOfWork:
         SqlPaymentAccountRepository
     )
     products: LazyStore[ProductRepository] = tenant_store(SqlProductRepository)
+    import_changes: LazyStore[ImportChanges] = tenant_store(SqlImportChanges)
     stock: LazyStore[Stock] = tenant_store(SqlStock)
+    price_lists: LazyStore[PriceListRepository] = tenant_store(SqlPriceListRepository)
     vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
     orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
     payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
@@ -310,6 +317,7 @@ class SqlUnitOfWork:
         fill_missing_profile(kept, gone)
         await self.customers.move_addresses(source=gone, target=kept)
         await self.flush()
+        await self.price_lists.follow_customer(source=gone.id, target=kept.id)
         await self.tickets.follow_customer(source=gone.id, target=kept.id)
         await self.broadcast_recipients.follow_customer(source=gone.id, target=kept.id)
         await self.customers.count_orders([kept.id])

@@ -19,8 +19,8 @@ class SetupStore(Protocol):
 
     async def has_link(self, digest: bytes) -> bool: ...
 
-    async def has_shop(self, *, besides: str | None) -> bool:
-        """Check whether a shop exists whose slug is not ``besides``."""
+    async def has_shop(self, *, besides: str | tuple[str, ...] | None) -> bool:
+        """Check whether a shop exists whose slug is not ``besides``, or not among them."""
         ...
 
     async def slugs_like(self, prefix: str) -> set[str]: ...

@@ -18,6 +18,7 @@ from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
+from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.services.customer_texts.orders import basket_text, order_text
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.text.message_text import as_typed
@@ -47,8 +48,11 @@ class ReplyFacts:
     knowledge: KnowledgeSearch
     catalogue: CatalogueSearch
     orders: OrderQueries
+    price_lists: PriceListService | None = None
 
-    async def about(self, shop: TenantRow, questions: Sequence[str]) -> dict[str, Any]:
+    async def about(
+        self, shop: TenantRow, questions: Sequence[str], customer_id: CustomerId | None = None
+    ) -> dict[str, Any]:
         """Search for each question on its own, since a chat changes its subject."""
         passages: list[str] = []
         products: list[str] = []
@@ -56,7 +60,10 @@ class ReplyFacts:
             hits = await self.knowledge.search(shop.id, question, limit=_MAX_RESULTS)
             passages += [f"{hit.title}\n{hit.text}" for hit in hits]
             found = await self.catalogue.search(shop.id, question, limit=_MAX_RESULTS)
-            products += [_product(each, shop.language) for each in found.products]
+            rows: Sequence[ProductRow] = found.products
+            if self.price_lists and customer_id:
+                rows = await self.price_lists.priced_for(shop.id, customer_id, rows)
+            products += [_product(each, shop.language) for each in rows]
         profile = shop.profile
         return {
             "shop": {
@@ -82,7 +89,7 @@ class ReplyFacts:
 
 
 def _product(product: ProductRow, language: str) -> str:
-    variants = [(v.name, v.price, v.stock > 0) for v in product.variants[:_MAX_VARIANTS]]
+    variants = [(v.name, v.price, v.in_stock) for v in product.variants[:_MAX_VARIANTS]]
     return product_text(product.name, product.description[:_MAX_TEXT_LENGTH], variants, language)
 
 
@@ -238,7 +245,7 @@ class StaffAssistant:
         conversation = await self.conversations.get(tenant_id, conversation_id)
         chat = await self._chat(tenant_id, conversation_id)
         shop = await self.tenants.get(tenant_id)
-        data = await self.facts.about(shop, _latest_from_customer(chat))
+        data = await self.facts.about(shop, _latest_from_customer(chat), conversation.customer_id)
         if caller.may(Scope.ORDERS_READ):
             data["orders"] = await self.facts.orders_of(shop, conversation.customer_id)
         data |= {"customer_name": conversation.customer_name, "chat": chat}

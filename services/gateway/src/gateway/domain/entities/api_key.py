@@ -165,6 +165,16 @@ class Caller:
         if not self.has_right(right):
             raise RightMissing(right=str(right))
 
+    def may_collect(self, right: Right) -> bool:
+        """Check for ``payments:record``, or for a member's right to one part of it."""
+        is_granted = self.member_id is not None and self.has_right(right)
+        return is_granted or self.may(Scope.PAYMENTS_RECORD)
+
+    def require_may_collect(self, right: Right) -> None:
+        """Raise `ScopeMissing` unless the caller `may_collect`."""
+        if not self.may_collect(right):
+            self.require(Scope.PAYMENTS_RECORD)
+
     def belongs_to(self, tenant: str) -> bool:
         """Check whether a tenant id or slug from a URL is the caller's own tenant."""
         return self.tenant_id is not None and tenant in (str(self.tenant_id), self.tenant_slug)

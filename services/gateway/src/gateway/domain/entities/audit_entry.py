@@ -37,7 +37,7 @@ CATEGORY_BY_KIND: Final = {
         ("member", "password_link", "two_factor", "alert_phone"), AuditCategory.MEMBERS
     ),
     **dict.fromkeys(("api_key", "signing_secret"), AuditCategory.KEYS),
-    **dict.fromkeys(("price", "product_options"), AuditCategory.PRICES),
+    **dict.fromkeys(("price", "price_list", "product", "product_options"), AuditCategory.PRICES),
     **dict.fromkeys(("voucher", "order_discount"), AuditCategory.DISCOUNTS),
     **dict.fromkeys(("payment", "refund"), AuditCategory.PAYMENTS),
     **dict.fromkeys(("customer", *ExportKind), AuditCategory.DATA),

@@ -190,9 +190,57 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
     'code discount starts_at ends_at max_uses max_uses_per_customer active',
     'tenant_id id version created_at');
 
+-- The rows that go with a deleted list or variant find no parent, and so write no entry.
+CREATE FUNCTION audit_list_price() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER
+SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    changed price_list_prices := coalesce(NEW, OLD);
+BEGIN
+    PERFORM audit_write(
+        l.tenant_id, 'price_list.updated', l.id, l.name || ' (' || v.sku || ')',
+        jsonb_build_object('currency', v.currency, 'changes', jsonb_build_array(
+            jsonb_build_object('field', 'price', 'old', OLD.price, 'new', NEW.price))))
+    FROM price_lists l JOIN variants v USING (tenant_id)
+    WHERE l.tenant_id = changed.tenant_id AND l.id = changed.price_list_id
+      AND v.id = changed.variant_id AND audit_is_active(l.tenant_id);
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER audit_list_price AFTER INSERT OR DELETE OR UPDATE ON price_list_prices
+FOR EACH ROW EXECUTE FUNCTION audit_list_price();
+
+CREATE FUNCTION audit_list_customer() RETURNS trigger
+LANGUAGE plpgsql SECURITY DEFINER
+SET search_path = public, pg_temp SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    changed price_list_customers := coalesce(NEW, OLD);
+BEGIN
+    PERFORM audit_write(
+        l.tenant_id,
+        CASE TG_OP WHEN 'DELETE' THEN 'price_list.unassigned' ELSE 'price_list.assigned' END,
+        l.id, l.name, jsonb_build_object('customer_id', changed.customer_id))
+    FROM price_lists l
+    WHERE l.tenant_id = changed.tenant_id AND l.id = changed.price_list_id
+      AND audit_is_active(l.tenant_id);
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER audit_list_customer AFTER INSERT OR DELETE OR UPDATE ON price_list_customers
+FOR EACH ROW EXECUTE FUNCTION audit_list_customer();
+
+CREATE TRIGGER audit_price_list AFTER INSERT OR DELETE OR UPDATE ON price_lists
+FOR EACH ROW EXECUTE FUNCTION audit_row(
+    'price_list', 'name', 'name basis_points', 'tenant_id id version created_at');
+
 CREATE TRIGGER audit_revoked AFTER UPDATE OF revoked_at ON api_keys
 FOR EACH ROW WHEN (OLD.revoked_at IS NULL)
 EXECUTE FUNCTION audit_row('api_key', 'name', 'revoked_at', '*');
+
+CREATE TRIGGER audit_deleted AFTER DELETE ON products
+FOR EACH ROW EXECUTE FUNCTION audit_row('product', 'name', 'name category', '*');
 
 CREATE TRIGGER audit_new_options AFTER INSERT ON products
 FOR EACH ROW WHEN (NEW.option_groups <> '[]')

@@ -23,7 +23,7 @@ _REPLACE = text(
 _VALID = "FROM setup_links WHERE digest = :digest AND expires_at > platform_now()"
 _HAS_LINK = text(f"SELECT EXISTS (SELECT {_VALID})")
 _USE = text(f"DELETE {_VALID}")
-_HAS_SHOP = text("SELECT EXISTS (SELECT FROM tenants WHERE slug IS DISTINCT FROM :slug)")
+_HAS_SHOP = text("SELECT EXISTS (SELECT FROM tenants WHERE slug <> ALL(:slugs))")
 _SLUGS = text("SELECT slug FROM tenants WHERE starts_with(slug, :prefix)")
 _MODEL_PROVIDER = """
     (SELECT l.provider FROM llm_configs l WHERE l.name = t.llm_config_name AND l.active
@@ -81,9 +81,10 @@ class SqlSetup:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
             return bool(await connection.scalar(_HAS_LINK, {"digest": digest}))
 
-    async def has_shop(self, *, besides: str | None) -> bool:
+    async def has_shop(self, *, besides: str | tuple[str, ...] | None) -> bool:
+        slugs = [besides] if isinstance(besides, str) else list(besides or ())
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
-            return bool(await connection.scalar(_HAS_SHOP, {"slug": besides}))
+            return bool(await connection.scalar(_HAS_SHOP, {"slugs": slugs}))
 
     async def slugs_like(self, prefix: str) -> set[str]:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:

@@ -16,21 +16,24 @@ from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.application.ports.auth import Account, Membership, Session
 from gateway.domain.entities.second_factor import TwoFactorIsOff
 from gateway.infrastructure.persistence.login_throttle import SqlLoginThrottle
+from shared.kernel.demo import CLOTHES_SHOP
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, SystemRole, system_transaction
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
+# The demo login opens two shops, and the first must stay its default even if it is renamed.
 _FIND_ACCOUNT = text(
-    """
+    f"""
     SELECT u.id, u.password_hash AS first_hash, u.active, m.tenant_id, t.slug, m.password_hash,
            m.name, f.confirmed_at IS NOT NULL AS has_second_factor,
            CASE WHEN locked_until > platform_now() THEN locked_until - platform_now() END AS locked
     FROM users u LEFT JOIN memberships m ON m.id = u.id LEFT JOIN tenants t ON t.id = m.tenant_id
     LEFT JOIN second_factors f ON f.tenant_id = m.tenant_id AND f.member_id = m.id
     WHERE u.email = :email
-    ORDER BY m.active AND t.status = 'active' DESC, m.password_hash IS NULL, t.name, t.id
-    """
+    ORDER BY m.active AND t.status = 'active' DESC, m.password_hash IS NULL,
+             t.slug = '{CLOTHES_SHOP}', t.name, t.id
+    """  # noqa: S608 - a constant
 )
 # A statement of its own, so that the next one sees a second factor that was confirmed meanwhile.
 _LOCK_MEMBER = text(

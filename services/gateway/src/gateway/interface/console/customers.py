@@ -87,7 +87,12 @@ async def customer_page(
         limit=_PAGE_SIZE,
         cursor=cursor,
     )
-    return await view.page("console/customers/profile.html", customer=customer, timeline=timeline)
+    return await view.page(
+        "console/customers/profile.html",
+        customer=customer,
+        timeline=timeline,
+        price_list=await container.price_lists.of_customer(view.tenant_id, customer_id),
+    )
 
 
 @router.get("/{customer_id}/edit")

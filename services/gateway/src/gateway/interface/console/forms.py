@@ -3,14 +3,16 @@
 A form stays on the page when it is refused, so nothing that was typed or attached is lost.
 """
 
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Final
+from typing import Final, NamedTuple
 from urllib.parse import quote
 
 from pydantic import BaseModel, ConfigDict
-from starlette.responses import Response
+from starlette.responses import JSONResponse, Response
 
+from commerce_agent.domain.entities.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import read_money
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
@@ -18,6 +20,7 @@ from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 _MAX_AMOUNT: Final = 10**14
+_WHOLE_NUMBER: Final = re.compile(r"[0-9]{1,10}|[0-9]{1,3}(?:[.,][0-9]{3}){1,3}")
 
 
 class FormModel(BaseModel):
@@ -26,12 +29,30 @@ class FormModel(BaseModel):
     model_config = ConfigDict(str_strip_whitespace=True)
 
 
+class Undo(NamedTuple):
+    """The form that takes an action back."""
+
+    action: str
+    values: dict[str, str]
+
+
 class FieldError(Exception):
     """A refusal to show beside one field of the submitted form. ``message`` is translated."""
+
+    code = "validation_failed"
 
     def __init__(self, field: str, message: str) -> None:
         super().__init__(message)
         self.field, self.message = field, message
+
+
+class Question(FieldError):
+    """A doubt about a form. If the member agrees, it comes again with the text as ``agreed``."""
+
+    code = "question"
+
+    def __init__(self, message: str) -> None:
+        super().__init__("agreed", message)
 
 
 @contextmanager
@@ -55,16 +76,30 @@ def parse_money(field: str, text: str, currency: str) -> Money:
     return money
 
 
-def done(message: str = "", *, go_to: str | None = None, reload: bool = False) -> Response:
+def parse_count(field: str, text: str) -> int:
+    """Read a number of units such as ``20`` or ``1.000``. Raises `FieldError`."""
+    if _WHOLE_NUMBER.fullmatch(text.strip()):
+        units = int(re.sub(r"\D", "", text))
+        if units <= MAX_STOCK:
+            return units
+    raise FieldError(field, _("Enter a whole number, such as 20."))
+
+
+def done(
+    message: str = "", *, go_to: str | None = None, reload: bool = False, undo: Undo | None = None
+) -> Response:
     """Confirm an action: show ``message``, close its dialog and refresh the page's regions.
 
     Args:
         go_to: open this page instead; the message shows there.
         reload: load the whole page again, for a change outside its regions.
+        undo: offer this beside the message.
     """
     headers = {"x-done": quote(message)}
     if go_to:
         headers["hx-redirect"] = go_to
     elif reload:
         headers["hx-refresh"] = "true"
+    if undo:
+        return JSONResponse(undo._asdict(), headers=headers)
     return Response(status_code=204, headers=headers)

@@ -6,8 +6,8 @@ from typing import Any, Final
 from fastapi import Response
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
-from gateway.domain.entities.api_key import Scope
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shop_status import is_disconnected
 from gateway.interface.console.view import CurrentView, View
@@ -32,6 +32,7 @@ class Attention:
     tickets: int
     proofs: int
     cash_orders: int
+    overdue: int = 0
 
 
 @router.get("")
@@ -62,11 +63,12 @@ async def _attention(view: View) -> Attention:
         numbers_down=sum(map(is_disconnected, channels.data)),
         model_failures=await helpdesk.inbox_queries.model_failures(tenant),
         chats=await helpdesk.inbox_queries.needs_person(tenant),
-        to_prepare=orders[OrderStatus.PAID],
-        to_ship=orders[OrderStatus.PROCESSING] + unpaid.cash[FulfilmentStatus.PROCESSING],
-        proofs=unpaid.to_check,
+        to_prepare=orders[OrderStatus.PAID] + unpaid.listed_as(OrderStatus.PAID),
+        to_ship=orders[OrderStatus.PROCESSING] + unpaid.listed_as(OrderStatus.PROCESSING),
+        proofs=unpaid.to_check if view.caller.may_collect(Right.CHECK_PROOFS) else 0,
         cash_orders=sum(unpaid.cash.values()),
-        payments=len(payments.data),
+        payments=len(payments.data) if view.caller.has_right(Right.REFUND) else 0,
+        overdue=(await container.receivables.list(tenant, overdue_only=True, limit=1)).count,
         tickets=await helpdesk.ticket_queries.to_do(tenant),
     )
 

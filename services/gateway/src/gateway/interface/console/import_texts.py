@@ -10,6 +10,8 @@ from commerce_agent.application.ports.imports.import_store import ImportFailure,
 from commerce_agent.application.services.imports.layouts import GENERIC
 from commerce_agent.application.services.imports.options import IGNORE, ListKind
 from commerce_agent.application.services.imports.report import FileWarning, RowError
+from commerce_agent.domain.services.imports.cells import read_json_object
+from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.value_objects.locale import minor_digits
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.errors import message_for_code
@@ -20,11 +22,16 @@ from shared.kernel.money import Money
 _FIELDS: Final = {
     "sku": N_("Code (SKU)"),
     "name": N_("Name"),
-    "variant": N_("Variant name"),
+    "variant": N_("Variant (colour, size, …)"),
     "category": N_("Category"),
     "description": N_("Description"),
     "price": N_("Price"),
+    "cost": N_("Cost price"),
     "on_hand": N_("Stock"),
+    "track_stock": N_("Stock is counted"),
+    "made_to_order": N_("Made to order"),
+    "lead_days": N_("Lead time (days)"),
+    "min_quantity": N_("Minimum quantity"),
     "on_sale": N_("On sale"),
     "images": N_("Photos"),
     "attributes": N_("Attributes"),
@@ -46,10 +53,24 @@ _WARNINGS: Final = {
     "description_shortened": N_("Descriptions that were too long were shortened."),
     "pictures_not_imported": N_("Photos are not imported. Add them on each product's page."),
     "no_stock": N_("New products without a stock figure start as sold out."),
+    "several_values": N_("Some cells list several colours or sizes. Give each its own row."),
+    "name_from_above": N_("Rows without a name were read as variants of the product above."),
     "short_row": N_("Some rows have fewer cells than there are columns."),
     "duplicate_column": N_("Two columns hold the same thing. Check that the right one is used."),
     "price_read_as_thousands": N_("Prices such as 18.000 were read as eighteen thousand."),
     "low_price": N_("Some prices are unusually low. Check them."),
+    "zero_price": N_("Some prices are 0, so customers can order these for nothing."),
+    "large_price_change": N_(
+        "Some prices fall to less than half, or more than double. Check them."
+    ),
+    "other_price_read": N_("Where the price is empty or 0, another selling price was used."),
+    "cost_not_imported": N_("Some cost prices were not imported. Write them out, as in 15000."),
+    "term_not_imported": N_("Some lead times or minimums were not imported. Use whole numbers."),
+    "status_not_read": N_("Some statuses were not understood. Check what is on sale."),
+    "stock_not_tracked": N_(
+        "The file does not count the stock of some products, so they never sell out."
+    ),
+    "stock_not_imported": N_("Stock figures of made-to-order products were left out."),
     "negative_stock": N_("Negative stock was read as 0."),
     "weight_not_imported": N_("Some weights were not imported. Write them as 250 g or 1.5 kg."),
     "phones_not_imported": N_("Only one phone number of each contact is imported."),
@@ -62,7 +83,16 @@ _NEEDED_COLUMNS: Final = {
     ListKind.PRODUCTS: N_("Choose the columns that hold the name and the price."),
     ListKind.CUSTOMERS: N_("Choose the column that holds the phone number."),
 }
-_FLAGS: Final = ("on_sale", "opted_out")
+_SKIP_REASONS: Final = {
+    SkipReason.EDITED: N_("Edited after the import, so it was kept."),
+    SkipReason.IN_USE: N_("An order, voucher or broadcast uses it, so it was archived."),
+    SkipReason.STOCK_SOLD: N_("More was sold than the earlier stock, so it is now sold out."),
+    SkipReason.DELETED: N_("Deleted after the import."),
+    SkipReason.NOT_VALID: N_("The earlier value can no longer be used."),
+}
+_OTHER_FIELDS: Final = {"active": _FIELDS["on_sale"], "axes": _FIELDS["variant"]}
+"""Fields that an error or an undo can name, but that no column is mapped to."""
+_FLAGS: Final = ("on_sale", "track_stock", "opted_out")
 _POSITION: Final = re.compile(r" \((#\d+)\)$")
 """Ends the name of a column whose header the file has twice."""
 
@@ -97,7 +127,8 @@ def columns_of(run: ImportRun) -> list[FileColumn]:
 
 def choices_for(kind: ListKind, column: FileColumn) -> list[tuple[str, str]]:
     """List the fields that a column can be read as. Another program's export may have its own."""
-    fields = dict.fromkeys((IGNORE, *GENERIC[kind].aliases, column.field))
+    named = (field for field in _FIELDS if field in GENERIC[kind].aliases)
+    fields = dict.fromkeys((IGNORE, *named, column.field))
     return [(field, _(_FIELDS.get(field, N_("Automatic")))) for field in fields]
 
 
@@ -110,13 +141,20 @@ def sample_fields(run: ImportRun) -> list[str]:
 def sample_text(row: Mapping[str, str], field: str, currency: str) -> str:
     """Format a value of the preview's first rows."""
     text = row.get(field, "")
-    if field == "price" and text:
+    if field == "attributes" and len(text) < 200:  # a longer one is cut
+        return ", ".join(f"{key}: {value}" for key, value in (read_json_object(text) or {}).items())
+    if field in ("price", "cost") and text:
         return money(Money(int(Decimal(text).scaleb(minor_digits(currency))), currency))
     return {"True": _("Yes"), "False": _("No")}.get(text, text) if field in _FLAGS else text
 
 
 def field_name(field: str) -> str:
-    return _(_FIELDS[field]) if field in _FIELDS else field
+    name = _FIELDS.get(field) or _OTHER_FIELDS.get(field)
+    return _(name) if name else field
+
+
+def skip_text(reason: SkipReason) -> str:
+    return _(_SKIP_REASONS[reason])
 
 
 def error_text(error: RowError | ImportFailure) -> str:

@@ -7,8 +7,10 @@ from uuid import UUID
 
 from fastapi import APIRouter, Depends, Form, Response, UploadFile
 
+from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.application.ports.imports.import_store import ImportNotFound, ImportRun
 from commerce_agent.application.ports.imports.sheets import SheetFormat, Value
+from commerce_agent.application.services.imports.columns import JOINED
 from commerce_agent.application.services.imports.options import IGNORE, ImportOptions, ListKind
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from gateway.domain.entities.api_key import Scope
@@ -21,10 +23,11 @@ from gateway.interface.i18n.translations import _
 
 _EXAMPLES: Final[dict[ListKind, Sequence[Sequence[Value]]]] = {
     ListKind.PRODUCTS: (
-        ("Nama", "Varian", "Kategori", "Harga", "Stok", "Deskripsi"),
-        ("Es Teh", "Biasa", "Minuman", 5000, 100, "Teh melati dengan gula asli"),
-        ("Es Teh", "Jumbo", "Minuman", 8000, 50, "Teh melati dengan gula asli"),
-        ("Pisang Goreng", "", "Camilan", 12000, 20, "Isi 4 potong"),
+        ("Nama", "Warna", "Ukuran", "Kategori", "Harga", "Modal", "Stok", "Deskripsi"),
+        ("Kaos Polos", "Hitam", "M", "Pakaian", 55000, 30000, 10, "Katun, lengan pendek"),
+        ("Kaos Polos", "Hitam", "L", "Pakaian", 60000, 32000, 8, ""),
+        ("Kaos Polos", "Putih", "M", "Pakaian", 55000, 30000, 12, ""),
+        ("Kotak Kado", "", "", "Lainnya", 15000, "", "PO", "Dibuat sesuai pesanan"),
     ),
     ListKind.CUSTOMERS: (
         ("Nama", "No HP", "Alamat", "Catatan"),
@@ -50,9 +53,13 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
             raise ImportNotFound
         return run
 
+    async def last(view: View) -> LastImport | None:
+        sheets = view.container.catalogue_sheets
+        return await sheets.last_import(view.tenant_id) if kind is ListKind.PRODUCTS else None
+
     @router.get("")
     async def upload_page(view: CurrentView) -> Response:
-        return await view.page("console/imports/upload.html", kind=kind)
+        return await view.page("console/imports/upload.html", kind=kind, last=await last(view))
 
     @router.get("/example")
     async def example_file(view: CurrentView) -> Response:
@@ -70,7 +77,13 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
 
     @router.get("/{run_id}")
     async def run_page(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
-        return await view.page("console/imports/run.html", kind=kind, run=run, texts=import_texts)
+        return await view.page(
+            "console/imports/run.html",
+            kind=kind,
+            run=run,
+            texts=import_texts,
+            last=await last(view),
+        )
 
     @router.get("/{run_id}/progress")
     async def progress(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
@@ -91,7 +104,7 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
             for number, column in enumerate(import_texts.columns_of(run)):
                 chosen = str(fields.get(f"column-{number}", column.field))
                 if chosen != column.field or column.key in run.options.columns:
-                    if chosen != IGNORE and chosen in columns.values():
+                    if chosen not in (IGNORE, *JOINED) and chosen in columns.values():
                         message = _("Another column is already used for this.")
                         raise FieldError(f"column-{number}", message)
                     columns[column.key] = chosen
@@ -127,3 +140,9 @@ def _csv(view: View, name: str, header: Sequence[str], rows: Sequence[Sequence[V
 
 products_router = _wizard(ListKind.PRODUCTS, Scope.PRODUCTS_WRITE)
 customers_router = _wizard(ListKind.CUSTOMERS, Scope.CUSTOMERS_WRITE)
+
+
+@products_router.post("/{import_id}/undo")
+async def undo_import(view: CurrentView, import_id: UUID) -> Response:
+    report = await view.container.catalogue_sheets.undo_import(view.tenant_id, import_id)
+    return view.fragment("console/imports/undone.html", report=report, texts=import_texts)

@@ -51,6 +51,12 @@ SETTINGS: Final = {
             N_("Name, address, language and time zone"),
         ),
         Link(
+            "settings/storefront",
+            N_("Public catalogue"),
+            Scope.TENANT_WRITE,
+            N_("A page with your products, for your Instagram profile"),
+        ),
+        Link(
             "settings/hours", N_("Opening hours"), Scope.DESK_WRITE, N_("Weekly hours and holidays")
         ),
         Link(
@@ -76,6 +82,12 @@ SETTINGS: Final = {
             N_("Payment accounts"),
             Scope.PAYMENT_ACCOUNTS_WRITE,
             N_("Midtrans or Xendit, for payment links"),
+        ),
+        Link(
+            "price-lists",
+            N_("Reseller prices"),
+            Scope.PRODUCTS_READ,
+            N_("Lower prices for chosen customers"),
         ),
         Link("settings/tax", N_("Tax and service charge"), Scope.TENANT_WRITE, N_("PB1 or PPN")),
         Link(

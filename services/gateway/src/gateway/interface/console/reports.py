@@ -43,7 +43,9 @@ async def reports_page(view: CurrentView, first: FirstDay = "", last: LastDay = 
         problem, reports = error_message(error), await _open(view, "", "")
     reports = reports.by(_readable_interval(reports.period))
     values: dict[str, Any] = {
-        name.replace("-", "_"): await kind.read(reports) for name, kind in REPORTS.items()
+        name.replace("-", "_"): await kind.read(reports)
+        for name, kind in REPORTS.items()
+        if view.caller.may(kind.scope)
     }
     return await view.page(
         "console/reports/page.html",
@@ -64,6 +66,7 @@ async def export_report(
 ) -> Response:
     if name not in REPORTS:
         raise NotFound
+    view.require(REPORTS[name].scope)
     reports = await _open(view, first, last, limit=_MAX_EXPORTED_ROWS)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, name)
     return await download(view.container.reports, reports, name, SheetFormat.CSV)

@@ -21,8 +21,11 @@ class ConsoleRoute(APIRoute):
 
         async def handle_signed_in(request: Request) -> Response:
             await require_console_session(request)
-            await _reject_nul(request)
-            return await handle(request)
+            try:
+                await _reject_nul(request)
+                return await handle(request)
+            finally:
+                await request.close()  # FastAPI closes uploads only if the route declares a form
 
         return handle_signed_in
 

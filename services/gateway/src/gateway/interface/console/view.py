@@ -10,17 +10,17 @@ from starlette.responses import Response
 
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from gateway.crm.dependencies import get_container
-from gateway.domain.entities.api_key import Caller, Scope
+from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.console.navigation import SECTIONS, visible
 from gateway.interface.console.shop_status import load_status
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.pages import page, region_of
 from gateway.wiring.container import Container
 from shared.kernel.clock import utc_now
+from shared.kernel.demo import DEMO_SLUGS
 from shared.kernel.ids import TenantId
 
 _REGION_HEADER: Final = "x-region"
-_DEMO_SLUG: Final = "kopi-braga"
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,9 +49,9 @@ class View:
 
     @property
     def is_demo(self) -> bool:
-        """True in the demo shop of a server that only this machine can reach."""
+        """True in a demo shop of a server that only this machine can reach."""
         http = self.container.settings.http
-        return http.demo_enabled and not http.is_public and self.shop.slug == _DEMO_SLUG
+        return http.demo_enabled and not http.is_public and self.shop.slug in DEMO_SLUGS
 
     @property
     def region(self) -> str | None:
@@ -88,6 +88,7 @@ class View:
             "form_token": self.session.form_token,
             "member": self.caller,
             "may": lambda scope: self.caller.may(Scope(scope)),
+            "may_collect": lambda right: self.caller.may_collect(Right(right)),
             "shop": self.shop,
             "is_demo": self.is_demo,
             "zone": self.zone,

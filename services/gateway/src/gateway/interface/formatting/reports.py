@@ -32,6 +32,11 @@ def figure(value: Amount | Dollars | int | None) -> str:
     return str(format_decimal(value, locale=language.value))
 
 
+def deduction(value: Amount) -> str:
+    """Format an amount that a sum subtracts."""
+    return figure(Amount(-value.amount, value.currency))
+
+
 def plotted(value: Amount | Dollars | float | None) -> float | None:
     """Return a figure as the number that a chart draws."""
     if isinstance(value, Amount):
@@ -59,6 +64,12 @@ def interval_name(start: date, interval: Interval) -> str:
     return str(format_date(start, pattern, locale=current_language.get().value))
 
 
+def day_name(day: str) -> str:
+    """Name an ISO date, with its weekday."""
+    locale = current_language.get().value
+    return str(format_date(date.fromisoformat(day), "EEE, d MMM y", locale=locale))
+
+
 def change_since(now: float, before: float) -> str:
     """Compare a figure with the period before; empty if there is nothing to compare with."""
     if before <= 0:
@@ -79,10 +90,12 @@ FILTERS: Final = {
     each.__name__: each
     for each in (
         figure,
+        deduction,
         plotted,
         percent,
         time_taken,
         interval_name,
+        day_name,
         change_since,
         hand_over_reason,
     )

@@ -138,6 +138,11 @@ def money_in(minor_units: int, currency: str) -> str:
     return money(Money(minor_units, currency))
 
 
+def as_money(minor_units: int | None, currency: str) -> Money | None:
+    """Return an optional amount for a money field. Zero leaves the field empty."""
+    return Money(minor_units, currency) if minor_units else None
+
+
 def money_input(amount: Money | None) -> str:
     """Format an amount for an input field, without its currency."""
     if amount is None:
@@ -174,6 +179,7 @@ FILTERS: Final = {
     "number": number,
     "money_input": money_input,
     "money_in": money_in,
+    "as_money": as_money,
     "ago": ago,
     "time_left": time_left,
     "error_text": error_text,

@@ -70,7 +70,10 @@ class ShopTools:
         limit: Limit = 20,
         cursor: str | None = None,
     ) -> Json:
-        """List products with their variants, prices and stock, by part of a name or SKU."""
+        """List products with their variants, prices and stock, by part of a name or SKU.
+
+        A variant with `track_stock: false` is made to order: its `stock` means nothing.
+        """
         query = {"search": search, "sold_out": only_sold_out, "limit": limit, "cursor": cursor}
         return await self.api.call("GET", "/products", query=query)
 

@@ -3,15 +3,16 @@
 from fastapi import FastAPI
 
 from gateway.interface.console import (
+    cash_book,
     customers,
     home,
     imports,
     inbox,
     installable,
-    product_options,
-    products,
+    price_lists,
     reports,
     shell,
+    stock,
     vouchers,
 )
 from gateway.interface.console import jobs as console_jobs
@@ -20,6 +21,7 @@ from gateway.interface.console import stream as console_stream
 from gateway.interface.console.audit_log import page as audit_log_page
 from gateway.interface.console.broadcasts import consent, editor
 from gateway.interface.console.broadcasts import pages as broadcast_pages
+from gateway.interface.console.catalogue import bulk, grid, options, price_changes, products
 from gateway.interface.console.delivery import orders as order_shipping
 from gateway.interface.console.delivery import settings as delivery_settings
 from gateway.interface.console.follow_ups import chat as chat_follow_ups
@@ -32,6 +34,7 @@ from gateway.interface.console.settings import (
     labels,
     notifications,
     quick_replies,
+    storefront,
     team,
     tools,
     webhooks,
@@ -63,6 +66,7 @@ from gateway.interface.mcp.endpoint import mcp_route
 from gateway.interface.routes.crm_routes import CRM_ROUTERS
 from gateway.interface.sandbox import page as sandbox_page
 from gateway.interface.simulator import api, events, page
+from gateway.interface.storefront import pages as storefront_pages
 
 
 def include_routes(app: FastAPI) -> None:
@@ -88,6 +92,7 @@ def include_routes(app: FastAPI) -> None:
         session_controller.router,
         two_factor_controller.router,
         media_controller.router,
+        storefront_pages.router,
         page_controller.router,
         health_controller.router,
         login.router,
@@ -113,10 +118,15 @@ def include_routes(app: FastAPI) -> None:
         *SETUP_ROUTERS,
         home.router,
         reports.router,
+        cash_book.router,
+        stock.router,
         imports.products_router,  # before the routes that would match "import" as an id
         imports.customers_router,
+        bulk.router,
+        grid.router,
+        price_changes.router,
         products.router,
-        product_options.router,
+        options.router,
         customers.router,
         consent.router,
         editor.router,  # before the route that would match "new" as an id
@@ -129,7 +139,9 @@ def include_routes(app: FastAPI) -> None:
         order_adjustments.router,
         refund_items.router,
         vouchers.router,
+        price_lists.router,
         tax.router,
+        storefront.router,
         order_shipping.router,
         delivery_settings.router,
         boards.router,

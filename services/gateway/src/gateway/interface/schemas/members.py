@@ -70,6 +70,8 @@ class AgentRightsResponse(ResponseBody):
     refund: bool
     export: bool
     discount: bool = False
+    take_cash: bool = False
+    check_proofs: bool = False
 
     @classmethod
     def of(cls, rights: frozenset[Right]) -> "AgentRightsResponse":
@@ -82,6 +84,8 @@ class AgentRightsUpdate(RequestBody):
     refund: bool | None = None
     export: bool | None = None
     discount: bool | None = None
+    take_cash: bool | None = None
+    check_proofs: bool | None = None
 
     def rights(self) -> dict[Right, bool]:
         return {Right(name): value for name, value in self if value is not None}

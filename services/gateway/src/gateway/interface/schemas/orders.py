@@ -5,13 +5,13 @@ from operator import not_
 from typing import Annotated, Any
 
 from fastapi import Depends, Query
-from pydantic import AwareDatetime, Field
+from pydantic import AliasChoices, AliasPath, AwareDatetime, Field
 
 from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.orders.staff_orders import NewOrder
-from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE
+from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE, PriceKind
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, O
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.selling import Recap, SellingRules
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
 from gateway.interface.schemas.pricing import AdjustmentsResponse, RefundsResponse
 
@@ -218,10 +219,18 @@ class DeliveryBody(RequestBody):
         )
 
 
+_NOTIFY_OF_CHANGE = "Send the customer a changed order, with how to pay, once it is confirmed."
+
+
+class OrderChange(RequestBody):
+    notify: bool = Field(default=True, description=_NOTIFY_OF_CHANGE)
+
+
 class Confirmation(RequestBody):
     """The recap that the customer agreed to, as returned by `show`."""
 
     recap: Digest
+    notify: bool = Field(default=True, description=_NOTIFY_OF_CHANGE)
 
     def agreed(self) -> Recap:
         return Recap(self.recap)
@@ -229,6 +238,11 @@ class Confirmation(RequestBody):
 
 class Cancellation(RequestBody):
     reason: str = Field(default="", max_length=500)
+    notify: bool = Field(default=True, description="Tell the customer. `reason` is never sent.")
+    keep_deposit: bool = Field(
+        default=False,
+        description="The shop keeps what was paid. Otherwise it becomes unapplied, with a ticket.",
+    )
 
 
 class Shipment(RequestBody):
@@ -246,6 +260,10 @@ class OrderLineResponse(ResponseBody):
     id: LineId | None = Field(default=None, description="It changes with the options and note.")
     options: list[ChosenOptionResponse] = []
     note: str = ""
+    price_kind: PriceKind = PriceKind.REGULAR
+    regular_unit_price: MoneyAmount | None = Field(
+        default=None, description="The unit price without a quantity price or a price list."
+    )
 
 
 class SignedAmount(ResponseBody):
@@ -257,8 +275,8 @@ class SignedAmount(ResponseBody):
 
 class ChargeResponse(ResponseBody):
     kind: str = Field(
-        description="`discount`, `shipping`, `shipping_discount`, `service`, `tax`, `payment_fee`"
-        " or `unique_amount`. More may be added."
+        description="`discount`, `shipping`, `shipping_discount`, `service`, `tax`, `payment_fee`,"
+        " `unique_amount` or `rounding`. More may be added."
     )
     amount: SignedAmount
     label: str
@@ -309,6 +327,29 @@ class OrderResponse(ResponseBody):
     refunds: RefundsResponse = RefundsResponse()
     subtotal: MoneyAmount
     total: MoneyAmount
+    amount_paid: MoneyAmount | None = Field(
+        default=None, description="The money applied to the order, less refunds and reversals."
+    )
+    amount_due: MoneyAmount | None = Field(
+        default=None, description="What is still to pay. Zero once the order is paid or has ended."
+    )
+    deposit: MoneyAmount | None = Field(
+        default=None,
+        validation_alias=AliasChoices("deposit_amount", "deposit"),
+        description="The part of the total that is asked for first; null if all of it is.",
+    )
+    due_at: datetime | None = Field(
+        default=None, description="When the rest is due, once it is part-paid or collected later."
+    )
+    ready_on: date | None = Field(
+        default=None,
+        validation_alias=AliasChoices(AliasPath("ready", "day"), "ready_on"),
+        description="The day on which products with a lead time are ready, in the shop's zone.",
+    )
+    collect_later: bool = Field(default=False, description="It may leave the shop unpaid.")
+    rest_asked_at: datetime | None = Field(
+        default=None, description="When the customer was last asked for the rest."
+    )
     delivery: OrderDeliveryResponse | None
     note: str
     replaces: OrderId | None = Field(default=None, description="The order that this one changes.")
@@ -414,6 +455,9 @@ class OrderPlacement(RequestBody):
     )
     voucher_code: str | None = Field(default=None, max_length=64)
     payment_method: PaymentMethod | None = None
+    deposit: DepositRuleBody | None = Field(
+        default=None, description="Replaces the deposit rules. 100 percent asks for the total."
+    )
 
     def new_order(self) -> NewOrder:
         return NewOrder(
@@ -423,6 +467,7 @@ class OrderPlacement(RequestBody):
             note=self.delivery.note or "",
             voucher_code=self.voucher_code,
             payment_method=self.payment_method,
+            deposit=self.deposit.rule() if self.deposit else None,
         )
 
 

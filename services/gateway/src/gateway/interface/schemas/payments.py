@@ -7,7 +7,7 @@ from pydantic import Field, model_validator
 
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
-from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod, PaymentStatus
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields
 from gateway.interface.schemas.pricing import RefundLine
@@ -40,6 +40,12 @@ class Refund(RequestBody):
         default=False,
         description="Instead of `amount`: the flat service fee, payment fee and unique amount.",
     )
+    restock: bool | None = Field(
+        default=None,
+        strict=True,
+        description="Whether the refunded units return to stock. By default they do unless the"
+        " order has been shipped. `true` needs `items` or a refund of the whole order.",
+    )
 
     @model_validator(mode="after")
     def _check_choice(self) -> Self:
@@ -58,19 +64,17 @@ class Refund(RequestBody):
         return RefundItems(lines=lines, shipping=self.shipping, fees=self.fees)
 
 
-class PaymentRecord(RequestBody):
-    """Money that the shop received outside a provider."""
-
-    method: ManualMethod
-    amount: MoneyAmount = Field(description="What the shop received: the order's total.")
-    note: str = Field(default="", max_length=200, description="Such as the transfer's reference.")
-    allow_overpayment: bool = Field(
-        default=False, description="Accept more than the total, and book the rest as unapplied."
-    )
-
-
 class PaymentReversal(RequestBody):
     reason: str = Field(min_length=1, max_length=200)
+    payment_id: PaymentId | None = Field(
+        default=None, description="Which payment, if the order has several."
+    )
+    notify: bool = Field(default=True, description="Tell the customer.")
+
+
+class AppliedMoneyResponse(ResponseBody):
+    order_id: OrderId
+    amount: MoneyAmount
 
 
 class PaymentCodeResponse(ResponseBody):
@@ -92,8 +96,14 @@ class PaymentResponse(ResponseBody):
     received: MoneyAmount
     refunded: MoneyAmount
     unapplied: MoneyAmount = Field(
-        description="Money that is not applied to an order and should be refunded."
+        description="Money that is not applied to an order. Refund it or apply it."
     )
+    applied: list[AppliedMoneyResponse] = Field(default=[], description="The orders that it pays.")
+    paid_at: datetime | None = Field(
+        default=None, description="The date that staff gave, or else when they recorded it."
+    )
+    paid_into: str = Field(default="", description="The shop's bank account, if it is known.")
+    corrects: PaymentId | None = Field(default=None, description="The payment that it replaces.")
     customer_fee: MoneyAmount | None = Field(
         default=None, description="The provider's fee that the customer paid on top of `received`."
     )
@@ -121,8 +131,14 @@ class PaymentResponse(ResponseBody):
         is_open = payment.status is PaymentStatus.OPEN
         code, method = payment.code, payment.code_method
         amounts = ("amount", "received", "refunded", "unapplied", "customer_fee")
+        derived = ("url", "code", "is_unconfirmed", "applied", "paid_at")
         return cls(
-            **read_fields(payment, cls, but=(*amounts, "url", "code", "is_unconfirmed")),
+            **read_fields(payment, cls, but=(*amounts, *derived)),
+            applied=[
+                AppliedMoneyResponse(order_id=order_id, amount=money(amount))
+                for order_id, amount in payment.applied.items()
+            ],
+            paid_at=payment.paid_at or (payment.created_at if payment.is_recorded else None),
             amount=MoneyAmount.model_validate(payment.amount),
             url=payment.url or None if is_open else None,
             code=PaymentCodeResponse(method=method, value=code.value, biller=code.biller)

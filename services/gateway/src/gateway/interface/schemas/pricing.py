@@ -95,6 +95,7 @@ class ShareResponse(ResponseBody):
     service: int
     tax: int
     discount: int = Field(description="The discount on this part, which is not paid out.")
+    restocked: int = Field(default=0, description="The units that went back into stock.")
 
 
 class RefundResponse(ResponseBody):

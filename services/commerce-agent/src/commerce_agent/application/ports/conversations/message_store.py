@@ -224,6 +224,12 @@ class MessageStore(Protocol):
         """Return a message's attachment, or ``None`` if it has none left to download."""
         ...
 
+    async def recent_from_customer(
+        self, conversation_id: ConversationId, within: timedelta | None
+    ) -> Sequence[PendingMessage]:
+        """Return the customer's last messages, oldest first. ``None`` means the unanswered ones."""
+        ...
+
     async def has_file(self, message_id: MessageId, path: str) -> bool:
         """Check whether the message exists and still has this file."""
         ...

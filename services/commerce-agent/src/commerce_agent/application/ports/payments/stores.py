@@ -16,7 +16,13 @@ from commerce_agent.application.ports.payments.gateway import (
     TransactionStatus,
 )
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofStatus
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    MessageId,
+    OrderId,
+    PaymentAccountId,
+    PaymentId,
+)
 from commerce_agent.domain.value_objects.payments import PaymentCode
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.ids import TenantId
@@ -71,6 +77,16 @@ class PaymentProofStore(Protocol):
 
     async def of_order(self, order_id: OrderId) -> Sequence[PaymentProof]:
         """Return an order's proofs, oldest first."""
+        ...
+
+    async def of_messages(self, ids: Sequence[MessageId]) -> Sequence[PaymentProof]: ...
+
+    async def latest_orders(self, customer_id: CustomerId) -> Sequence[OrderId]:
+        """Return the placed orders that a customer's proof may be for: unpaid, then the newest."""
+        ...
+
+    async def move(self, source: OrderId, target: OrderId) -> None:
+        """Hand an order's waiting proofs to the order that replaces it."""
         ...
 
     async def decide(

@@ -74,6 +74,8 @@ class ShopInfo:
     hours: str = ""
     policies: tuple[str, ...] = ()
     """The shop's policies, including its delivery charges."""
+    storefront_url: str = ""
+    """The address of the public catalogue, while it is on."""
     links: tuple[str, ...] = ()
     """The URLs that the agent may send."""
     persona: str = ""
@@ -101,6 +103,7 @@ class CustomerInfo:
     note: str | None = None
     last_delivery: Delivery | None = None
     """The address and pin of their latest shipped order, for tools."""
+    has_price_list: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

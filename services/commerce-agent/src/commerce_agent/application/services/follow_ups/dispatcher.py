@@ -13,6 +13,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpState, SkipReason
+from commerce_agent.domain.entities.order import Order, OrderLine
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import (
     FilledTemplate,
@@ -33,6 +34,10 @@ from shared.channels.choices import Choice, Choices
 from shared.messaging.port import Claim
 
 
+class NothingInStock(Exception):
+    """A basket has nothing left to remind its customer of."""
+
+
 async def queue_follow_up(
     uow: UnitOfWork, conversation: Conversation, follow_up: FollowUp, *, at: datetime
 ) -> None:
@@ -40,6 +45,7 @@ async def queue_follow_up(
 
     Raises:
         WindowClosed: the 24-hour window is closed and no template fits.
+        NothingInStock: everything in the basket has sold out.
     """
     tenant = await uow.tenants.get(follow_up.tenant_id)
     customer = await uow.customers.get(conversation.customer_id)
@@ -95,13 +101,27 @@ def _allows_marketing(customer: Customer, follow_up: FollowUp) -> bool:
 async def _subject_values(uow: UnitOfWork, follow_up: FollowUp) -> dict[str, str | None]:
     if follow_up.order_id is not None:
         order = await uow.orders.get(follow_up.order_id)
-        items = "\n".join(f"{line.quantity} × {line.label}" for line in order.lines)
+        is_basket = follow_up.kind is FollowUpKind.ABANDONED_BASKET
+        lines = await _lines_in_stock(uow, order) if is_basket else order.lines
+        items = "\n".join(f"{line.quantity} × {line.label}" for line in lines)
         return {"number": order.number, "items": items}
     if follow_up.product_id is not None:
         product = await uow.products.get(follow_up.product_id)
         variant = product.variant(follow_up.variant_id).name if follow_up.variant_id else ""
         return {"items": f"{product.name} {variant}".strip()}
     return {}
+
+
+async def _lines_in_stock(uow: UnitOfWork, basket: Order) -> list[OrderLine]:
+    """Return the lines that can still be ordered. Raises `NothingInStock`."""
+    lines = [
+        each
+        for each in basket.lines
+        if is_in_stock(await uow.products.get(each.product_id), each.variant_id)
+    ]
+    if not lines:
+        raise NothingInStock
+    return lines
 
 
 def _rating_choices(language: str) -> Choices:
@@ -171,6 +191,8 @@ async def _advance(uow: UnitOfWork, conversation: Conversation, follow_up: Follo
             await queue_follow_up(uow, conversation, follow_up, at=at)
         except WindowClosed:
             follow_up.skip(SkipReason.WINDOW_CLOSED, at=at)
+        except NothingInStock:
+            follow_up.skip(SkipReason.SOLD_OUT, at=at)
 
 
 async def _check_stock(uow: UnitOfWork, tenant: Tenant, follow_up: FollowUp, at: datetime) -> None:

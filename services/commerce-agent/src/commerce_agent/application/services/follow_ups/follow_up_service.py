@@ -6,7 +6,11 @@ from functools import partial
 from typing import Final
 
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.services.follow_ups.dispatcher import fill_template, queue_follow_up
+from commerce_agent.application.services.follow_ups.dispatcher import (
+    NothingInStock,
+    fill_template,
+    queue_follow_up,
+)
 from commerce_agent.application.services.notifications.send import (
     NothingToSend,
     customer_values,
@@ -16,7 +20,12 @@ from commerce_agent.application.services.notifications.send import (
 from commerce_agent.application.services.quick_reply_service import ReplyIncomplete, expand
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.follow_up import FollowUp, FollowUpClosed, FollowUpNotFound
+from commerce_agent.domain.entities.follow_up import (
+    FollowUp,
+    FollowUpClosed,
+    FollowUpNotFound,
+    SkipReason,
+)
 from commerce_agent.domain.entities.ticket import TicketLinks
 from commerce_agent.domain.entities.whatsapp_template import MarketingNotAccepted
 from commerce_agent.domain.services.customer_texts.follow_ups import (
@@ -129,7 +138,10 @@ class FollowUpService:
                 raise FollowUpClosed
             if obstacle := await uow.follow_ups.find_obstacle(follow_up):
                 raise FollowUpPrevented(reason=obstacle.value)
-            await queue_follow_up(uow, conversation, follow_up, at=await uow.now())
+            try:
+                await queue_follow_up(uow, conversation, follow_up, at=await uow.now())
+            except NothingInStock as error:
+                raise FollowUpPrevented(reason=SkipReason.SOLD_OUT.value) from error
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation.id)
 

@@ -1,11 +1,13 @@
 """Import and export of the catalogue as a spreadsheet."""
 
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import BinaryIO
+from uuid import UUID
 
 import orjson
 
+from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.application.ports.imports.sheets import (
     RowBatches,
     SheetFiles,
@@ -13,7 +15,7 @@ from commerce_agent.application.ports.imports.sheets import (
     Value,
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.imports.catalogue_writer import COLUMNS, CatalogueWriter
 from commerce_agent.application.services.imports.options import (
     ImportOptions,
@@ -22,9 +24,11 @@ from commerce_agent.application.services.imports.options import (
 )
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.runner import ImportReport, SheetImport
+from commerce_agent.application.services.imports.undo import NothingToUndo, UndoReport, undo_batch
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.services.text.money_format import in_major_units
 from shared.kernel.clock import Clock
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import TenantId, new_id
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,56 +49,99 @@ class CatalogueSheets:
         all_or_nothing: bool = False,
         show: Callable[[ImportReport], None] = lambda _: None,
         options: ImportOptions | None = None,
+        import_id: UUID | None = None,
     ) -> ImportReport:
         """Import a catalogue file. See `CatalogueWriter` for how rows are applied.
 
+        Calls with the same ``import_id`` are undone together.
         Raises as `SheetFiles.parse` does, before anything is changed.
         """
         async with self.imports.uow(tenant_id) as uow:
             currency = (await uow.tenants.get(tenant_id)).currency
         request = ParseRequest(ListKind.PRODUCTS, options or ImportOptions(), currency)
-        at, warnings = self.now(), Warnings()
+        at, warnings, key = self.now(), Warnings(), import_id or new_id()
         async with self.files.parse(file, request) as sheet:
             report = await self.imports.run(
                 tenant_id,
                 sheet,
-                lambda: CatalogueWriter(tenant_id, currency, at, warnings=warnings),
+                lambda: CatalogueWriter(tenant_id, currency, at, warnings=warnings, import_id=key),
                 dry_run=dry_run,
                 all_or_nothing=all_or_nothing,
                 show=show,
             )
+        if report.applied:
+            async with self.imports.uow(tenant_id) as uow:
+                await uow.import_changes.forget_others(key, only_earlier=True)
+                await uow.commit()
         report.describe(sheet.report)
-        report.warnings += warnings.summary()
+        # the parser's low prices include the writer's
+        named = {each.code for each in report.warnings} & {"low_price"}
+        report.warnings += [each for each in warnings.summary() if each.code not in named]
         return report
 
-    def export_file(self, tenant_id: TenantId, form: SheetFormat) -> AsyncIterator[bytes]:
-        """Export the whole catalogue in a form that `import_file` can import."""
-        return self.files.write(form, COLUMNS.names, self._pages(tenant_id))
+    async def last_import(self, tenant_id: TenantId) -> LastImport | None:
+        """Return the import that `undo_import` would take back."""
+        async with self.imports.uow(tenant_id) as uow:
+            return await uow.import_changes.last()
 
-    async def _pages(self, tenant_id: TenantId) -> RowBatches:
+    async def undo_import(self, tenant_id: TenantId, import_id: UUID | None = None) -> UndoReport:
+        """Take back the last import that changed something. If interrupted, call it again.
+
+        Raises:
+            NothingToUndo: there is none, or it is not ``import_id``.
+        """
+        async with self.imports.uow(tenant_id) as uow:
+            last = await uow.import_changes.last()
+            if last is None or import_id not in (None, last.id):
+                raise NothingToUndo
+            await uow.import_changes.forget_others(last.id, only_earlier=False)
+            await uow.commit()
+        report, has_more = UndoReport(), True
+        while has_more:
+            async with self.imports.uow(tenant_id) as uow:
+                has_more = await undo_batch(uow, last.id, report, self.now())
+                await uow.commit()
+        return report
+
+    def export_file(
+        self, tenant_id: TenantId, form: SheetFormat, *, with_cost: bool = False
+    ) -> AsyncIterator[bytes]:
+        """Export the whole catalogue in a form that `import_file` can import."""
+        names = [name for name in COLUMNS.names if with_cost or name != "cost"]
+        return self.files.write(form, names, self._pages(tenant_id, names))
+
+    async def _pages(self, tenant_id: TenantId, names: Sequence[str]) -> RowBatches:
         cursor = None
         while True:
             page = await self.products.list(tenant_id, limit=MAX_PAGE_SIZE, cursor=cursor)
-            yield [row for product in page.data for row in _rows(product)]
+            ids = [each.id for each in page.data]
+            async with self.imports.uow(tenant_id) as uow:  # the list's rows have no costs
+                found = {each.id: each for each in await uow.products.find_many(ids, lock=False)}
+            rows = (row for each in ids if each in found for row in _rows(found[each]))
+            yield [[row[name] for name in names] for row in rows]
             cursor = page.next_cursor
             if cursor is None:
                 return
 
 
-def _rows(product: ProductRow) -> list[list[Value]]:
-    return [
-        [
-            variant.sku,
-            product.name,
-            variant.name,
-            product.category,
-            product.description,
-            in_major_units(variant.price),
-            variant.on_hand,
-            product.active and variant.active,
-            " ".join(product.images),
-            orjson.dumps(variant.attributes).decode() if variant.attributes else "",
-            variant.weight_grams or "",
-        ]
-        for variant in product.variants
-    ]
+def _rows(product: Product) -> Iterator[dict[str, Value]]:
+    axes = {axis.name: axis.values for axis in product.axes}
+    for position, variant in enumerate(product.variants):
+        yield {
+            "sku": variant.sku,
+            "name": product.name,
+            "variant": variant.name,
+            "category": product.category,
+            "description": product.description,
+            "price": in_major_units(variant.price),
+            "on_hand": variant.on_hand if variant.track_stock else "",
+            "on_sale": product.active and variant.active,
+            "images": " ".join(product.images),
+            "attributes": orjson.dumps(variant.attributes).decode() if variant.attributes else "",
+            "weight_grams": variant.weight_grams or "",
+            "track_stock": variant.track_stock,
+            "lead_days": product.lead_days or "",
+            "min_quantity": product.min_quantity if product.min_quantity > 1 else "",
+            "axes": orjson.dumps(axes).decode() if axes and position == 0 else "",
+            "cost": "" if variant.cost is None else in_major_units(variant.cost),
+        }

@@ -1,12 +1,11 @@
 """Applies imported rows to the catalogue: one row per variant, identified by its SKU."""
 
 import asyncio
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Any, Final
-
-import orjson
+from uuid import UUID
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
 from commerce_agent.application.services.imports.field_names import (
@@ -16,39 +15,66 @@ from commerce_agent.application.services.imports.field_names import (
     cell_text,
 )
 from commerce_agent.application.services.imports.layouts import PRODUCTS
-from commerce_agent.application.services.imports.products import GENERATED_SKU
+from commerce_agent.application.services.imports.product_index import (
+    ProductIndex,
+    require_own_place,
+    require_same_axes,
+    spellings,
+)
+from commerce_agent.application.services.imports.products import ALL_ATTRIBUTES, GENERATED_SKU
 from commerce_agent.application.services.imports.report import RowError, Warnings
 from commerce_agent.application.services.imports.runner import RowOutcome, RowOutcomes
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.product import Product, ProductDraft, Variant, VariantDraft
+from commerce_agent.domain.entities.product import Product, ProductDraft
+from commerce_agent.domain.entities.product_errors import StockBelowReserved
+from commerce_agent.domain.entities.variant import Variant, VariantDraft
+from commerce_agent.domain.services.imports.axes import merge_axes, spell_as_axes
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
-    make_sku,
     read_boolean,
     read_code,
     read_count,
+    read_json_object,
     read_money,
     read_text,
 )
+from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
+from commerce_agent.domain.services.price_doubts import PriceDoubt, doubt_price
+from commerce_agent.domain.value_objects.axes import validate_axes
 from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict, Detail, DomainError
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import TenantId, new_id
 from shared.media.shop import may_choose
 
-COLUMNS: Final = Columns.of(PRODUCTS, *PRODUCTS.aliases)
-_PRODUCT_FIELDS: Final = frozenset({"name", "category", "description", "images"})
+COLUMNS: Final = Columns.of(
+    PRODUCTS, "sku", "name", "variant", "category", "description", "price", "on_hand", "on_sale",
+    "images", "attributes", "weight_grams", "track_stock", "lead_days", "min_quantity", "axes",
+    "cost",
+)  # fmt: skip
+_PRODUCT_FIELDS: Final = frozenset(
+    {"name", "category", "description", "images", "lead_days", "min_quantity"}
+)
+_PRICE_WARNINGS: Final = {
+    PriceDoubt.ZERO: "zero_price",
+    PriceDoubt.TINY: "low_price",
+    PriceDoubt.LARGE_CHANGE: "large_price_change",
+}
+_WARNINGS: Final = {
+    "zero_price": "the price is 0, so customers can order this for nothing",
+    "low_price": "the price is very low: check that no digits are missing",
+    "large_price_change": "the price is less than half of the old one, or more than double",
+    "no_stock": "new products have no stock, so customers are told that they are sold out",
+    "stock_not_tracked": "the file says that this stock is not counted, so it never sells out",
+    "stock_not_imported": "a variant that is made to order has no count, so its stock was not read",
+}
 
 
 class RepeatedRow(Conflict):
     code = "repeated_row"
     message = "This row duplicates an earlier row."
-
-
-class GeneratedSkuTaken(Conflict):
-    code = "sku_taken"
-    message = "The SKU generated from this row's name belongs to another product."
 
 
 @dataclass(slots=True)
@@ -64,6 +90,7 @@ class CatalogueWriter:
     currency: str
     at: datetime
     warnings: Warnings = field(default_factory=Warnings, kw_only=True)
+    import_id: UUID = field(default_factory=new_id, kw_only=True)
     _seen: dict[str, int] = field(default_factory=dict)
     """The number of the first row that had each SKU."""
     _speakers: dict[ProductId, int] = field(default_factory=dict)
@@ -76,22 +103,29 @@ class CatalogueWriter:
         for row in rows:
             parsed = COLUMNS.read(row, readers)
             if isinstance(parsed, dict):
-                parsed_rows[row.number] = parsed | {GENERATED_SKU: GENERATED_SKU in row.cells}
+                parsed_rows[row.number] = parsed | {
+                    flag: flag in row.cells for flag in (GENERATED_SKU, ALL_ATTRIBUTES)
+                }
             else:
                 outcomes[row.number] = parsed
-        index = _ProductIndex(
+        uow.products.explain_stock(StockCause(MovementKind.IMPORTED))
+        index = ProductIndex(
             await uow.products.find_listed(
                 skus={values["sku"] for values in parsed_rows.values() if "sku" in values},
-                names={values["name"] for values in parsed_rows.values() if "name" in values},
+                names=spellings(each["name"] for each in parsed_rows.values() if "name" in each),
                 lock=lock,
             )
         )
+        before = {each.id: snapshot(each) for each in index.products()} if lock else {}
         for number, values in parsed_rows.items():
             try:
                 outcomes[number] = self._apply_row(uow, index, number, values)
             except DomainError as error:
                 outcomes[number] = [RowError.of(number, error)]
             await asyncio.sleep(0)  # webhooks share this event loop
+        if lock:
+            changes = (ProductChange.since(before.get(p.id, {}), p) for p in index.products())
+            await uow.import_changes.add(self.import_id, [each for each in changes if each.after])
         return outcomes
 
     def _readers(self) -> Readers:
@@ -107,15 +141,20 @@ class CatalogueWriter:
             "images": lambda cell: tuple(read_text(cell).split()),
             "attributes": _attributes,
             "weight_grams": read_count,
+            "track_stock": read_boolean,
+            "lead_days": read_count,
+            "min_quantity": read_count,
+            "axes": _axes,
+            "cost": lambda cell: read_money(cell, self.currency),
         }
 
     def _apply_row(
-        self, uow: UnitOfWork, index: "_ProductIndex", number: int, values: Mapping[str, Any]
+        self, uow: UnitOfWork, index: ProductIndex, number: int, values: Mapping[str, Any]
     ) -> RowOutcome:
         if "sku" not in values:
             raise MissingCell("every row needs a SKU", field="sku")
         if values[GENERATED_SKU]:
-            values = {**values, "sku": index.resolve_generated_sku(values)}
+            values = {**values, **index.resolve_generated_sku(values)}
         first = self._seen.setdefault(values["sku"], number)
         if first != number:
             column = "name" if values[GENERATED_SKU] else "SKU"
@@ -127,14 +166,15 @@ class CatalogueWriter:
         values = self._without_foreign_images(values, product, number)
         if product is None:
             self._add(uow, index, number, values)
-            if "on_hand" not in values:
-                detail = "new products have no stock, so customers are told that they are sold out"
-                self.warnings.add("no_stock", detail, number)
+            self._warn(number, values, None)
             return RowOutcome.CREATED
-        before = _snapshot(product)
-        self._change(product, number, values)
+        if values[GENERATED_SKU]:  # found by its name, perhaps in another case
+            values = {**values, "name": product.name}
+        before, old = _state(product), _variant_of(product, values["sku"])
+        self._change(product, number, _fitted(values, product, old))
+        self._warn(number, values, old)
         index.put(product)
-        return RowOutcome.UNCHANGED if _snapshot(product) == before else RowOutcome.UPDATED
+        return RowOutcome.UNCHANGED if _state(product) == before else RowOutcome.UPDATED
 
     def _without_foreign_images(
         self, values: Mapping[str, Any], product: Product | None, number: int
@@ -149,48 +189,73 @@ class CatalogueWriter:
         return {name: value for name, value in values.items() if name != "images"}
 
     def _add(
-        self, uow: UnitOfWork, index: "_ProductIndex", number: int, values: Mapping[str, Any]
+        self, uow: UnitOfWork, index: ProductIndex, number: int, values: Mapping[str, Any]
     ) -> None:
         for needed in ("name", "price"):
             if needed not in values:
                 detail = "a new SKU needs a name" if needed == "name" else "a new SKU needs a price"
                 raise MissingCell(detail, field=needed)
+        product = index.named(values["name"])
+        values = _fitted(values, product, None)
         candidate = self._validate(values)
-        product = index.by_name.get(candidate.name)
         if product is None:
             product = candidate
             uow.products.add(candidate)
             self._speakers[candidate.id] = number
         else:
+            require_own_place(product, values, listed=self._seen)
             product.add_variant(_variant(values), at=self.at)
-            self._change(product, number, values)
+            self._change(product, number, {**values, "name": product.name})
         index.put(product)
 
     def _change(self, product: Product, number: int, values: Mapping[str, Any]) -> None:
-        variant = next(each for each in product.variants if each.sku == values["sku"])
+        variant = _variant_of(product, values["sku"])
         if self._speakers.setdefault(product.id, number) != number:
             values = {name: value for name, value in values.items() if name not in _PRODUCT_FIELDS}
         self._validate(_merged(product, variant, values))  # validate before changing anything
-        if "on_hand" in values:
-            product.set_stock(variant.id, values["on_hand"], at=self.at)
-        if "price" in values:
-            product.set_price(variant.id, values["price"], at=self.at)
+        on_hand = values.get("on_hand", variant.on_hand)
+        if on_hand < variant.reserved:
+            raise StockBelowReserved(sku=variant.sku, reserved=variant.reserved, wanted=on_hand)
         product.change_variant(
             variant.id,
             name=values.get("variant"),
             attributes=values.get("attributes"),
             weight_grams=values.get("weight_grams"),
+            track_stock=values.get("track_stock"),
+            cost=values.get("cost", ...),
             at=self.at,
         )
+        product.set_stock(variant.id, on_hand, at=self.at)
+        if "price" in values:
+            product.set_price(variant.id, values["price"], at=self.at)
         if "name" in values:
             product.rename(values["name"], at=self.at)
         product.describe(
             category=values.get("category"), description=values.get("description"), at=self.at
         )
+        product.set_order_terms(
+            lead_days=values.get("lead_days"), min_quantity=values.get("min_quantity"), at=self.at
+        )
+        if "axes" in values:
+            product.set_axes(values["axes"], at=self.at)
         if "images" in values:
             product.set_images(values["images"], at=self.at)
         if "on_sale" in values:
             _put_on_sale(product, variant, on_sale=values["on_sale"], at=self.at)
+
+    def _warn(self, number: int, values: Mapping[str, Any], old: Variant | None) -> None:
+        """Warn about a row that was applied to the variant ``old``, or created one."""
+        was_tracked = old is None or old.track_stock
+        is_tracked = values.get("track_stock", was_tracked)
+        doubt = "price" in values and doubt_price(values["price"], old.price if old else None)
+        codes = {
+            **{code: doubt is each for each, code in _PRICE_WARNINGS.items()},
+            "no_stock": old is None and is_tracked and "on_hand" not in values,
+            "stock_not_tracked": was_tracked and not is_tracked,
+            "stock_not_imported": not is_tracked and bool(values.get("on_hand")),
+        }
+        for code in (code for code, applies in codes.items() if applies):
+            self.warnings.add(code, _WARNINGS[code], number)
 
     def _validate(self, values: Mapping[str, Any]) -> Product:
         """Validate the row by building a product from it alone. Raises if a value is invalid."""
@@ -200,43 +265,43 @@ class CatalogueWriter:
             description=values.get("description", ""),
             images=values.get("images", ()),
             variants=[_variant(values)],
+            axes=[replace(axis, images={}) for axis in values.get("axes", ())],
+            lead_days=values.get("lead_days", 0),
+            min_quantity=values.get("min_quantity", 1),
         )
         return Product.create(draft, tenant_id=self.tenant_id, currency=self.currency, at=self.at)
 
 
-class _ProductIndex:
-    """Index of the products that a batch refers to. Of two with the same name, the older wins."""
+def _variant_of(product: Product, sku: str) -> Variant:
+    return next(each for each in product.variants if each.sku == sku)
 
-    def __init__(self, products: Iterable[Product]) -> None:
-        self.by_sku: dict[str, Product] = {}
-        self.by_name: dict[str, Product] = {}
-        for product in products:
-            self.put(product)
 
-    def put(self, product: Product) -> None:
-        self.by_name.setdefault(product.name, product)
-        self.by_sku.update((variant.sku, product) for variant in product.variants)
+def _fitted(
+    values: Mapping[str, Any], product: Product | None, variant: Variant | None
+) -> Mapping[str, Any]:
+    """Merge a row's attributes and axes with the stored ones, and drop an untracked count."""
+    fitted, axes = dict(values), product.axes if product else ()
+    if "axes" in values:
+        if product:
+            require_same_axes(product, values["axes"])
+        merged = merge_axes(axes, values["axes"])
+        axes = fitted["axes"] = validate_axes(merged, product.images if product else ())
+    if "attributes" in values:
+        kept = variant.attributes if variant and not values[ALL_ATTRIBUTES] else {}
+        fitted["attributes"] = {**kept, **spell_as_axes(values["attributes"], axes)}
+        if _is_named_by_columns(values):
+            columns = spell_as_axes(dict.fromkeys(values["axes"], ""), axes)
+            names = dict.fromkeys((*(axis.name for axis in axes), *columns))
+            fitted["variant"] = " / ".join(filter(None, map(fitted["attributes"].get, names)))
+    if not values.get("track_stock", variant is None or variant.track_stock):
+        fitted.pop("on_hand", None)
+    return fitted
 
-    def resolve_generated_sku(self, values: Mapping[str, Any]) -> str:
-        """Pick the SKU of a row without one: the same-named variant's, else the generated one."""
-        sku: str = values["sku"]
-        name, variant = values["name"], values.get("variant", "")
-        if product := self.by_name.get(name):
-            same = [each.sku for each in product.variants if each.name == variant]
-            if same and sku not in same:
-                return same[0]
-        owner = self.by_sku.get(sku)
-        if owner and sku == make_sku(name, variant) != make_sku(owner.name, variant):
-            raise GeneratedSkuTaken(
-                Detail(
-                    "the SKU %(sku)s, made from this name, belongs to %(name)s:"
-                    " add a column of SKUs",
-                    sku=sku,
-                    name=repr(owner.name),
-                ),
-                field="name",
-            )
-        return sku
+
+def _is_named_by_columns(values: Mapping[str, Any]) -> bool:
+    """Check whether the row's variant name only joins its cells, which may not be all axes."""
+    cells = [value for column in values.get("axes", {}).values() for value in column]
+    return not values[ALL_ATTRIBUTES] and values.get("variant") == " / ".join(cells)
 
 
 def _variant(values: Mapping[str, Any]) -> VariantDraft:
@@ -248,6 +313,8 @@ def _variant(values: Mapping[str, Any]) -> VariantDraft:
         attributes=values.get("attributes", {}),
         active=values.get("on_sale", True),
         weight_grams=values.get("weight_grams", 0),
+        track_stock=values.get("track_stock", True),
+        cost=values.get("cost"),
     )
 
 
@@ -275,16 +342,21 @@ def _put_on_sale(product: Product, variant: Variant, *, on_sale: bool, at: datet
     product.change_variant(variant.id, active=on_sale, at=at)
 
 
-def _snapshot(product: Product) -> tuple[object, ...]:
+def _state(product: Product) -> tuple[object, ...]:
     described = (product.name, product.category, product.description, product.images)
-    return (*described, product.active, product.variants)
+    terms = (product.axes, product.lead_days, product.min_quantity)
+    return (*described, *terms, product.active, product.variants)
 
 
 def _attributes(cell: Cell) -> dict[str, str]:
-    try:
-        parsed = orjson.loads(read_text(cell))
-    except orjson.JSONDecodeError:
-        parsed = None
-    if not isinstance(parsed, dict) or not all(isinstance(value, str) for value in parsed.values()):
-        raise BadCell('attributes must be a JSON object like {"roast": "dark"}')
+    return read_json_object(cell) or {}
+
+
+def _axes(cell: Cell) -> dict[str, list[str]]:
+    parsed = read_json_object(cell)
+    if parsed is None or not all(
+        isinstance(values, list) and all(isinstance(each, str) for each in values)
+        for values in parsed.values()
+    ):
+        raise BadCell('axes must be a JSON object like {"Size": ["M", "L"]}')
     return parsed

@@ -8,7 +8,10 @@ from functools import cache
 from typing import Final
 
 from commerce_agent.application.services.imports.layouts import (
+    AXIS,
     GENERIC,
+    OTHER_PRICE,
+    PRODUCTS,
     PROGRAMS,
     Layout,
     split_aliases,
@@ -17,9 +20,20 @@ from commerce_agent.application.services.imports.options import IGNORE, ListKind
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.services.imports.cells import bare_number
 
-_NUMERIC: Final = frozenset({"price", "on_hand"})
-_REPEATABLE: Final = frozenset({"phone", "images", "published"})
-"""Fields that are read from all of their columns."""
+JOINED: Final = frozenset({"variant", AXIS, "attributes"})
+"""Fields that join all of their columns, and that a caller may map several columns to."""
+_NUMERIC: Final = frozenset({"price", OTHER_PRICE, "cost", "on_hand"})
+_REPEATABLE: Final = frozenset({"phone", "images", "published", "status", OTHER_PRICE})
+"""Fields that are read from all of their columns, unless the caller maps one."""
+_METAFIELD: Final = re.compile(r"metafield|\([a-z_]{3,}\.[a-z_][\w.-]{2,}\)", re.IGNORECASE)
+_SUFFIX: Final = re.compile(r"[ _]*(?:(?<!\d)#?1|(?<=[ _])edit)\W*$", re.IGNORECASE)
+"""Tills number a product's units, "SKU Satuan #1", or mark what may be changed, "stok_edit"."""
+_OPTION_HALVES: Final = {
+    "option1_name": ("namavarian", "namavariasi", "namaopsi", "variantname", "optionname"),
+    "option1_value": ("pilihanvarian", "pilihanvariasi", "nilaivarian", "nilaivariasi",
+                      "nilaiopsi", "variantvalue", "optionvalue"),
+}  # fmt: skip
+"""Headers without a number that are an option's name and value if the file has both."""
 _BRACKETS: Final = re.compile(r"[(\[]([^)\]]*)[)\]]")
 _CHANGES_MEANING: Final = re.compile(
     r"\b(?:modal|beli|pokok|hpp|cost|grosir|wholesale|reseller|agen|member|lama|old|coret|promo"
@@ -43,11 +57,18 @@ class Column:
     """Of two columns for one field, the lower rank is read."""
     reason: str = "no field has this name"
     """The reason for which it is not read."""
+    is_axis: bool = False
+    """It is a variant column whose header names an attribute."""
 
     @property
     def name(self) -> str:
         """The header, or the position of a column that has none."""
         return self.title or f"#{self.index + 1}"
+
+    @property
+    def is_mapped(self) -> bool:
+        """Whether the caller chose its field."""
+        return self.rank == _EXPLICIT
 
     def is_called(self, header: str) -> bool:
         """Check whether the key of a column mapping refers to this column."""
@@ -67,7 +88,26 @@ def detect_layout(titles: Sequence[str], kind: ListKind) -> Layout:
 
 def match_columns(titles: Sequence[str], layout: Layout, request: ParseRequest) -> list[Column]:
     """Give each column its field. Several columns may still claim the same one."""
-    return [_match(Column(index, title), layout, request) for index, title in enumerate(titles)]
+    columns = [_detect(Column(index, title), layout, request) for index, title in enumerate(titles)]
+    halves = {
+        column.index: field
+        for field, keys in _OPTION_HALVES.items()
+        for column in columns
+        if _key(column.title) in keys and request.kind is ListKind.PRODUCTS
+    }
+    if len(set(halves.values())) > 1:
+        columns = [replace(each, field=halves.get(each.index, each.field)) for each in columns]
+    columns = [_as_requested(column, request) for column in columns]
+    prices = [column for column in columns if column.field in ("price", OTHER_PRICE)]
+    if prices and all(column.field == OTHER_PRICE for column in prices):
+        columns[prices[0].index] = replace(prices[0], field="price")
+    return [replace(c, field="variant", is_axis=True) if c.field == AXIS else c for c in columns]
+
+
+def is_header_of(text: str, column: Column, layout: Layout) -> bool:
+    """Check whether a cell names its column's field again, as a second header row does."""
+    aliases = _aliases(layout, *GENERIC.values())
+    return aliases.get(_key(_BRACKETS.sub("", text)), ("", 0))[0] == column.field
 
 
 def choose_columns(
@@ -76,19 +116,17 @@ def choose_columns(
     """Leave one column for each field: the caller's choice, else the best alias with content."""
     best: dict[str, Column] = {}
     chosen = []
-    for column in sorted(
-        columns, key=lambda c: (c.rank != _EXPLICIT, c.index not in filled, c.rank)
-    ):
+    for column in sorted(columns, key=lambda c: (not c.is_mapped, c.index not in filled, c.rank)):
         winner = best.setdefault(column.field, column)
-        repeatable = column.field in _REPEATABLE and winner.rank != _EXPLICIT
-        if not column.field or winner is column or repeatable:
+        repeatable = column.field in _REPEATABLE and not winner.is_mapped
+        if not column.field or winner is column or repeatable or column.field in JOINED:
             chosen.append(column)
             continue
         # the same header twice is told apart by position
         loser = f"{column.name} (#{column.index + 1})" if winner.title == column.title else ""
         reason = f"{winner.name!r} is read as {column.field}"
         chosen.append(replace(column, title=loser or column.title, field="", reason=reason))
-        if column.index in filled and winner.rank != _EXPLICIT:
+        if column.index in filled and not winner.is_mapped:
             warnings.add(
                 "duplicate_column",
                 f"{winner.name!r} is read as {column.field} and {chosen[-1].name!r} is not; "
@@ -97,20 +135,31 @@ def choose_columns(
     return chosen
 
 
-def _match(column: Column, layout: Layout, request: ParseRequest) -> Column:
+def _as_requested(column: Column, request: ParseRequest) -> Column:
     for header, field in request.options.columns.items():
-        if column.is_called(header):
-            if field == IGNORE:
-                return replace(column, reason="ignored as requested")
-            return replace(column, field=field, rank=_EXPLICIT)
+        if not column.is_called(header):
+            continue
+        if field == IGNORE:
+            return replace(column, field="", reason="ignored as requested")
+        if field == "variant" and column.title:
+            is_known = column.field == "variant" or column.field.startswith("option")
+            return replace(column, field=column.field if is_known else AXIS, rank=_EXPLICIT)
+        return replace(column, field=field, rank=_EXPLICIT)
+    return column
+
+
+def _detect(column: Column, layout: Layout, request: ParseRequest) -> Column:
     if not column.title:
         return replace(column, reason="it has no header")
+    if _METAFIELD.search(column.title):
+        return replace(column, reason="it is a metafield")
     title = unicodedata.normalize("NFKC", column.title)
     aliases = _aliases(layout, GENERIC[request.kind])
     # "Harga (Rp)", "Harga Rp" and "Stok pcs" are looked up again without their unit
     short = bare_number(_BRACKETS.sub(" ", title).replace("_", " "), request.currency)
     short = re.sub(r"[ /]+(?:pcs|unit)$", "", short, flags=re.IGNORECASE)
-    for is_short, key in enumerate((_key(title), _key(short))):
+    bare = _SUFFIX.sub("", short) if request.kind is ListKind.PRODUCTS else short
+    for cuts, key in enumerate(map(_key, (title, short, bare))):
         found = aliases.get(key) or next(
             (
                 hit
@@ -124,9 +173,11 @@ def _match(column: Column, layout: Layout, request: ParseRequest) -> Column:
         field, rank = found
         if field in _NUMERIC and title.endswith("?"):
             break
-        if field in _NUMERIC and is_short and _is_qualified(title, request.currency):
+        if field == AXIS and layout is not PRODUCTS and "option1_name" in layout.aliases:
+            break  # the program's options say what varies
+        if field in _NUMERIC and cuts and _is_qualified(title, request.currency):
             return replace(column, reason=f"the words in brackets suggest it is not the {field}")
-        return replace(column, field=field, rank=2 * rank + is_short)
+        return replace(column, field=field, rank=3 * rank + cuts)
     return column
 
 

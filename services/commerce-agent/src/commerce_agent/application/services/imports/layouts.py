@@ -10,6 +10,11 @@ from typing import Final
 
 from commerce_agent.application.services.imports.options import ListKind
 
+AXIS: Final = "axis"
+"""A variant column whose header is the name of an attribute, such as "Warna"."""
+OTHER_PRICE: Final = "other_price"
+"""The selling price on one sales channel, read where the main price is empty or 0."""
+
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Layout:
@@ -22,11 +27,13 @@ class Layout:
     decimal_sign: str = ""
     html: bool = False
     """Descriptions are HTML."""
+    numeric_handles: bool = False
+    """A row at the top with neither a numeric handle nor a price is part of the template."""
 
 
 def _options(name: str, value: str, count: int = 3) -> dict[str, str]:
     return {
-        f"option{number}_{part}": alias.format(number)
+        f"option{number}_{part}": alias.replace("{}", str(number))
         for number in range(1, count + 1)
         for part, alias in (("name", name), ("value", value))
     }
@@ -38,26 +45,55 @@ PRODUCTS: Final = Layout(
     {
         "sku": "sku, kode sku, sku code, nomor sku, no sku, seller sku, sku penjual, kode, "
         "kode barang, kode produk, kode item, kode menu, kode brg, kd barang, kd brg, code, "
-        "item code, product code, item sku, product sku, sku produk, item number, item no, plu",
+        "item code, product code, item sku, product sku, sku produk, item number, item no, plu, "
+        "sku name, nama sku, sku satuan, sku varian, sku barang",
         "name": "nama produk, nama barang, product name, item name, nama item, nama menu, "
         "nama brg, menu name, name, nama, product, produk, barang, item, menu, product title, "
         "title, nama makanan, nama minuman",
         "variant": "variant, varian, variant name, nama varian, nama variasi, variasi, "
-        "variation name, variation, ukuran, size, warna, color, colour",
+        "variation name, variation, variant names, variants, variation value, nilai variasi",
+        AXIS: "ukuran, size, warna, color, colour, rasa, flavor, flavour, motif, shade, tipe hp, "
+        "model hp, phone model, varian warna, varian ukuran, varian rasa, variasi warna, "
+        "variasi ukuran, pilihan warna, pilihan ukuran",
+        **_options(
+            "option {} name, option name {}, nama varian {}, nama variasi {}, nama opsi {}, "
+            "tipe varian {}, variation name {}, variant name {}",
+            "option {} value, option value {}, pilihan varian {}, pilihan variasi {}, "
+            "varian untuk variasi {}, nilai varian {}, nilai variasi {}, nilai opsi {}, varian {}, "
+            "variasi {}, variant {}, variation {}, opsi {}, option {}",
+        ),
         "category": "category, kategori, kategori produk, kategori barang, nama kategori, "
         "kategori menu, product category, category name, categories, jenis barang, kelompok",
         "description": "description, deskripsi, deskripsi produk, deskripsi barang, "
         "product description, item description, keterangan, ket",
-        "price": "harga jual, harga jual satuan, selling price, sell price, price, harga, "
+        "price": "harga jual, harga jual satuan, selling price, sell price, jual, price, harga, "
         "unit price, harga satuan, harga produk, harga barang, harga menu, harga eceran, "
         "harga ecer, retail price, regular price, harga normal, product price, item price, "
-        "harga per pcs, harga per unit, harga per porsi, hrg jual, hrg, sales price, sale price",
+        "harga per pcs, harga per unit, harga per porsi, hrg jual, hrg, sales price, sale price, "
+        "harga ritel",
+        OTHER_PRICE: "harga online, harga jual online, online price, harga toko, harga jual toko, "
+        "harga offline, harga jual offline, offline price, store price, pos sell price, "
+        "pos price, harga pos, harga jual pos, harga kasir",
+        "cost": "cost, harga modal, modal, hpp, harga pokok, harga pokok penjualan, harga beli, "
+        "harga beli satuan, harga modal satuan, hrg beli, hrg modal, beli, cost price, unit cost, "
+        "cost per item, cost amount, default unit cost, buy price, buying price, purchase price",
         "on_hand": "on hand, stok akhir, sisa stok, stok sisa, stok saat ini, stok tersedia, "
         "current stock, stock, stok, jumlah stok, jml stok, stok barang, stok produk, total stok, "
         "stock quantity, stock qty, qty stok, stock on hand, quantity on hand, in stock, "
         "inventory, persediaan, qty, quantity, kuantitas, jumlah barang, jumlah, jml, sisa, "
         "stok awal",
         "on_sale": "on sale, active, aktif, dijual, is active, status aktif, available for sale",
+        "status": "status, status produk, status barang, product status, published, tampil, "
+        "tampilkan, ditampilkan, tampilkan di menu, tampil di menu, tampilkan produk, visible, "
+        "enabled, ketersediaan",
+        "track_stock": "track stock, track inventory, lacak stok, pantau stok, kelola stok, "
+        "monitor stok, monitor persediaan, hitung stok, manage stock",
+        "made_to_order": "made to order, dibuat sesuai pesanan, pre order",
+        "lead_days": "lead days, lead time, lama pembuatan, waktu pembuatan, lama pre order, "
+        "waktu pre order",
+        "min_quantity": "min quantity, minimum quantity, minimum order, min order, minimal order, "
+        "minimum pemesanan, minimal pemesanan, minimum pembelian, minimal pembelian",
+        "axes": "axes",
         "images": "images, image, gambar, foto, gambar produk, foto produk, image url, "
         "url gambar, link gambar, link foto, photo, picture",
         "attributes": "attributes, atribut",
@@ -80,7 +116,7 @@ SHOPIFY: Final = Layout(
         "price": "variant price",
         "weight_grams": "variant grams, weight value (grams)",
         "on_hand": "variant inventory qty, inventory quantity, on hand (new), on hand (current)",
-        "tracked": "variant inventory tracker, inventory tracker",
+        "track_stock": "variant inventory tracker, inventory tracker",
         "published": "status, published, published on online store",
         "images": "image src, product image url, variant image, variant image url",
     },
@@ -128,7 +164,26 @@ SHOPEE: Final = Layout(
         "on_hand": "et_title_variation_stock*, ps_stock*",
         "weight_grams": "et_title_product_weight, ps_weight*",
     },
+    numeric_handles=True,
 )
+
+TIKTOK: Final = Layout(
+    "tiktok",
+    ("product_id, sku_id", "id produk, id sku"),
+    {
+        "handle": "product_id, id produk",
+        "on_hand": "quantity, kuantitas, warehouse_quantity*",
+    },
+    numeric_handles=True,
+)
+
+TOKOPEDIA: Final = Layout("tokopedia", ("nama produk, sku name", "error message, nama produk"), {})
+
+OLSERA: Final = Layout(
+    "olsera", ("variant_names, sell_price", "sell_price, pos_sell_price"), {}, decimal_sign="."
+)
+
+KASIR_PINTAR: Final = Layout("kasir_pintar", ("kode_barang_edit", "nama_barang_edit"), {})
 
 LOYVERSE: Final = Layout(
     "loyverse",
@@ -138,7 +193,6 @@ LOYVERSE: Final = Layout(
         **_options("option {} name", "option {} value"),
         "price": "price*, default price",
         "on_hand": "in stock*",
-        "tracked": "track stock",
         "on_sale": "available for sale*",
     },
     decimal_sign=".",
@@ -151,7 +205,6 @@ MOKA: Final = Layout(
         "name": "items name*",
         "price": "basic - price",
         "on_hand": "in stock",
-        "tracked": "track stock",
     },
 )
 
@@ -173,8 +226,6 @@ META: Final = Layout(
     {
         "sku": "id",
         "category_path": "product_type, fb_product_category, google_product_category",
-        "option1_value": "color",
-        "option2_value": "size",
         "on_hand": "quantity_to_sell_on_facebook, inventory",
         "in_stock": "availability",
         "published": "status, visibility",
@@ -226,9 +277,12 @@ CHATWOOT: Final = Layout(
 
 GENERIC: Final = {ListKind.PRODUCTS: PRODUCTS, ListKind.CUSTOMERS: CUSTOMERS}
 PROGRAMS: Final = {
-    ListKind.PRODUCTS: (SHOPIFY, WOOCOMMERCE, SHOPEE, LOYVERSE, MOKA, SQUARE, META),
+    ListKind.PRODUCTS: (
+        SHOPIFY, WOOCOMMERCE, SHOPEE, TIKTOK, TOKOPEDIA, LOYVERSE, MOKA, OLSERA, KASIR_PINTAR,
+        SQUARE, META,
+    ),
     ListKind.CUSTOMERS: (GOOGLE_CONTACTS, CHATWOOT),
-}
+}  # fmt: skip
 
 
 def split_aliases(aliases: str) -> list[str]:

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 from itertools import takewhile
 
 from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
+from commerce_agent.application.services.imports.columns import JOINED
 from commerce_agent.application.services.imports.customers import customer_rows
 from commerce_agent.application.services.imports.header import (
     Header,
@@ -97,7 +98,7 @@ def _check_mapping(request: ParseRequest) -> None:
                     fields=", ".join(fields),
                 )
             )
-        if field != IGNORE and mapped.count(field) > 1:
+        if field not in (IGNORE, *JOINED) and mapped.count(field) > 1:
             raise BadImportOption(Detail("two columns are mapped to %(field)s", field=field))
 
 

@@ -1,7 +1,7 @@
 """Turn the rows of a catalogue into one validated row for each variant."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Final
@@ -9,141 +9,33 @@ from typing import Final
 import orjson
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
+from commerce_agent.application.services.imports.columns import Column
 from commerce_agent.application.services.imports.layouts import PRODUCTS, SHOPIFY, WOOCOMMERCE
 from commerce_agent.application.services.imports.options import ParseRequest
+from commerce_agent.application.services.imports.product_flags import ProductFlags
+from commerce_agent.application.services.imports.product_numbers import ProductNumbers
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.application.services.imports.rows import MissingCell, Row, Rows
 from commerce_agent.application.services.imports.table import DateText
 from commerce_agent.domain.services.imports.cells import (
     BadCell,
     Cell,
-    bare_number,
     html_to_text,
     make_sku,
-    possible_values,
-    read_boolean,
     read_code,
-    read_count,
-    read_grams,
-    read_keyword,
-    read_money,
+    read_json_object,
 )
-from commerce_agent.domain.services.imports.number_format import (
-    MIN_RUPIAH_PRICE,
-    AmbiguousNumber,
-    NumberColumn,
-)
-from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, tidy_line
 from shared.kernel.errors import Detail
 
-_SOLD_OUT: Final = frozenset({"habis", "kosong", "sold out", "out of stock", "out_of_stock"})
-_NO: Final = frozenset({"", "n", "no", "false", "0"})
-
-
-class ProductNumbers:
-    """Reads all rows once to infer the formats, then converts one row at a time."""
-
-    def __init__(self, rows: Rows, request: ParseRequest, warnings: Warnings) -> None:
-        self._rows, self._currency, self._warnings = rows, request.currency, warnings
-        given = request.options.number_format
-        self._given_sign = given.sign if given else ""
-        self._prices, self._stock = NumberColumn(request.currency), NumberColumn()
-        self._has_tiny_prices = self._has_fractions = self._has_large_prices = False
-        for row in rows:
-            if (price := row.cell("price")) is not None:
-                self._observe_price(self._as_typed(price))
-            if (stock := row.cell("on_hand")) is not None:
-                self._stock.observe(stock)
-        self._stock_hint = rows.layout.decimal_sign or self._prices.usual_sign
-
-    def price(self, row: Row) -> Decimal | None:
-        """Read the price in major units."""
-        return row.read("price", lambda cell: self._price(cell, row))
-
-    def stock(self, row: Row) -> Decimal | None:
-        """Read the quantity on hand; ``None`` if the source does not track its stock."""
-        if row.word("on_hand") == "parent":  # WooCommerce: shared with the other variations
-            return None
-        count = row.read("on_hand", lambda cell: self._count(cell, row))
-        if count is None and row.word("in_stock") in (*_SOLD_OUT, "0", "discontinued"):
-            return Decimal(0)
-        if not count and "tracked" in self._rows.fields and row.word("tracked") in _NO:
-            return None
-        return None if count is None else Decimal(count)
-
-    def weight(self, row: Row) -> Decimal | None:
-        """Read the weight in grams. One that cannot be read does not keep the row out."""
-        if "weight_grams" not in row.cells:
-            return None
-        column, cell = row.cells["weight_grams"][0]
-        grams = read_grams(cell, column.title)
-        if grams is None:
-            detail = "the weight was not imported: write it with its unit, such as 250 g or 1.5 kg"
-            self._warnings.add("weight_not_imported", detail, row.number)
-        return Decimal(grams) if grams else None
-
-    def _observe_price(self, cell: Cell) -> None:
-        self._prices.observe(cell)
-        values = possible_values(bare_number(str(cell), self._currency)).values()
-        if values and max(values) < 1000:
-            self._has_tiny_prices |= 0 < max(values) < MIN_RUPIAH_PRICE
-            self._has_fractions |= max(values) % 1 != 0
-        else:
-            self._has_large_prices = True
-
-    def _price(self, cell: Cell, row: Row) -> Decimal:
-        typed = self._as_typed(cell)
-        sign = self._given_sign or self._prices.decimal_sign(
-            typed, hint=self._rows.layout.decimal_sign
-        )
-        price = Decimal(in_major_units(read_money(typed, self._currency, sign)))
-        if isinstance(cell, Decimal) and price != cell:
-            detail = "prices that Excel holds as 18.000 with a decimal point were read as 18000"
-            self._warnings.add("price_read_as_thousands", detail, row.number)
-        elif self._currency == "IDR" and 0 < price < 1000:
-            self._check_low_price(price, cell, row)
-        return price
-
-    def _check_low_price(self, price: Decimal, cell: Cell, row: Row) -> None:
-        """An English Excel turns a typed 18.000 into 18, and 12.500 into 12.5."""
-        is_own_format = row.cells["price"][0][0].title == "price"
-        from_excel = self._has_tiny_prices and isinstance(cell, Decimal) and not is_own_format
-        if (from_excel or self._has_fractions) and not self._given_sign:
-            raise AmbiguousNumber(
-                Detail(
-                    "the price is %(price)s, which may have been typed as %(price)s.000: write it"
-                    " out without separators, or set the number format if it really is Rp%(price)s",
-                    price=price,
-                )
-            )
-        if self._has_tiny_prices or not self._has_large_prices:
-            detail = "the price is below Rp1.000: check that no thousands are missing"
-            self._warnings.add("low_price", detail, row.number)
-
-    def _as_typed(self, cell: Cell) -> Cell:
-        """A rupiah price that a workbook shows with three decimals is judged like that text."""
-        shows_three = isinstance(cell, Decimal) and cell.as_tuple().exponent == -3
-        return str(cell) if shows_three and self._currency == "IDR" else cell
-
-    def _count(self, cell: Cell, row: Row) -> int:
-        text = bare_number(str(cell)).lower()
-        if text in _SOLD_OUT:
-            return 0
-        if text[:1] == "-" and text[1:2].isdigit() and self._rows.layout is not PRODUCTS:
-            self._warnings.add("negative_stock", "negative stock was read as 0", row.number)
-            return 0
-        sign = self._given_sign or self._stock.decimal_sign(cell, hint=self._stock_hint)
-        return read_count(cell, sign)
-
-
 GENERATED_SKU: Final = "generated_sku"
 """A cell that is true in a row whose SKU was derived from its names."""
-_MAX_OPTIONS: Final = 5
-_STATUSES: Final = {
-    **dict.fromkeys(("published", "unlisted"), True),
-    **dict.fromkeys(("draft", "archived", "staging", "hidden", "private", "-1", "2"), False),
-}
+ALL_ATTRIBUTES: Final = "all_attributes"
+"""A cell that is true in a row whose attributes replace the variant's and do not add to them."""
+_NO_VARIANT: Final = ("Default Title", "Default")
+"""What Shopify and TikTok Shop call the variant of a product that has only one."""
+_LIST: Final = re.compile(r"\D,|,\D|/[^/]+/")
+"""Matches "Hitam, Navy" and "S/M/L", but not "1,5 kg" or "S/M"."""
 _VARIANT_FIELDS: Final = ("sku", "price", "on_hand", "option1_value", "variant")
 
 
@@ -156,7 +48,17 @@ class _Product:
     description: str
     published: bool | None
     parent_sku: str
-    option_names: dict[int, str] = field(default_factory=dict)
+    option_names: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, slots=True)
+class _Option:
+    """A row's cell in one variant column, such as "Size" and "M". Either can be empty."""
+
+    name: str
+    value: str
+    is_name: bool = False
+    """The column holds variants' names, which may already have the other columns' values."""
 
 
 class ProductRows:
@@ -166,7 +68,21 @@ class ProductRows:
         self._rows, self._warnings = rows, warnings
         self._numbers = ProductNumbers(rows, request, warnings)
         self._is_export = rows.layout is not PRODUCTS
+        self._flags = ProductFlags(rows, warnings)
         self._has_skus = rows.has_content("sku")
+        # in our own format, which programs write, a missing SKU is their mistake
+        own_skus = any(each.field == each.title == "sku" for each in rows.columns)
+        self._needs_skus = self._has_skus and own_skus and not self._is_export
+        self._variant_columns = [
+            column
+            for column in sorted(rows.columns, key=lambda column: column.index)
+            if re.fullmatch(r"variant|option\d_value", column.field)
+            # "Nama Varian 1" holds the values if no column of values goes with it
+            or (
+                re.fullmatch(r"option\d_name", column.field)
+                and column.field.replace("name", "value") not in rows.fields
+            )
+        ]
         self._products: dict[str, _Product] = {}
         """By handle, or by the reference that WooCommerce's variations have to their parent."""
         self._handles: dict[str, str] = {}
@@ -175,13 +91,28 @@ class ProductRows:
     def __iter__(self) -> Iterator[SheetRow]:
         if self._rows.layout is WOOCOMMERCE:
             self._collect_parents()
+        above = None
         for row in self._rows:
+            if above and not self._is_export and not self._needs_skus:
+                self._continue(row, above)
+            above = row
             images = self._images(row)
             if row.faults:
                 self._product(row)
                 yield row.result({})
             elif self._is_variant(row):
                 yield self._variant(row, images)
+
+    def _continue(self, row: Row, above: Row) -> None:
+        """Fill in the name and the first variant cells that a list writes only once."""
+        own, earlier = row.cells.get("variant"), above.cells.get("variant")
+        follows = row.number == above.number + 1 and "name" in above.cells
+        if own and earlier and follows and not row.cells.keys() & {"name", "sku"}:
+            first = min(column.index for column, _ in own)
+            own.extend(each for each in earlier if each[0].index < first)
+            row.cells["name"] = above.cells["name"]
+            detail = "a row without a name was read as another variant of the row above"
+            self._warnings.add("name_from_above", detail, row.number)
 
     def _collect_parents(self) -> None:
         for row in self._rows:
@@ -199,7 +130,12 @@ class ProductRows:
         if "handle" in row.cells and not any(name in row.cells for name in _VARIANT_FIELDS):
             # a further image, or a further part of a composite item
             return "name" in row.cells and row.line("handle") not in self._products
-        if not self._has_skus and "price" not in row.cells and len(row.cells) <= 1:
+        if (
+            not self._needs_skus
+            and "sku" not in row.cells
+            and "price" not in row.cells
+            and len(row.cells) <= 1
+        ):
             is_heading = not row.cells or str(row.cell("name")).isupper()
             if is_heading:
                 self._warnings.add("rows_skipped", "not imported: a heading or note", row.number)
@@ -209,32 +145,34 @@ class ProductRows:
     def _variant(self, row: Row, images: str) -> SheetRow:
         sku = row.read("sku", _sku)
         product = self._product(row)
-        options = self._options(row, product)
-        row.read("variant", _refuse_date)
-        variant = row.line("variant") or " / ".join(value for _, value in options)
-        attributes = {name: value for name, value in options if name}
+        variation = self._variation(row, product)
+        variant = str(variation["variant"])
         if not sku and not variant:
             sku = product.parent_sku
-        generated = not sku and bool(product.name) and (self._is_export or not self._has_skus)
+        generated = not sku and bool(product.name) and not self._needs_skus
         if generated:
             sku = make_sku(product.parent_sku or row.line("handle") or product.name, variant)
+        price, stock = self._numbers.price(row), self._numbers.stock(row)
         values: dict[str, Cell | None] = {
             "sku": sku,
             GENERATED_SKU: generated or None,
             "name": product.name,
-            "variant": variant,
+            **variation,
             "category": product.category,
             "description": product.description,
-            "price": self._numbers.price(row),
-            "on_hand": self._numbers.stock(row),
-            "on_sale": _on_sale(row, product),
+            "price": price,
+            "on_hand": stock,
+            "track_stock": self._flags.tracks_stock(row, has_count=bool(stock)),
+            "cost": self._numbers.cost(row),
+            "on_sale": self._flags.on_sale(row, published=product.published),
             "images": images,
-            "attributes": orjson.dumps(attributes).decode()
-            if attributes
-            else row.text("attributes"),
+            "lead_days": self._numbers.term(row, "lead_days"),
+            "min_quantity": self._numbers.term(row, "min_quantity"),
             "weight_grams": self._numbers.weight(row),
         }
-        if not sku and not self._has_skus and not row.faults:
+        if values["track_stock"] is False and not stock:
+            values["on_hand"] = None
+        if not sku and not self._needs_skus and not row.faults:
             row.fail(MissingCell("a row without a SKU needs a name", field="name"))
         if generated and not row.faults:
             detail = "rows without a SKU got one made from their name, the same on every import"
@@ -249,7 +187,7 @@ class ProductRows:
         if handle and product.name:
             self._products[handle] = product
             # variants join a product by name, so two products must not share one
-            if self._handles.setdefault(product.name, handle) != handle:
+            if self._handles.setdefault(product.name.casefold(), handle) != handle:
                 product.name = f"{product.name} ({handle})"
                 detail = "an earlier product has the same name, so the handle was added to this one"
                 self._warnings.add("name_changed", detail, row.number)
@@ -260,15 +198,11 @@ class ProductRows:
         paths = row.line("category_path")
         if self._rows.layout is not SHOPIFY:
             paths = re.split(r"(?<!\\), ", paths)[0].replace("\\,", ",")
-        statuses = [
-            Row(row.number, {"published": [each]}, False, row.faults).read("published", _status)
-            for each in row.cells.get("published", ())
-        ]
         return _Product(
             name=row.line("name"),
             category=row.line("category") or paths.rpartition(">")[2].strip(),
             description=self._description(row),
-            published=all(statuses) if statuses else None,
+            published=self._flags.published(row),
             parent_sku=row.read("parent_sku", _sku) or "",
         )
 
@@ -287,18 +221,57 @@ class ProductRows:
             return text[: PARAGRAPH_LENGTH - 1] + "…"
         return text
 
-    def _options(self, row: Row, product: _Product) -> list[tuple[str, str]]:
-        """Pairs such as ("Size", "M"). The name is empty if the file has none."""
+    def _variation(self, row: Row, product: _Product) -> dict[str, Cell | None]:
+        """Join the variant columns into a name, attributes and axes."""
+        options = self._options(row, product)
+        filled = [each for each in options if each.value]
+        if not self._is_export and any(
+            not each.is_name and _LIST.search(each.value) for each in filled
+        ):
+            detail = "a cell seems to list several choices, but each row is one variant"
+            self._warnings.add("several_values", detail, row.number)
+        name = next((each for each in filled if each.is_name), None)
+        if name and _covers(name.value, [each for each in filled if each is not name]):
+            variant = name.value
+            options = [each for each in options if each is not name]
+        else:
+            variant = _variant_name(filled)
+        axes = {each.name: [each.value] if each.value else [] for each in options if each.name}
+        attributes = {name: values[0] for name, values in axes.items() if values}
+        has_axes, replaces = bool(attributes), False
+        for column, one in row.each("attributes"):
+            if one.word("attributes").startswith("{") or column.title == "attributes":
+                attributes = (one.read("attributes", _json_attributes) or {}) | attributes
+                replaces = True
+            else:
+                attributes.setdefault(_attribute_name(column), one.line("attributes"))
+        return {
+            "variant": variant,
+            "attributes": _json(attributes) or ("{}" if replaces else ""),
+            ALL_ATTRIBUTES: replaces or None,
+            "axes": row.text("axes") or (_json(axes) if has_axes else ""),
+        }
+
+    def _options(self, row: Row, product: _Product) -> list[_Option]:
+        """Read every variant column, in the file's order."""
         if self._rows.layout is WOOCOMMERCE and "variation" not in row.word("type"):
             return []
+        cells = {column.index: one for column, one in row.each("variant")}
         options = []
-        for number in range(1, _MAX_OPTIONS + 1):
-            if name := row.line(f"option{number}_name"):
-                product.option_names[number] = name
-            row.read(f"option{number}_value", _refuse_date)
-            value = row.line(f"option{number}_value")
-            if value and value != "Default Title":
-                options.append((product.option_names.get(number, ""), value))
+        for column in self._variant_columns:
+            source = cells.get(column.index) if column.field == "variant" else row
+            value = ""
+            if source is not None:
+                source.read(column.field, _refuse_date)
+                value = source.line(column.field)
+            if self._is_export and value in _NO_VARIANT:
+                value = ""
+            if column.field == "variant":
+                options.append(_Option(_attribute_name(column), value, not column.is_axis))
+                continue
+            if name := row.line(column.field.replace("value", "name")):
+                product.option_names[column.field] = name if "value" in column.field else ""
+            options.append(_Option(product.option_names.get(column.field, ""), value))
         return options
 
     def _images(self, row: Row) -> str:
@@ -311,21 +284,30 @@ class ProductRows:
         return row.text("images")
 
 
-def _on_sale(row: Row, product: _Product) -> bool | None:
-    archived = row.read("archived", read_boolean)
-    flags = (
-        product.published,
-        row.read("published", _status) if "parent" in row.cells else None,
-        row.read("on_sale", read_boolean),
-        None if archived is None else not archived,
+def _variant_name(options: Sequence[_Option]) -> str:
+    return " / ".join(each.value for each in options)
+
+
+def _covers(name: str, options: Sequence[_Option]) -> bool:
+    """Check whether a variant's name, such as "Navy - M", already has these options' values."""
+    return all(
+        re.search(rf"(?<!\w){re.escape(each.value)}(?!\w)", name, re.IGNORECASE) for each in options
     )
-    given = [flag for flag in flags if flag is not None]
-    return all(given) if given else None
 
 
-def _status(cell: Cell) -> bool:
-    status = _STATUSES.get(read_keyword(cell))
-    return read_boolean(cell) if status is None else status
+def _attribute_name(column: Column) -> str:
+    return column.name.strip("*: ")[:50]
+
+
+def _json_attributes(cell: Cell) -> dict[str, str]:
+    parsed = read_json_object(cell)
+    if parsed is None or not all(isinstance(value, str) for value in parsed.values()):
+        raise BadCell('attributes must be a JSON object like {"roast": "dark"}')
+    return parsed
+
+
+def _json(value: Mapping[str, object]) -> str:
+    return orjson.dumps(value).decode() if value else ""
 
 
 def _sku(cell: Cell) -> str:

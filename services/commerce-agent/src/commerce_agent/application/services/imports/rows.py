@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from typing import Final, TypeVar
 
 from commerce_agent.application.ports.imports.sheets import SheetRow
-from commerce_agent.application.services.imports.columns import Column, choose_columns
+from commerce_agent.application.services.imports.columns import Column, choose_columns, is_header_of
 from commerce_agent.application.services.imports.header import Header
-from commerce_agent.application.services.imports.layouts import SHOPEE
+from commerce_agent.application.services.imports.layouts import OTHER_PRICE
 from commerce_agent.application.services.imports.report import RowError, Warnings
 from commerce_agent.application.services.imports.table import (
     MAX_COLUMNS,
@@ -23,7 +23,15 @@ from shared.kernel.errors import Detail, DomainError, Invalid
 T = TypeVar("T")
 
 _MAX_HINT_ROWS: Final = 6
-_HINT: Final = re.compile(r"wajib|opsional|required|optional|mandatory|hanya baca", re.IGNORECASE)
+_HINT: Final = re.compile(
+    r"\W*(?:wajib|opsional|required|optional|mandatory|hanya|harus|angka|nominal|numeri[ck]"
+    r"|numbers?|integer|tulis\w*|masukkan|(?:di)?isi\w*|mohon|enter|contoh|example)\b",
+    re.IGNORECASE,
+)
+"""How a template's instruction for a column of numbers begins."""
+_DASHES: Final = frozenset({"-", "--", "\u2013", "\u2014"})
+"""Tills and people write these for an empty cell."""
+_ZERO: Final = re.compile(r"(?:Rp\.? ?)?0+(?:[.,]0*)?")
 _TOTAL: Final = re.compile(
     r"(?:(?:grand|sub) ?)?(?:total|jumlah)"
     r"(?: (?:total|harga|stok|stock|nilai|barang|produk|items?|semua|keseluruhan))? ?:?",
@@ -82,6 +90,11 @@ class Row:
         """Return the cell as one line of text."""
         return tidy_line(self.text(name), longest=10_000) if name in self.cells else ""
 
+    def each(self, name: str) -> Iterator[tuple[Column, "Row"]]:
+        """Split a field of several columns into rows of one cell, in the file's order."""
+        for pair in sorted(self.cells.get(name, ()), key=lambda pair: pair[0].index):
+            yield pair[0], Row(self.number, {name: [pair]}, self.marks_errors, self.faults)
+
     def fail(self, error: DomainError, column: Column | None = None) -> None:
         self.faults.append(RowError.of(self.number, error, column.name.lower() if column else ""))
 
@@ -103,12 +116,22 @@ class Rows:
         self.layout = header.layout
         self.filled: set[int] = set()
         """The indexes of the columns that have content."""
+        self.with_y: set[int] = set()
+        """The indexes of the columns that have a "Y", beside which "T" means "tidak"."""
+        only_zeros = {column.index for column in header.columns if column.field == "price"}
         for record in self._records():
-            cells = record.cells[:MAX_COLUMNS]
-            self.filled.update(index for index, cell in enumerate(cells) if cell is not None)
-        self.columns = choose_columns(header.columns, self.filled, warnings)
+            for index, cell in enumerate(record.cells[:MAX_COLUMNS]):
+                if cell is None or cell in _DASHES:
+                    continue
+                self.filled.add(index)
+                if cell in ("Y", "y"):
+                    self.with_y.add(index)
+                if index in only_zeros and re.search("[1-9]", str(cell)):
+                    only_zeros.remove(index)
+        self.columns = choose_columns(header.columns, self.filled - only_zeros, warnings)
         self._read = [column for column in self.columns if column.field]
         self.fields = {column.field for column in self._read}
+        self._has_detected_price = not any(c.field == "price" and c.is_mapped for c in self._read)
         self._read_width = max(column.index for column in self._read) + 1
         self._named_width = max(column.index for column in header.columns if column.title) + 1
 
@@ -141,22 +164,33 @@ class Rows:
             if (
                 column.index < len(record.cells)
                 and (cell := record.cells[column.index]) is not None
+                and cell not in _DASHES
             ):
                 row.cells.setdefault(column.field, []).append((column, cell))
+        used = [each for each in row.cells.get(OTHER_PRICE, ()) if not _is_zero(each[1])]
+        if used and _is_zero(row.cell("price")) and self._has_detected_price:
+            row.cells["price"] = used[:1]
+            detail = f"the price is empty or 0, so {used[0][0].name!r} was read"
+            self._warnings.add("other_price_read", detail, row.number)
         return row
 
     def _is_hint(self, record: Record, row: Row) -> bool:
         """Detect a template's hint row below the header: units, "Wajib", or a sentence."""
         if record.problem:
             return False
-        if self.layout is SHOPEE and self.fields & {"handle", "price"}:
+        if self.layout.numeric_handles and self.fields & {"handle", "price"}:
             return not _is_number(row.cell("handle")) and not _is_number(row.cell("price"))
         numbers = [row.word(name) for name in ("price", "on_hand", "phone") if name in row.cells]
-        if any(len(text) < 30 and any(map(str.isdigit, text)) for text in numbers):
+        unmarked = [text for text in numbers if not _HINT.match(text)]
+        if any(len(text) < 30 and any(map(str.isdigit, text)) for text in unmarked):
             return False
-        if any(_HINT.match(text) for text in numbers):
-            return True
-        return bool(numbers) and not any(row.word(name).strip("-") for name in _KEYS[:3])
+        cells = [each[0] for each in row.cells.values()]
+        return bool(numbers) and (
+            unmarked != numbers
+            or not any(name in row.cells for name in _KEYS[:3])
+            or (len(numbers) > 1 and all(len(text.split()) > 2 for text in numbers))
+            or sum(is_header_of(str(cell), column, self.layout) for column, cell in cells) > 1
+        )
 
     def _skip_reason(self, record: Record, row: Row) -> str:
         cells = [each[0] for each in row.cells.values()]
@@ -197,6 +231,10 @@ class Rows:
 
 def _has_content(cells: Sequence[Cell | None]) -> bool:
     return any(cell is not None for cell in cells)
+
+
+def _is_zero(cell: Cell | None) -> bool:
+    return cell is None or _ZERO.fullmatch(str(cell)) is not None
 
 
 def _is_number(cell: Cell | None) -> bool:

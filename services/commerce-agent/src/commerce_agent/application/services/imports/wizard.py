@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
+from functools import partial
 from io import BytesIO
 from typing import Final
 from uuid import UUID
@@ -109,8 +110,14 @@ class ImportWizard:
             nonlocal run
             run = replace(run, report=replace(report, faults=[]))
 
+        sheets = self._sheets[run.kind]
+        import_file = (
+            partial(sheets.import_file, import_id=run.id)  # an import that resumes is undone whole
+            if isinstance(sheets, CatalogueSheets)
+            else sheets.import_file
+        )
         work = asyncio.create_task(
-            self._sheets[run.kind].import_file(
+            import_file(
                 run.tenant_id,
                 BytesIO(file),
                 dry_run=is_preview,

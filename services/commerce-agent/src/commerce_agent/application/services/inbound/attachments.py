@@ -7,7 +7,7 @@ from uuid import UUID
 
 from commerce_agent.application.ports.channels import ChannelFiles, FileGone
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.services.payments.proofs import take_proof
+from commerce_agent.application.services.payments.proof_filing import take_proof
 from commerce_agent.application.tasks import removal_task, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
@@ -98,9 +98,8 @@ class AttachmentDownloader:
             if claim.age < _RETRY_WINDOW:
                 raise
             metadata = {"problem": away.code}
-        may_be_proof = "path" in metadata and not tenant.payment_settings.is_link_only
         async with self.uow(claim.tenant_id) as uow:
-            if may_be_proof and await _file_as_proof(uow, message_id, data, metadata):
+            if "path" in metadata and await _file_as_proof(uow, message_id, data, metadata):
                 metadata[PAYMENT_PROOF] = True
             if not await _record_download(uow, message_id, metadata):
                 if "path" in metadata:

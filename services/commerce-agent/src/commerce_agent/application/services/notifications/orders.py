@@ -11,12 +11,12 @@ from commerce_agent.application.ports.channels import RestoreGap
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.services.notifications.send import (
+    current_instructions,
     customer_values,
-    how_to_pay,
     notify,
     template_part,
 )
-from commerce_agent.application.tasks import notification_task
+from commerce_agent.application.tasks import instructions_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer
@@ -24,21 +24,25 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import TemplateValues, fill_best
+from commerce_agent.domain.entities.write_off import WriteOffKind
+from commerce_agent.domain.services import payment_deadlines
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
+    money_note,
     render_notification,
+    standing_note,
 )
-from commerce_agent.domain.services.customer_texts.orders import clock_text, placed_text
+from commerce_agent.domain.services.customer_texts.orders import clock_text, order_text, placed_text
 from commerce_agent.domain.services.customer_texts.payments import (
     is_being_confirmed,
-    payment_instructions,
     receipt_of,
 )
+from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.quiet_hours import after_quiet_hours
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.conversation_state import Owner
-from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId, ReplyId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from shared.kernel.ids import new_id
@@ -65,6 +69,7 @@ async def find_fallback(
 
 
 AUTHOR: Final = "platform"
+_PAID: Final = (NotificationKind.PAID, NotificationKind.HANDED_OVER)
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,60 +120,99 @@ class OrderNotifier:
         payments = await uow.payments.of_order(order.id)
         if not customer.accepts_notifications or not _is_still_true(occasion, order, payments, at):
             return
-        if occasion.can_wait:
-            local = at.astimezone(ZoneInfo(tenant.timezone))
-            later = tenant.selling.quiet_hours.over_at(local)
-            if later is not None:
-                await uow.tx.enqueue(notification_task(occasion, order.id, at=later))
-                return
+        if occasion is NotificationKind.EXPIRED and await uow.orders.is_ordered_again(order):
+            return
+        if (later := _earliest_time(tenant, order, occasion, at)) > at:
+            await uow.tx.enqueue(notification_task(occasion, order.id, at=later))
+            return
         occasion = _variant_for(order, occasion)
         language = language_of(customer.language, tenant.language)
         custom = await uow.notices.find(occasion, language)
-        if custom is not None and not custom.is_sent:
+        receipts = await uow.payments.receipts_of(order.id)
+        reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, receipts)))
+        if (custom is not None and not custom.is_sent) or await uow.sends.has(reply_id):
             return
-        values = order_values(tenant, customer, order, payments, language, at)
-        values["amount"] = format_money(_payload_amount(claim) or order.total, language)
-        values["reason"] = await _rejection_reason(uow, order, occasion)
-        text = render_notification(
-            custom.text if custom else DEFAULT_TEMPLATES[occasion][language], values, language
+        values = order_values(tenant, customer, order, receipts, language, at)
+        values["amount"] = format_money(_amount(claim, occasion, order, payments), language)
+        if occasion in _PAID and sum(order.id in each.applied for each in receipts) > 1:
+            parts = standing_note("parts", order.total, language)
+            values["money_note"] = values["money_note"] or parts
+        values["reason"] = ""
+        if occasion is NotificationKind.PROOF_REJECTED:
+            values["reason"] = await _rejection_reason(uow, order, receipts)
+            if values["reason"] is None:
+                return
+            if order.status is not OrderStatus.CONFIRMED:
+                values["held_until"] = None  # drops the request to pay
+        instructions = current_instructions(tenant, order, payments, language, at)
+        values["how_to_pay"] = instructions.text if instructions else None
+        template = custom.text if custom else DEFAULT_TEMPLATES[occasion][language]
+        if not (text := render_notification(template, values, language, longest=None)):
+            return
+        values |= customer_values(tenant, customer)
+        await notify(
+            uow,
+            conversation,
+            text,
+            author=AUTHOR,
+            reply_id=reply_id,
+            fallback=await find_fallback(uow, conversation, occasion, language, values),
+            image=instructions.image if instructions and instructions.text in text else None,
         )
-        reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, payments)))
-        if text and not await uow.sends.has(reply_id):
-            values |= customer_values(tenant, customer)
-            fallback = await find_fallback(uow, conversation, occasion, language, values)
-            await notify(
-                uow, conversation, text, author=AUTHOR, reply_id=reply_id, fallback=fallback
-            )
+        asks_to_pay = occasion in (NotificationKind.CHANGED, NotificationKind.REST_DUE)
+        if asks_to_pay and order.needs_link and instructions is None:
+            await uow.tx.enqueue(instructions_task(order.id))  # it has no live link
+
+
+def _earliest_time(
+    tenant: Tenant, order: Order, occasion: NotificationKind, at: datetime
+) -> datetime:
+    """Hold back what the customer is not waiting for, such as a courier's remittance."""
+    if occasion is NotificationKind.PAID and order.is_collected_by_courier:
+        return payment_deadlines.next_daytime(tenant, at)
+    return after_quiet_hours(tenant, at) if occasion.can_wait else at
 
 
 def _variant_for(order: Order, occasion: NotificationKind) -> NotificationKind:
     """Choose the wording that fits how the order is delivered and paid."""
-    if occasion is NotificationKind.SHIPPED and _is_pick_up(order):
+    if occasion is NotificationKind.SHIPPED and order.is_pick_up:
         return NotificationKind.READY
     if occasion is NotificationKind.EXPIRED and order.is_paid_at_hand_over:
         return NotificationKind.LAPSED
-    has_left = order.is_paid_at_hand_over and order.fulfilment_status.is_dispatched
+    has_left = order.fulfilment_status.is_dispatched and (
+        order.is_paid_at_hand_over or order.due_at is not None
+    )
     return (
         NotificationKind.HANDED_OVER if occasion is NotificationKind.PAID and has_left else occasion
     )
 
 
-async def _rejection_reason(uow: UnitOfWork, order: Order, occasion: NotificationKind) -> str:
-    if occasion is not NotificationKind.PROOF_REJECTED:
-        return ""
+async def _rejection_reason(
+    uow: UnitOfWork, order: Order, receipts: Sequence[Payment]
+) -> str | None:
+    """Return why the last proof was rejected; ``None`` if another, or money, has come since."""
     proofs = await uow.payment_proofs.of_order(order.id)
-    return proofs[-1].reason if proofs else ""
+    if not proofs or (at := proofs[-1].decided_at) is None:
+        return None
+    return None if any(each.created_at > at for each in receipts) else proofs[-1].reason or None
 
 
 def _repeat_suffix(occasion: NotificationKind, payments: Sequence[Payment]) -> str:
     """Tell the notification of a reopened order's payment from that of the reversed one."""
     reversals = sum(1 for each in payments if each.reversed_by)
-    is_payment = occasion in (NotificationKind.PAID, NotificationKind.HANDED_OVER)
-    return f" {reversals}" if reversals and is_payment else ""
+    return f" {reversals}" if reversals and occasion in _PAID else ""
 
 
-def _payload_amount(claim: Claim) -> Money | None:
-    return Money(claim.payload["amount"], claim.payload["currency"]) if claim.payload else None
+def _amount(
+    claim: Claim, occasion: NotificationKind, order: Order, payments: Sequence[Payment]
+) -> Money:
+    """Return the money that the notification is about, or else the total less what is waived."""
+    if not claim.payload:
+        return Money(order.total.amount - order.written_off_as(WriteOffKind.WAIVED), order.currency)
+    amount = claim.payload["amount"]
+    if occasion is NotificationKind.UNMATCHED:  # a part may have been applied since
+        amount = min(amount, sum(each.balance.unapplied for each in payments))
+    return Money(amount, claim.payload["currency"])
 
 
 def _is_still_true(
@@ -180,22 +224,26 @@ def _is_still_true(
     ):
         return False  # both say that nothing was paid
     if occasion is NotificationKind.REMINDER:
-        return order.status.holds_stock and not (order.is_overdue(at) or order.called_off)
+        is_expiring = order.status.holds_stock and order.expires_at is not None
+        return is_expiring and not (order.is_overdue(at) or order.called_off)
+    if occasion is NotificationKind.PART_PAID:
+        return order.is_part_paid  # the receipt of a paid order lists its parts
+    if occasion is NotificationKind.REST_DUE:
+        is_owed = order.is_on_credit and order.called_off is None
+        return is_owed and not is_being_confirmed(order, payments)
+    if occasion is NotificationKind.PAYMENT_REVERSED:
+        return not order.status.is_paid
+    if occasion is NotificationKind.CHANGED:
+        return order.status is OrderStatus.CONFIRMED or order.status.is_paid
     if occasion is NotificationKind.EXPIRED:
         return order.status is OrderStatus.EXPIRED
     if occasion is NotificationKind.PAID:
         return not order.status.holds_stock  # a recorded payment may have been reversed since
-    if occasion is NotificationKind.PROOF_REJECTED:
-        return order.accepts_proof and order.proof_at is None
-    if occasion is NotificationKind.SHIPPED and order.is_paid_at_hand_over:
+    if occasion is NotificationKind.SHIPPED and (order.is_paid_at_hand_over or order.is_pick_up):
         return order.fulfilment_status is FulfilmentStatus.SHIPPED  # not if it was handed over
     if occasion is NotificationKind.UNMATCHED:
         return any(each.balance.unapplied for each in payments)
     return True
-
-
-def _is_pick_up(order: Order) -> bool:
-    return order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP
 
 
 def order_values(
@@ -206,11 +254,13 @@ def order_values(
     language: str,
     at: datetime,
 ) -> dict[str, str | None]:
-    """Return the values of a notification's placeholders, apart from ``amount``."""
+    """Return the values of a notification's placeholders, apart from those of one occasion."""
     link = next((each.url for each in reversed(payments) if each.status.is_open), None)
     until = None
     if order.expires_at is not None and not (order.accepts_proof and order.expires_at <= at):
         until = clock_text(order.expires_at, timezone=tenant.timezone, now=at)
+    due = format_money(order.amount_due, language) if order.amount_due.amount else None
+    due_at = order.due_at if order.is_on_credit else None
     return {
         "name": customer.name,
         "shop": tenant.name,
@@ -222,8 +272,32 @@ def order_values(
         "held_until": until,
         "payment_link": link,
         "receipt": receipt_of(order, payments, language, timezone=tenant.timezone),
-        "cash_due": format_money(order.total, language) if order.awaits_cash else None,
+        "cash_due": due if order.awaits_cash and not order.collect_later else None,
+        "amount_due": due,
+        "due_now": due and format_money(order.due_now, language),
+        "due_date": f"{due_at.astimezone(ZoneInfo(tenant.timezone)):%d/%m}" if due_at else None,
+        "summary": order_text(order, language),
+        "replaces": order.replaces_number,
+        "money_note": _money_note(order, payments, language),
     }
+
+
+def _money_note(order: Order, payments: Sequence[Payment], language: str) -> str | None:
+    owed = sum(each.balance.unapplied for each in payments)
+    if order.status.is_paid and order.adjustments.carried > order.total.amount and owed:
+        return standing_note("surplus", Money(owed, order.currency), language)
+    if order.status is OrderStatus.REFUNDED and not order.fulfilment_status.is_dispatched:
+        return standing_note("ended", order.total, language)
+    if order.is_on_credit and (order.collect_later or not order.awaits_cash):
+        return standing_note("rest", order.amount_due, language)
+    if order.status is not OrderStatus.CANCELLED:
+        return None
+    if order.proof_at is not None and not any(each.balance.left for each in payments):
+        return checking_line([order], language)
+    is_prepaid = not order.is_paid_at_hand_over
+    return money_note(
+        order.amount_paid, Money(owed, order.currency), language, is_prepaid=is_prepaid
+    )
 
 
 async def announce_placed(uow: UnitOfWork, conversation: Conversation, language: str) -> None:
@@ -237,18 +311,12 @@ async def announce_placed(uow: UnitOfWork, conversation: Conversation, language:
             continue  # a queued reply is dropped only when the owner changes
         order = await uow.orders.get(each.order_id)
         tenant, now = await uow.tenants.get(order.tenant_id), await uow.now()
-        timezone, settings = tenant.timezone, tenant.payment_settings
-        parts = [placed_text(order, language, timezone=timezone, now=now)]
-        images = []
-        if direct := payment_instructions(order, settings, language, timezone=timezone, now=now):
-            parts.append(direct.text)
-            images = [direct.image] if direct.image else []
-        for payment in await uow.payments.of_order(order.id):
-            if payment.status.is_open and payment.is_issued:
-                instructions = how_to_pay(order, payment, language, timezone=timezone, now=now)
-                parts.append(instructions.text)
-                images += [instructions.image] if instructions.image else []
-        await send_notice(uow, conversation, "\n\n".join(parts), images)
+        text, images = placed_text(order, language, timezone=tenant.timezone, now=now), []
+        payments = await uow.payments.of_order(order.id)
+        if instructions := current_instructions(tenant, order, payments, language, now):
+            text = f"{text}\n\n{instructions.text}"
+            images = [instructions.image] if instructions.image else []
+        await send_notice(uow, conversation, text, images)
 
 
 async def send_notice(

@@ -1,5 +1,6 @@
 """Sends messages that the shop starts, without changing the conversation's owner."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -14,11 +15,16 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import FilledTemplate
 from commerce_agent.domain.services.customer_texts.order_notifications import name_or_default
 from commerce_agent.domain.services.customer_texts.orders import clock_text, pay_text
-from commerce_agent.domain.services.customer_texts.payments import PaymentInstructions, code_text
+from commerce_agent.domain.services.customer_texts.payments import (
+    PaymentInstructions,
+    code_text,
+    payment_instructions,
+)
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.ids import ReplyId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.whatsapp_templates import ServiceWindow, WindowClosed
 from shared.channels.choices import MAX_BODY_LENGTH, Choices
 from shared.kernel.errors import Invalid
@@ -39,6 +45,21 @@ def how_to_pay(
     return PaymentInstructions(text, qr_image_path(payment.tenant_id, payment.code))
 
 
+def current_instructions(
+    tenant: Tenant, order: Order, payments: Sequence[Payment], language: str, now: datetime
+) -> PaymentInstructions | None:
+    """Return how the order can be paid now: by its own method, or by a live link or code."""
+    zone, settings = tenant.timezone, tenant.payment_settings
+    if order.awaits_cash and order.fulfilment_status is FulfilmentStatus.DELIVERED:
+        return None  # the instructions speak of a hand-over that is past
+    if direct := payment_instructions(order, settings, language, timezone=zone, now=now):
+        return direct
+    for each in payments:
+        if each.status.is_open and each.is_issued and now < each.closes_at:
+            return how_to_pay(order, each, language, timezone=zone, now=now)
+    return None
+
+
 class NothingToSend(Invalid):
     code = "nothing_to_send"
     message = "The text is empty."
@@ -53,11 +74,13 @@ async def notify(
     reply_id: ReplyId | None = None,
     choices: Choices | None = None,
     fallback: MessagePart | None = None,
+    image: str | None = None,
 ) -> tuple[SendId, ...]:
     """Queue a notification in the conversation. The caller commits.
 
     Pass a deterministic ``reply_id`` to recognise the notification later. ``fallback`` is the
-    template to send instead if the 24-hour window is closed.
+    template to send instead if the 24-hour window is closed. ``image`` is the media store path of
+    a picture that follows the text.
 
     Raises:
         RecipientOptedOut: the customer has opted out of notifications.
@@ -66,6 +89,8 @@ async def notify(
     parts = split_into_parts(text)
     parts[-1] = replace(parts[-1], choices=choices)
     parts[0] = replace(parts[0], fallback=fallback)
+    if image and (await service_window(uow, conversation)).is_open:
+        parts.append(MessagePart(media={"type": "image", "path": image}))
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,

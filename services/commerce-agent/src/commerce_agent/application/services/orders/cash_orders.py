@@ -3,14 +3,13 @@
 from dataclasses import dataclass
 
 from commerce_agent.application.services.orders.transitions import cancel_order, ship_order
-from commerce_agent.application.services.payments.manual_payments import (
-    AlreadyPaid,
-    ManualPaymentService,
-)
+from commerce_agent.application.services.payments.booking import AlreadyPaid
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import CancellationRequest, IllegalOrderTransition, Order
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod
 from shared.kernel.ids import TenantId
 
 
@@ -22,30 +21,46 @@ class CashOrderService:
     async def hand_over(self, tenant_id: TenantId, order_id: OrderId, *, actor: str) -> Order:
         """Record that the customer has the goods and ``actor`` has the cash, from any stage.
 
+        Only what is still due is booked.
+
         Raises:
             OrderNotFound, AlreadyPaid: nothing is changed.
-            IllegalOrderTransition: it is not an open cash or COD order.
+            IllegalOrderTransition: it is not an open cash, COD or part-paid order.
         """
         async with self.uow(tenant_id) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
             if order.status.is_paid:
                 raise AlreadyPaid(status=order.status.value)
-            if not order.awaits_cash:
+            if not order.runs_unpaid:
                 raise IllegalOrderTransition(
                     "only an open cash or COD order is paid at hand-over", status=order.status.value
                 )
+            if not order.is_paid_at_hand_over:  # its goods leave only when it is paid
+                await self.payments.book(uow, order, method=ManualMethod.CASH, actor=actor)
+                await uow.flush()
             if not order.fulfilment_status.is_dispatched:
                 await ship_order(uow, order, at=at)
             if order.fulfilment_status is not FulfilmentStatus.DELIVERED:
+                await uow.flush()  # the database checks each change of status
                 order.deliver(at=at)
-            await self.payments.book_total(uow, order, actor=actor)
+            if order.is_paid_at_hand_over:
+                await self.payments.book_total(uow, order, actor=actor)
             await uow.commit()
         return order
 
     async def take_back(
-        self, tenant_id: TenantId, order_id: OrderId, *, actor: str, reason: str = ""
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        *,
+        actor: str,
+        reason: str = "",
+        notify: bool = True,
+        keep_deposit: bool = False,
     ) -> Order:
         """Restock a parcel that was refused or not collected, and cancel its order.
+
+        What the order has received becomes unapplied, unless ``keep_deposit`` is set.
 
         Raises:
             OrderNotFound, BadText: nothing is changed.
@@ -55,7 +70,9 @@ class CashOrderService:
             order, at = await uow.orders.get(order_id), await uow.now()
             order.take_back(at=at)
             await uow.stock.put_back(order)
-            request = CancellationRequest(actor=actor, reason=reason, at=at)
+            request = CancellationRequest(
+                actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
+            )
             await cancel_order(uow, order, request, at=at)
             await uow.commit()
         return order

@@ -43,12 +43,17 @@ class OrderChanges:
     checks: PaymentStatusSync
 
     async def start(
-        self, tenant_id: TenantId, order_id: OrderId, *, effect: Effect[Order] | None = None
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        *,
+        effect: Effect[Order] | None = None,
+        notify: bool = True,
     ) -> Order:
         """Close the order's payment link and return a draft that replaces the order.
 
         The draft becomes the customer's basket, and takes over what was in it. A repeated call
-        returns the same draft.
+        returns the same draft. Without ``notify``, the customer is not told when staff confirm it.
 
         Raises:
             OrderNotFound: there is no such order.
@@ -63,6 +68,7 @@ class OrderChanges:
             await require_replaceable(uow, original)
             if basket is None or basket.replaces != order_id:
                 basket = await _replace_basket(uow, basket, original)
+            basket.is_quiet_change = not notify
             await uow.commit(journal_step_for(effect, basket))
         return basket
 
@@ -131,9 +137,12 @@ async def require_replaceable(uow: UnitOfWork, order: Order) -> None:
 
 
 async def _unpaid_attempts(uow: UnitOfWork, order: Order) -> list[Payment]:
-    """Return the order's payments. Raises `OrderNotChangeable` if one of them holds money."""
+    """Return the order's payments. Raises `OrderNotChangeable` if some money is unsettled."""
     payments = list(await uow.payments.of_order(order.id))
-    if any(each.balance.left for each in payments):
+    if order.written_off.amount or any(
+        each.balance.unapplied or each.refund_due or each.status is PaymentStatus.DISPUTED
+        for each in (*payments, *await uow.payments.receipts_of(order.id))
+    ):
         detail = "Money has arrived for this order. Staff have to settle it first."
         raise OrderNotChangeable(detail, reason="money_received")
     return payments

@@ -7,7 +7,10 @@ from enum import StrEnum
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import BadOrder, NotForSale, Order, OrderLine, PriceChange
-from commerce_agent.domain.entities.product import Product, Variant
+from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.entities.variant import Variant
+from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
+from commerce_agent.domain.services.line_prices import LowerPrices
 from commerce_agent.domain.services.option_choice import (
     OptionRequest,
     OptionRequired,
@@ -18,7 +21,7 @@ from commerce_agent.domain.services.option_choice import (
 )
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import ChosenOption
-from shared.kernel.cart import Cart, CartItem
+from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
 
 
@@ -46,16 +49,42 @@ class OrderItem:
 
 async def add_to(uow: UnitOfWork, order: Order, item: OrderItem) -> OrderLine:
     """Add an item at its current price. Raises `ProductNotFound`, and as `Order.add`."""
-    tenant = await uow.tenants.get(order.tenant_id)
-    return order.add(
+    added = order.add(
         await uow.products.get(item.product_id),
         item.variant_id,
         item.quantity,
-        most=tenant.selling.most_per_line,
+        most=await most_of(uow, order, item.product_id),
         at=await uow.now(),
         options=item.options,
         note=item.note,
     )
+    await price_basket(uow, order)
+    return order.line(added.id)
+
+
+async def most_of(uow: UnitOfWork, order: Order, product_id: ProductId) -> int:
+    """Return the most units of one variant of a product that the order may have."""
+    tenant, product = await uow.tenants.get(order.tenant_id), await uow.products.get(product_id)
+    steps = (step for variant in product.variants for step in variant.quantity_prices)
+    return tenant.selling.most_of(product.min_quantity, steps)
+
+
+async def price_basket(uow: UnitOfWork, order: Order) -> None:
+    """Apply quantity prices and the customer's price list after a change to the lines."""
+    order.apply_prices(await _lower_prices(uow, order))
+
+
+async def products_in(uow: UnitOfWork, order: Order) -> dict[ProductId, Product]:
+    return {each.product_id: await uow.products.get(each.product_id) for each in order.lines}
+
+
+async def _lower_prices(uow: UnitOfWork, order: Order) -> LowerPrices:
+    products = await products_in(uow, order)
+    steps = {
+        each.variant_id: products[each.product_id].variant(each.variant_id).quantity_prices
+        for each in order.lines
+    }
+    return LowerPrices(steps, await uow.price_lists.prices_for(order.customer_id, steps))
 
 
 async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[PriceChange, ...]:
@@ -75,7 +104,7 @@ async def reprice(uow: UnitOfWork, order: Order, *, at: datetime) -> tuple[Price
             )
         prices[variant.id] = variant.price
         options[line.id] = _current_options(product, line) if order.is_open else line.options
-    return order.reprice(prices, at=at, options=options)
+    return order.reprice(prices, at=at, options=options, lower=await _lower_prices(uow, order))
 
 
 def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, ...]:
@@ -101,6 +130,9 @@ class Shortfall(StrEnum):
     """It was added, but stock or the shop's limit allows fewer."""
     NEEDS_CHOICE = "needs_choice"
     """The customer has to choose a variant or an option."""
+    UNCLEAR = "unclear"
+    """Its line in a basket message was edited, or the product has changed since."""
+    OTHER_SHOP = "other_shop"
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,6 +140,8 @@ class LeftOut:
     name: str
     reason: Shortfall
     product_id: ProductId | None = None
+    listed_name: str = ""
+    """The catalogue's name for the SKU, if ``name`` is the sender's."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,12 +152,15 @@ class FilledBasket:
 
 async def fill_from_cart(uow: UnitOfWork, order: Order, cart: Cart) -> FilledBasket:
     """Replace the basket's lines with the cart's. If nothing in it can be added, they stay."""
+    if cart.origin is CartOrigin.OTHER_SHOP:
+        return FilledBasket(order, (LeftOut("", Shortfall.OTHER_SHOP),))
     products = await uow.products.find_listed(
         skus=[each.sku for each in cart.items if each.sku],
         names=[each.name for each in cart.items if each.name],
         lock=False,
     )
-    found = [_match(each, products) for each in cart.items]
+    match = _match_written if cart.origin is CartOrigin.STOREFRONT else _match
+    found = [match(each, products) for each in cart.items]
     items = [each for each in found if isinstance(each, OrderItem)]
     trial = replace(order, lines=())
     left_out = await _add_all(uow, trial, items)
@@ -158,6 +195,26 @@ def _match(item: CartItem, products: Sequence[Product]) -> OrderItem | LeftOut:
     return OrderItem(product_id=product.id, variant_id=variant.id, quantity=item.quantity)
 
 
+def _match_written(item: CartItem, products: Sequence[Product]) -> OrderItem | LeftOut:
+    """Find a line of a basket message. Its words must agree with its SKU, or neither is trusted."""
+    found = _match(item, products)
+    if isinstance(found, LeftOut):
+        # Without an SKU, a line that was not found may still name something that the shop sells.
+        is_certain = found.product_id is not None or (item.sku and item.quantity >= 1)
+        return found if is_certain else replace(found, reason=Shortfall.UNCLEAR)
+    product = next(each for each in products if each.id == found.product_id)
+    name = item_name(product.name, product.variant(found.variant_id).name)
+    offered = {
+        option_name(group.name, choice.name): OptionRequest(choice.name, group.name)
+        for group in product.option_groups
+        for choice in group.choices
+    }
+    is_renamed = item.sku and item.name.casefold() != name.casefold()
+    if item.quantity < 1 or is_renamed or not offered.keys() >= set(item.options):
+        return LeftOut(item.name, Shortfall.UNCLEAR, listed_name=name)
+    return replace(found, options=[offered[each] for each in item.options])
+
+
 async def _add_all(
     uow: UnitOfWork, order: Order, items: Sequence[OrderItem]
 ) -> tuple[LeftOut, ...]:
@@ -173,8 +230,10 @@ async def _add_all(
 async def _add_available(
     uow: UnitOfWork, order: Order, item: OrderItem, variant: Variant
 ) -> Shortfall | None:
-    limit = (await uow.tenants.get(order.tenant_id)).selling.most_per_line
-    quantity = min(item.quantity, min(variant.stock, limit) - order.units_of(variant.id))
+    limit = await most_of(uow, order, item.product_id)
+    if variant.track_stock:
+        limit = min(variant.stock, limit)
+    quantity = min(item.quantity, limit - order.units_of(variant.id))
     if quantity < 1:
         return Shortfall.UNAVAILABLE
     try:

@@ -1,7 +1,7 @@
 """The order life cycle: basket, confirmation, cancellation and fulfilment."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from functools import partial
 from typing import Final
@@ -19,16 +19,20 @@ from commerce_agent.application.services.orders.items import (
     add_to,
     fill_from_cart,
     fill_from_order,
+    most_of,
+    price_basket,
     reprice,
 )
-from commerce_agent.application.services.orders.recaps import show_order
+from commerce_agent.application.services.orders.recaps import require_current_terms, show_order
 from commerce_agent.application.services.orders.transitions import (
     cancel_order,
     confirm_order,
+    notify_cancelled,
     open_payment,
     ship_order,
 )
 from commerce_agent.application.services.payments.methods import payment_offer
+from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -221,13 +225,13 @@ class OrderService:
             OrderNotOpen, BadQuantity: as `Order.set_quantity`.
         """
         async with self.uow(tenant_id, effect) as uow:
-            tenant = await uow.tenants.get(tenant_id)
             order = await uow.orders.get(order_id)
             if quantity == 0:
                 order.remove(variant_id, at=await uow.now())
             else:
-                limit = tenant.selling.most_per_line
+                limit = await most_of(uow, order, order.line(variant_id).product_id)
                 order.set_quantity(variant_id, quantity, most=limit, at=await uow.now())
+            await price_basket(uow, order)
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -285,6 +289,7 @@ class OrderService:
         Raises:
             OrderNotFound, OrderNotOpen, OrderIncomplete: there is nothing to show.
             NotForSale: a line is no longer on sale.
+            BelowMinimum: it has too few of a product.
             BadShippingRule, LocationNeeded, TooFar: the delivery fee cannot be calculated.
         """
         async with self.uow(tenant_id, effect) as uow:
@@ -309,17 +314,20 @@ class OrderService:
         note: str = "",
         effect: Effect[Order] | None = None,
         scheduled_for: datetime | None = None,
+        notify: bool = True,
     ) -> Order:
         """Confirm the order with the recap ``agreed``: reserve stock and assign the order number.
 
         ``in_chat`` marks a confirmation given in the chat. ``asked_in`` names the reply that the
         customer answered, if the recap was rebuilt since. ``note`` is what they added to their yes,
-        and ``scheduled_for`` the time that it names.
+        and ``scheduled_for`` the time that it names. With ``notify``, the customer is told of a
+        change that staff confirm.
 
         Raises:
             OrderNotFound, IllegalOrderTransition: there is nothing to confirm.
             RecapOutdated: the order or its prices changed since the recap, or the recap expired.
             NotForSale: a line is no longer on sale.
+            BelowMinimum: it has too few of a product.
             OutOfStock: a line has insufficient stock.
             VoucherRefused: its voucher has ended or been used up since the recap.
             TooManyUnpaidOrders: the customer must first pay their other orders.
@@ -335,6 +343,7 @@ class OrderService:
             note,
             effect,
             scheduled_for,
+            notify,
         )
         try:
             return await attempt()
@@ -353,19 +362,28 @@ class OrderService:
         note: str,
         effect: Effect[Order] | None,
         scheduled_for: datetime | None,
+        notify: bool,
     ) -> Order:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()
             if order.is_open:  # a price change invalidates the recap
                 await reprice(uow, order, at=at)
+                await require_current_terms(uow, order, at=at)
             if order.is_open and order.is_test:  # they may have written to a real number since
                 order.is_test = await uow.conversations.is_test_customer(order.customer_id)
             await require_current_delivery(uow, order, at=at)
             if asked_in is not None:
                 order.record_recap_reply(asked_in, agreed)
             await confirm_order(
-                uow, order, agreed, at=at, in_chat=in_chat, note=note, scheduled_for=scheduled_for
+                uow,
+                order,
+                agreed,
+                at=at,
+                in_chat=in_chat,
+                note=note,
+                scheduled_for=scheduled_for,
+                notify=notify,
             )
             if effect is not None:
                 await uow.tx.enqueue(follow_up_task(effect.key.conversation_id))
@@ -382,6 +400,8 @@ class OrderService:
         expected_version: int | None = None,
         effect: Effect[Order] | None = None,
         check: Callable[[Order], None] | None = None,
+        notify: bool = True,
+        keep_deposit: bool = False,
     ) -> Order:
         """Cancel the order and release its stock.
 
@@ -390,12 +410,15 @@ class OrderService:
         ``called_off`` set, and `ReservationExpiry` keeps checking. An order that had nothing to pay
         counts as paid, so it ends as refunded.
 
-        ``check`` gets the order under its lock, and raises to refuse the cancellation.
+        ``check`` gets the order under its lock, and raises to refuse the cancellation. With
+        ``notify``, the customer is told once it is cancelled, unless they cancelled it themselves.
+        What the order has received becomes unapplied, unless ``keep_deposit`` is set.
 
         Raises:
             OrderNotFound, VersionConflict, BadText: nothing is changed.
             IllegalOrderTransition: the order is paid or finished.
         """
+        notify = notify and actor != CUSTOMER
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             expect_version(order.version, expected_version)
@@ -405,16 +428,21 @@ class OrderService:
             if order.is_free_and_in_shop:
                 await uow.stock.put_back(order)
                 order.refund(at=at)
+                if notify:
+                    await notify_cancelled(uow, order)
                 await uow.commit(journal_step_for(effect, order))
                 return order
             payment = await open_payment(uow, order)
             if payment is None:
-                await cancel_order(
-                    uow, order, CancellationRequest(actor=actor, reason=reason, at=at), at=at
+                wish = CancellationRequest(
+                    actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
                 )
+                await cancel_order(uow, order, wish, at=at)
                 await uow.commit(journal_step_for(effect, order))
                 return order
-            order.request_cancellation(actor=actor, reason=reason, at=at)
+            order.request_cancellation(
+                actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
+            )
             await uow.tx.enqueue(expiry_task(order))
             await uow.commit()
         key = effect.key if effect else None
@@ -422,7 +450,8 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             if is_answered and order.called_off and order.status is not OrderStatus.CANCELLED:
-                await cancel_order(uow, order, order.called_off, at=await uow.now())
+                wish = replace(order.called_off, notify=notify, keep_deposit=keep_deposit)
+                await cancel_order(uow, order, wish, at=await uow.now())
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -438,7 +467,9 @@ class OrderService:
         """Mark the order shipped. Raises `OrderNotFound`, `IllegalOrderTransition`, `BadText`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            await ship_order(uow, order, tracking=tracking, at=await uow.now())
+            at = await uow.now()
+            await ship_order(uow, order, tracking=tracking, at=at)
+            await follow_rest(uow, order, at=at)
             await uow.commit()
         return order
 

@@ -1,13 +1,18 @@
 """Pricing of a basket for its recap, the same for the chat, the console and the API."""
 
+from dataclasses import replace
 from datetime import datetime
 
 from commerce_agent.application.services.delivery import add_shipping_terms
-from commerce_agent.application.services.payments.methods import with_payment_terms
+from commerce_agent.application.services.orders.items import products_in
+from commerce_agent.application.services.payments.methods import deposit_of, with_payment_terms
 from commerce_agent.application.services.vouchers import refresh_voucher
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.services.delivery.schedule import opening_hours
+from commerce_agent.domain.services.order_terms import ready_day, require_minimums
 from commerce_agent.domain.services.pricing import PriceTerms
+from commerce_agent.domain.value_objects.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.selling import Recap
 
 
@@ -18,13 +23,34 @@ async def show_order(
 
     Without ``proposes_payment``, an order that has no payment method gets none.
 
-    Raises `PaymentMethodUnavailable`, and as `Order.show` does.
+    Raises `BelowMinimum`, `PaymentMethodUnavailable`, and as `Order.show` does.
     """
     tenant = await uow.tenants.get(order.tenant_id)
+    require_minimums(order, await products_in(uow, order))
     await refresh_voucher(uow, order, at=at)
-    terms = PriceTerms(tax=tenant.tax)
+    if order.replaces is not None:
+        replaced = await uow.orders.get(order.replaces)
+        carried = replaced.paid if replaced.is_part_paid else 0
+        order.adjust(replace(order.adjustments, carried=carried))
+    terms = PriceTerms(tax=tenant.tax, ready=await _ready_day(uow, order, at=at))
     terms = await add_shipping_terms(uow, order, terms, at=at)
-
+    total = order.bill(tenant.selling.shipping, terms).total
+    terms = replace(terms, deposit=await deposit_of(uow, order, total))
     if proposes_payment or order.payment_method is not None:  # last: it depends on the total
-        terms = await with_payment_terms(uow, order, terms, at=at)
+        terms = await with_payment_terms(uow, order, terms, at=at, by_staff=not proposes_payment)
     return order.show(tenant.selling.shipping, at=at, terms=terms)
+
+
+async def require_current_terms(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Raise `BelowMinimum`, or `RecapOutdated` if the recap's ready day no longer holds."""
+    require_minimums(order, await products_in(uow, order))
+    ready = await _ready_day(uow, order, at=at)
+    if order.shown and (ready and ready.day) != (order.ready and order.ready.day):
+        raise RecapOutdated("the day on which the order is ready has changed")
+
+
+async def _ready_day(uow: UnitOfWork, order: Order, *, at: datetime) -> ReadyDay | None:
+    tenant = await uow.tenants.get(order.tenant_id)
+    hours = opening_hours(tenant.business_hours, tenant.profile.hours)
+    original = await uow.orders.get(order.replaces) if order.replaces else None
+    return ready_day(order, await products_in(uow, order), hours, at=at, original=original)

@@ -12,6 +12,8 @@ from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     resolve_failed_expiry,
 )
+from commerce_agent.application.services.payments.proof_filing import watch_proof
+from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -29,7 +31,7 @@ cancellation was requested.
 
 @dataclass(frozen=True, slots=True)
 class ReservationExpiry:
-    """Ends the stock reservation of an unpaid order (``order.expire``)."""
+    """Ends the stock reservation of an unpaid order, or follows its rest (``order.expire``)."""
 
     uow: UnitOfWorkFactory
     checks: PaymentStatusSync
@@ -91,8 +93,12 @@ class ReservationExpiry:
                     await uow.stock.release(order)
                 if not order.holds_stock:
                     await resolve_failed_expiry(uow, order, at=at)
+            if order is not None:
+                await watch_proof(uow, order, at=at)
             if order is not None and order.holds_stock and order.expires_at is not None:
                 await uow.tx.enqueue(expiry_task(order))
+            elif order is not None:
+                await follow_rest(uow, order, at=at)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         return None

@@ -15,6 +15,7 @@ from commerce_agent.domain.entities.order_errors import OrderNotFound
 from commerce_agent.domain.services.order_changes import link_change, require_changeable
 from commerce_agent.domain.services.staff_adjustments import give_discount, set_shipping_fee
 from commerce_agent.domain.value_objects.delivery import Delivery
+from commerce_agent.domain.value_objects.deposits import BadDeposit, DepositRule
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import StaffDiscount, StaffShippingFee
@@ -41,6 +42,8 @@ class NewOrder:
     shipping_fee: StaffShippingFee | None = None
     payment_method: PaymentMethod | None = None
     """Without one, the order has no payment fee and must be paid before it is prepared."""
+    deposit: DepositRule | None = None
+    """In place of the shop's and the products' rules. 100 percent asks for the total."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,10 +75,12 @@ class StaffOrderService:
         actor: str,
         order_id: OrderId | None = None,
         expected_total: int | None = None,
+        notify: bool = True,
     ) -> Order:
         """Confirm a new order, which replaces the customer's basket.
 
-        With ``order_id``, a repeated call returns the order that the first one placed.
+        With ``order_id``, a repeated call returns the order that the first one placed. With
+        ``notify``, the customer is told of an order that replaces another.
 
         Raises:
             RecapOutdated: the total is not ``expected_total``, because a price or fee changed.
@@ -95,7 +100,7 @@ class StaffOrderService:
                 raise RecapOutdated("A price or fee has changed. Check the new total.")
             uow.orders.add(order)
             await uow.flush()  # the database accepts a new order only as a draft
-            await confirm_order(uow, order, order.recap, at=at)
+            await confirm_order(uow, order, order.recap, at=at, notify=notify)
             await uow.commit()
         return order
 
@@ -135,6 +140,8 @@ async def _fill(uow: UnitOfWork, order: Order, new: NewOrder, basket: Order | No
     await _adjust(uow, order, new)
     order.set_payment_method(new.payment_method)
     await show_order(uow, order, at=at, proposes_payment=False)
+    if new.deposit and (new.deposit.amount or 0) > order.total.amount:
+        raise BadDeposit("The deposit cannot be more than the order's total.", field="deposit")
     if new.payment_method is not None:
         await require_method(uow, order, new.payment_method)
 
@@ -144,6 +151,8 @@ async def _adjust(uow: UnitOfWork, order: Order, new: NewOrder) -> None:
         await apply_voucher(uow, order, new.voucher_code, at=order.created_at)
     elif new.voucher_code is not None:
         order.adjust(replace(order.adjustments, voucher=None))
+    if new.deposit:
+        order.adjust(replace(order.adjustments, deposit=new.deposit))
     if new.discount:
         give_discount(order, new.discount)
     if new.shipping_fee:

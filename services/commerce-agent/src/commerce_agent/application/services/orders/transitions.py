@@ -10,15 +10,26 @@ from commerce_agent.application.services.orders.changes import (
     PLATFORM,
     find_replaced,
 )
+from commerce_agent.application.services.payments.applications import (
+    carry_receipts,
+    complete_sale,
+    release_receipts,
+)
+from commerce_agent.application.services.payments.escalations import (
+    escalate_unapplied,
+    resolve_overdue,
+)
 from commerce_agent.application.services.payments.methods import require_current_payment_terms
-from commerce_agent.application.services.payments.outcomes import complete_sale
+from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.services.vouchers import take_voucher_use
 from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import CancellationRequest, Order
+from commerce_agent.domain.entities.order import CancellationRequest, Order, RecapOutdated
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.ready_day import not_before
 from commerce_agent.domain.value_objects.selling import Recap
 from shared.kernel.errors import Conflict
 
@@ -39,10 +50,12 @@ async def confirm_order(
     in_chat: bool = False,
     note: str = "",
     scheduled_for: datetime | None = None,
+    notify: bool = True,
 ) -> None:
     """Number the order, reserve its stock, and schedule its reminder and expiry.
 
-    An order that it replaces is cancelled first.
+    An order that it replaces is cancelled first. With ``notify``, the customer is told of a change
+    that they did not confirm in the chat.
 
     Raises as `OrderService.confirm` does.
     """
@@ -53,11 +66,17 @@ async def confirm_order(
         and await uow.orders.count_holds(order.customer_id) >= tenant.selling.most_holds
     ):
         raise TooManyUnpaidOrders(most=tenant.selling.most_holds)
+    if order.is_open and order.adjustments.carried > (replaced.paid if replaced else 0):
+        raise RecapOutdated  # it names money that the original no longer has
     await require_current_payment_terms(uow, order)
-    hold = tenant.hold(order.payment_method)
+    hold = hold_for(tenant, order, at, scheduled_for)
     number = tenant.order_number(await uow.orders.next_number(tenant.month(at)), at=at)
+    carried: list[tuple[Payment, int]] = []
     if replaced is not None:
         await uow.stock.lock(replaced, order)
+        receipts = await uow.payments.receipts_of(replaced.id)
+        carried = [(each, each.applied.get(replaced.id, 0)) for each in receipts]
+        await release_receipts(uow, replaced, actor=PLATFORM, at=at)
         request = CancellationRequest(actor=PLATFORM, reason=f"Replaced by {number}", at=at)
         await cancel_order(uow, replaced, request, at=at)
         await uow.flush()  # what it held, such as a voucher use, is free for the replacement
@@ -72,15 +91,44 @@ async def confirm_order(
     )
     await uow.stock.reserve(order)
     await take_voucher_use(uow, order, at=at)
+    if replaced is not None and replaced.proof_at is not None:
+        await uow.payment_proofs.move(replaced.id, order.id)
+        replaced.close_proof(hold=hold, at=at)
+        order.receive_proof(at=at)
+    if order.replaces and notify and not (in_chat or order.is_quiet_change):
+        await uow.tx.enqueue(notification_task(NotificationKind.CHANGED, order.id))
+    if replaced is not None:
+        _carry_credit(replaced, order, in_chat=in_chat, at=at)
+    if any(amount for _, amount in carried):
+        await uow.flush()  # the database follows the statuses one at a time
+        await carry_receipts(uow, carried, order, actor=PLATFORM, at=at)
+    if order.status.is_paid:
+        return
     # Free items in a shop that offers only links stay confirmed, as they always have.
     if not order.total.amount and (order.charges or order.payment_method):
         await uow.flush()  # the database follows the statuses one at a time
         await complete_sale(uow, order, at=at)
         return
+    if order.is_on_credit:
+        await follow_rest(uow, order, at=at)
+        return
     await uow.tx.enqueue(expiry_task(order))
-    remind_at = replace(tenant.selling, hold=hold).reminder_at(at + hold)
+    selling = replace(tenant.selling, hold=tenant.hold(order.payment_method))
+    remind_at = selling.reminder_at(at + hold)
     if remind_at is not None and not order.is_paid_at_hand_over:
         await uow.tx.enqueue(notification_task(NotificationKind.REMINDER, order.id, at=remind_at))
+
+
+def _carry_credit(replaced: Order, order: Order, *, in_chat: bool, at: datetime) -> None:
+    """Keep the due date unless the agreed time has changed. Only staff extend their credit."""
+    times = {each.delivery and each.delivery.scheduled_for for each in (replaced, order)}
+    due_at = replaced.due_at
+    if due_at is not None and order.ready != replaced.ready:
+        due_at = not_before(order.ready, due_at)
+    if replaced.collect_later and not in_chat:
+        order.allow_collect_later(at=at, due_at=due_at, actor=PLATFORM)
+    elif len(times) == 1 and order.adjustments.carried:
+        order.due_at = due_at
 
 
 async def ship_order(uow: UnitOfWork, order: Order, *, tracking: str = "", at: datetime) -> None:
@@ -103,14 +151,26 @@ async def open_payment(uow: UnitOfWork, order: Order) -> Payment | None:
 async def cancel_order(
     uow: UnitOfWork, order: Order, wish: CancellationRequest, *, at: datetime
 ) -> None:
-    """Cancel the order as requested and release its stock.
+    """Cancel the order as requested and release its stock, and its money unless that is kept.
 
     No payment may be open, unless its provider was just checked. Money that arrives later has to be
     refunded. Raises `IllegalOrderTransition`, `BadText`.
     """
     held = order.holds_stock
-    if order.proof_at is not None:
-        await uow.payment_proofs.decide(order.id, ProofStatus.CLOSED, at=at, actor=wish.actor)
     order.cancel(actor=wish.actor, reason=wish.reason, at=at)
     if held:
         await uow.stock.release(order)
+    await resolve_overdue(uow, order, at=at)
+    if order.paid and not wish.keep_deposit:
+        for receipt in await release_receipts(uow, order, actor=wish.actor, at=at):
+            await escalate_unapplied(uow, order, receipt)
+    if wish.notify:
+        await notify_cancelled(uow, order)
+
+
+async def notify_cancelled(uow: UnitOfWork, order: Order) -> None:
+    """Tell the customer that staff ended their order. A basket has no number and ends untold."""
+    is_returned = order.fulfilment_status is FulfilmentStatus.RETURNED
+    kind = NotificationKind.RETURNED if is_returned else NotificationKind.CANCELLED_BY_SHOP
+    if order.number:
+        await uow.tx.enqueue(notification_task(kind, order.id))

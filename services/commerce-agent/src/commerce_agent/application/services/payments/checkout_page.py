@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.payment import Payment
 def payment_page(
     order: Order, payment: Payment, customer: Customer | None, *, at: datetime
 ) -> PaymentPage:
-    """Build the page from the order's lines and charges, which add up to the payment's amount."""
+    """Build the page with items that add up to the payment's amount. A part is one item."""
     lines = [
         PaymentItem(
             code=line.sku, name=line.name, unit_price=line.unit_price, quantity=line.quantity
@@ -26,10 +26,18 @@ def payment_page(
         )
         for charge in order.charges
     ]
+    items = (*lines, *charges)
+    if payment.amount != order.total:
+        name = "Deposit" if payment.amount.amount < order.outstanding.amount else "Balance"
+        items = (
+            PaymentItem(
+                code=name.lower(), name=f"{name} {order.number}", unit_price=payment.amount
+            ),
+        )
     return PaymentPage(
         reference=payment.reference,
         amount=payment.amount,
-        items=(*lines, *charges),
+        items=items,
         description=f"Order {order.number}",
         customer_name=(customer and customer.name) or "",
         customer_phone=(customer and customer.phone) or "",

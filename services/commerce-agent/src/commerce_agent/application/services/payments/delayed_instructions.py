@@ -1,4 +1,4 @@
-"""Sends a customer the link or code that a provider's outage kept from their reply."""
+"""Sends a customer a link or code outside a reply: after an outage, a change, or for a rest."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -76,14 +76,14 @@ class DelayedInstructions:
         """Call staff, because the customer was told that the details follow. The caller commits."""
         order_id = OrderId(UUID(claim.key))
         conversation = await uow.conversations.find_by_order(order_id)
-        if conversation is not None and is_changeable(order := await uow.orders.get(order_id)):
+        if conversation is not None and _awaits_payment(order := await uow.orders.get(order_id)):
             await escalate_no_way_to_pay(uow, order, conversation)
 
     async def _is_wanted(self, tenant_id: TenantId, order_id: OrderId) -> bool:
         """Check that the order awaits payment and is not being changed. Raises `Postpone`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.find(order_id)
-            if order is None or not is_changeable(order):
+            if order is None or not _awaits_payment(order):
                 return False
             attempts = await uow.payments.of_order(order_id)
         if any(each.status is PaymentStatus.STARTING for each in attempts):
@@ -93,8 +93,13 @@ class DelayedInstructions:
         return draft is None or draft.replaces != order_id
 
 
+def _awaits_payment(order: Order) -> bool:
+    is_rest_open = order.is_on_credit and order.called_off is None
+    return order.proof_at is None and (is_changeable(order) or is_rest_open)
+
+
 async def _send(uow: UnitOfWork, conversation: Conversation, order: Order) -> None:
-    if not is_changeable(order):
+    if not _awaits_payment(order):
         return
     attempts = await uow.payments.of_order(order.id)
     payment = next((each for each in attempts if each.status is PaymentStatus.OPEN), None)

@@ -1,5 +1,6 @@
 """Tickets for staff about payment issues that cannot be resolved automatically."""
 
+from collections.abc import Collection
 from datetime import datetime
 from typing import Final
 
@@ -12,7 +13,7 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLinks
 from commerce_agent.domain.services.payments import PaymentIssue
 from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.ids import PaymentAccountId
+from commerce_agent.domain.value_objects.ids import CustomerId, PaymentAccountId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.channels.attention import Attention
@@ -34,6 +35,7 @@ _UNAPPLIED: Final = frozenset(
         PaymentIssue.UNDERPAID,
         PaymentIssue.OVERPAID,
         PaymentIssue.SURPLUS,
+        PaymentIssue.UNAPPLIED,
         PaymentIssue.WRONG_CURRENCY,
         PaymentIssue.PAID_TWICE,
         PaymentIssue.PAID_AFTER_CANCELLATION,
@@ -41,7 +43,7 @@ _UNAPPLIED: Final = frozenset(
         PaymentIssue.VOUCHER_USED_UP,
     }
 )
-"""Issues that are over when the payment's unapplied money is refunded."""
+"""Issues that are over when the payment's unapplied money is refunded, applied or reversed."""
 _MAX_DETAIL_LENGTH: Final = 500
 
 
@@ -55,7 +57,7 @@ async def escalate_to_staff(
     source_key: str | None = None,
     received: Money | None = None,
     refund: Money | None = None,
-) -> None:
+) -> Ticket:
     """Open a ticket for a payment issue.
 
     There is one per payment and issue, or per ``source_key`` if that is given.
@@ -74,7 +76,15 @@ async def escalate_to_staff(
         links=TicketLinks(customer_id=order.customer_id, order_id=order.id, payment_id=payment.id),
         source_key=source_key or _source_key(payment, trouble),
     )
-    await open_ticket(uow, draft, opened_by=OPENED_BY)
+    return await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+async def escalate_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> None:
+    """Open or reopen the ticket for a payment's unapplied money, if it has any."""
+    if payment.balance.unapplied:
+        money = Money(payment.balance.unapplied, payment.balance.currency)
+        ticket = await escalate_to_staff(uow, order, payment, PaymentIssue.UNAPPLIED, refund=money)
+        await _reopen(uow, ticket)
 
 
 async def resolve_ticket(
@@ -86,12 +96,13 @@ async def resolve_ticket(
 
 async def resolve_missing_account(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Resolve the ticket that asks staff to tell the customer how to pay."""
-    await _resolve(uow, _missing_account_key(order), at)
+    await _resolve(uow, _order_key(order, "no_payment_account"), at)
 
 
 async def resolve_sold_out_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
-    """Resolve the ticket that asks staff to decide on a late proof for sold-out items."""
-    await _resolve(uow, _sold_out_proof_key(order), at)
+    """Resolve the tickets that ask staff to decide on a proof: sold out, or waiting too long."""
+    await _resolve(uow, _order_key(order, "proof_unchecked"), at)
+    await _resolve(uow, _order_key(order, "proof_sold_out"), at)
 
 
 async def resolve_refunded(
@@ -103,8 +114,23 @@ async def resolve_refunded(
         settled.add(PaymentIssue.REFUND_REFUSED)
     if not payment.balance.left:
         settled |= {PaymentIssue.PAID_THOUGH_CALLED_OFF, PaymentIssue.REFUND_REFUSED}
+    await _resolve_issues(uow, payment, settled, at)
+
+
+async def resolve_unapplied(uow: UnitOfWork, payment: Payment, *, at: datetime) -> None:
+    """Resolve the tickets about a payment's unapplied money, once none is left."""
+    if not payment.balance.unapplied:
+        await _resolve_issues(uow, payment, _UNAPPLIED, at)
+
+
+async def _resolve_issues(
+    uow: UnitOfWork, payment: Payment, settled: Collection[PaymentIssue], at: datetime
+) -> None:
+    if PaymentIssue.UNAPPLIED in settled:  # it may be on an order that the money had moved to
+        await resolve_ticket(uow, payment, PaymentIssue.UNAPPLIED, at=at)
     for ticket in await uow.tickets.unsolved_of_order(payment.order_id):
-        if ticket.links.payment_id == payment.id and issue_of(ticket) in settled:
+        is_settled = ticket.links.payment_id == payment.id and issue_of(ticket) in settled
+        if is_settled and ticket.status.is_unsolved:
             tenant = await uow.tenants.get(ticket.tenant_id)
             ticket.move(TicketStatus.RESOLVED, actor=OPENED_BY, sla=tenant.sla, at=at)
 
@@ -167,7 +193,7 @@ async def escalate_missing_account(
         links=TicketLinks(
             conversation_id=conversation_id, customer_id=order.customer_id, order_id=order.id
         ),
-        source_key=_missing_account_key(order),
+        source_key=_order_key(order, "no_payment_account"),
     )
     await open_ticket(uow, draft, opened_by=OPENED_BY)
 
@@ -180,17 +206,11 @@ async def escalate_no_way_to_pay(uow: UnitOfWork, order: Order, conversation: Co
 
 async def escalate_failed_expiry(uow: UnitOfWork, order: Order) -> None:
     """Open a ticket for an order whose stock stays reserved because its expiry keeps failing."""
-    draft = TicketDraft.of_system(
-        SystemText("expiry_failed", {"number": order.number or ""}),
-        priority=TicketPriority.HIGH,
-        links=TicketLinks(customer_id=order.customer_id, order_id=order.id),
-        source_key=_failed_expiry_key(order),
-    )
-    await open_ticket(uow, draft, opened_by=OPENED_BY)
+    await _open_for_order(uow, order, "expiry_failed")
 
 
 async def resolve_failed_expiry(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
-    await _resolve(uow, _failed_expiry_key(order), at)
+    await _resolve(uow, _order_key(order, "expiry_failed"), at)
 
 
 async def escalate_sold_out_proof(uow: UnitOfWork, order: Order) -> None:
@@ -198,28 +218,63 @@ async def escalate_sold_out_proof(uow: UnitOfWork, order: Order) -> None:
 
     An order has one such ticket, which a further proof reopens.
     """
+    await _reopen(uow, await _open_for_order(uow, order, "proof_sold_out"))
+
+
+async def escalate_unfiled_proof(
+    uow: UnitOfWork, customer_id: CustomerId, conversation_id: ConversationId
+) -> None:
+    """Open a ticket for a claimed payment that has no order or no readable file; one a day."""
     draft = TicketDraft.of_system(
-        SystemText("proof_sold_out", {"number": order.number or ""}),
+        SystemText("proof_unfiled", {}),
+        priority=TicketPriority.HIGH,
+        links=TicketLinks(conversation_id=conversation_id, customer_id=customer_id),
+        source_key=f"conversation {conversation_id} {await uow.now():%Y-%m-%d} proof_unfiled",
+    )
+    await _reopen(uow, await open_ticket(uow, draft, opened_by=OPENED_BY))
+
+
+async def escalate_unchecked_proof(uow: UnitOfWork, order: Order) -> None:
+    """Open or reopen the ticket for a proof that has kept its order reserved for too long."""
+    await _reopen(uow, await _open_for_order(uow, order, "proof_unchecked"))
+
+
+async def escalate_overdue(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Open a ticket and alert staff that an order's rest is overdue, once for each due date."""
+    if not await uow.tickets.find_by_source(key := _overdue_key(order)):
+        order.report_overdue(at=at)
+        await _open_for_order(uow, order, "rest_overdue", key)
+
+
+async def resolve_overdue(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Resolve the ticket about the order's current due date, if it has one."""
+    if order.due_at is not None:
+        await _resolve(uow, _overdue_key(order), at)
+
+
+async def _open_for_order(uow: UnitOfWork, order: Order, code: str, key: str = "") -> Ticket:
+    draft = TicketDraft.of_system(
+        SystemText(code, {"number": order.number or ""}),
         priority=TicketPriority.HIGH,
         links=TicketLinks(customer_id=order.customer_id, order_id=order.id),
-        source_key=_sold_out_proof_key(order),
+        source_key=key or _order_key(order, code),
     )
-    ticket = await open_ticket(uow, draft, opened_by=OPENED_BY)
+    return await open_ticket(uow, draft, opened_by=OPENED_BY)
+
+
+async def _reopen(uow: UnitOfWork, ticket: Ticket) -> None:
     if ticket.status is TicketStatus.RESOLVED:
         tenant = await uow.tenants.get(ticket.tenant_id)
         ticket.move(TicketStatus.OPEN, actor=OPENED_BY, sla=tenant.sla, at=await uow.now())
 
 
-def _sold_out_proof_key(order: Order) -> str:
-    return f"order {order.id} proof_sold_out"
+def _order_key(order: Order, code: str) -> str:
+    return f"order {order.id} {code}"
 
 
-def _failed_expiry_key(order: Order) -> str:
-    return f"order {order.id} expiry_failed"
-
-
-def _missing_account_key(order: Order) -> str:
-    return f"order {order.id} no_payment_account"
+def _overdue_key(order: Order) -> str:
+    assert order.due_at is not None
+    return _order_key(order, f"{int(order.due_at.timestamp())} rest_overdue")
 
 
 def _source_key(payment: Payment, issue: PaymentIssue) -> str:

@@ -1,70 +1,66 @@
-"""Payments that staff take outside a provider and record themselves."""
+"""Money that staff book themselves: receipts without a provider, waivers and moved money."""
 
 import random
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Unpack
 
-from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
-from commerce_agent.application.ports.payments.stores import ProviderOperation
-from commerce_agent.application.services.payments.escalations import (
-    escalate_to_staff,
-    resolve_missing_account,
-    resolve_ticket,
+from commerce_agent.application.services.payments.applications import (
+    book_applied,
+    complete_sale,
+    lock_orders,
 )
-from commerce_agent.application.services.payments.outcomes import complete_sale
-from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.application.services.payments.booking import (
+    ReceiptOptions,
+    book_receipts,
+    require_payable,
+    revive_expired,
+    stop_asking,
+)
+from commerce_agent.application.services.payments.corrections import (
+    correct_receipt,
+    find_reversible,
+    reverse_receipt,
+)
+from commerce_agent.application.services.payments.escalations import (
+    resolve_unapplied,
+)
 from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
 )
-from commerce_agent.application.services.vouchers import retake_voucher_use
-from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.payment import Payment, new_reference
-from commerce_agent.domain.entities.payment_proof import ProofStatus
-from commerce_agent.domain.services.payments import PaymentIssue
-from commerce_agent.domain.services.text.money_format import format_money
-from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.write_off import WriteOffKind
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.receipt_shares import (
+    require_currency,
+    require_within_due,
+)
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
-from commerce_agent.domain.value_objects.text import line, optional_line
-from shared.kernel.errors import Conflict, Detail, Invalid
+from commerce_agent.domain.value_objects.text import line
+from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
-from shared.kernel.money import CurrencyMismatch, Money
+from shared.kernel.money import Money
 
 
-class AlreadyPaid(Conflict):
-    code = "already_paid"
-    message = "This order is already paid. Nothing was recorded."
+class CannotWaive(Conflict):
+    code = "cannot_waive"
+    message = "Only the rest of a part-paid order can be waived. Give a discount or cancel instead."
 
 
-class AmountTooLow(Invalid):
-    """``data['total']`` is the order's total."""
-
-    code = "amount_too_low"
-    message = "The amount is less than the order's total. Record it once all of it has arrived."
-
-
-class AmountTooHigh(Invalid):
-    """``data['total']`` is the order's total."""
-
-    code = "amount_too_high"
-    message = "The amount is more than the order's total."
-
-
-class NothingToReverse(Conflict):
-    code = "nothing_to_reverse"
-    message = "This order has no recorded payment that can be reversed."
+class CannotApply(Conflict):
+    code = "cannot_apply"
+    message = "This payment has no unapplied money."
 
 
 @dataclass(frozen=True, slots=True)
 class ManualPaymentService:
-    """Records and reverses cash, bank transfers and static QRIS payments.
-
-    The order's row lock serializes both, so a repeated request finds its work done and is refused.
-    """
+    """Records, applies, corrects and reverses money. The orders' row locks serialize all of it."""
 
     uow: UnitOfWorkFactory
     checks: PaymentStatusSync
@@ -78,204 +74,209 @@ class ManualPaymentService:
         method: ManualMethod,
         amount: Money,
         actor: str,
-        note: str = "",
-        allow_overpayment: bool = False,
+        **options: Unpack[ReceiptOptions],
     ) -> Payment:
-        """Pay the order with money that ``actor`` received, and close its payment link.
-
-        With ``allow_overpayment``, money above the total is booked as unapplied, with a ticket.
+        """Book money that ``actor`` received for an order, and close its payment link.
 
         Raises:
             OrderNotFound, AlreadyPaid, NothingToPay: the order is not waiting for money.
-            AmountTooLow, AmountTooHigh, CurrencyMismatch, BadText: nothing is booked.
+            AmountTooLow, AmountTooHigh, BadFee, BadReceipt, CurrencyMismatch, BadText: bad input.
             OutOfStock: the order expired, and its items have been sold since.
             VoucherRefused: the order expired, and its voucher has been used up since.
+            VersionConflict: the order has other payments than expected.
         """
-        note = optional_line(note, field="note")
-        async with self.uow(tenant_id) as uow:
-            order = await uow.orders.get(order_id)
-            attempts = await uow.payments.of_order(order_id)
-            _require_payable(order)
-            _validate_amount(order, amount, allow_overpayment=allow_overpayment)
-            payment = await self._book(uow, order, method, amount, actor=actor, note=note)
-            await uow.commit()
-        for link in (each for each in attempts if each.status.is_open):
-            # If the provider does not answer now, the check that `complete_sale` queued retries.
-            with suppress(PaymentConflict):
-                await self.checks.is_answered(tenant_id, link.id)
+        [payment] = await self.record_many(
+            tenant_id, {order_id: None}, method=method, amount=amount, actor=actor, **options
+        )
         return payment
 
-    async def book_total(self, uow: UnitOfWork, order: Order, *, actor: str) -> Payment:
-        """Record the total by the order's own method. The caller commits. Raises as `record`."""
-        _require_payable(order)
-        method = order.payment_method.manual_method if order.payment_method else None
-        assert method is not None
-        return await self._book(uow, order, method, order.total, actor=actor)
+    async def record_many(
+        self,
+        tenant_id: TenantId,
+        claims: Mapping[OrderId, Money | None],
+        *,
+        method: ManualMethod,
+        amount: Money,
+        actor: str,
+        **options: Unpack[ReceiptOptions],
+    ) -> list[Payment]:
+        """Book one transfer for several orders, each with a given sum or else what is due.
 
-    async def reverse(
-        self, tenant_id: TenantId, order_id: OrderId, *, reason: str, actor: str
-    ) -> Payment:
-        """Take back a payment that was recorded by mistake.
-
-        An order that has not left the shop waits for payment again, with its stock reserved. A
-        cash or COD order that has left is unpaid again; any other ends as after a provider's
-        reversal.
-
-        Raises:
-            OrderNotFound, BadText: nothing is changed.
-            NothingToReverse: no recorded payment pays the order, or it has been refunded from.
+        Money belongs to a customer, so each gets a receipt of their own. Raises as `record`.
         """
-        reason = line(reason, field="reason")
         async with self.uow(tenant_id) as uow:
-            order = await uow.orders.get(order_id)
-            payments = await uow.payments.of_order(order_id)
-            payment = next((each for each in payments if can_reverse(each)), None)
-            if payment is None:
-                raise NothingToReverse
-            at = await uow.now()
-            await _log_statement(uow, payment, TransactionState.CANCELLED, actor=actor, at=at)
-            payment.reverse(at=at, actor=actor, reason=reason)
-            await uow.flush()  # the database reopens an order only after the reversal
-            if order.can_reopen:
-                tenant = await uow.tenants.get(tenant_id)
-                order.reopen(hold=tenant.hold(order.payment_method), at=at)
-                if order.holds_stock:
-                    await uow.stock.put_back(order)
-                    await uow.stock.reserve(order)
-                await uow.tx.enqueue(expiry_task(order))
-            else:
-                order.reverse(at=at)
-            await resolve_ticket(uow, payment, PaymentIssue.SURPLUS, at=at)
+            orders = await lock_orders(uow, claims)
+            wanted = [(orders[order_id], claim) for order_id, claim in claims.items()]
+            payments = await book_receipts(uow, wanted, method, amount, actor, options, self.rng)
             await uow.commit()
-        return payment
+        await self.close_links(tenant_id, claims)
+        return payments
 
-    async def _book(
+    async def book(
         self,
         uow: UnitOfWork,
         order: Order,
-        method: ManualMethod,
-        amount: Money,
         *,
         actor: str,
-        note: str = "",
+        amount: Money | None = None,
+        method: ManualMethod | None = None,
+        **options: Unpack[ReceiptOptions],
     ) -> Payment:
-        if order.status is OrderStatus.EXPIRED:
-            if await uow.orders.is_replaced(order):
-                raise NothingToPay(
-                    "A changed order replaced this one. Record the payment on that order.",
-                    status=order.status.value,
-                )
-            if not order.holds_stock:
-                await uow.stock.reserve(order)
-            await retake_voucher_use(uow, order)
-        at = await uow.now()
-        attempts = await uow.payments.of_order(order.id)
-        payment = Payment.record(
-            tenant_id=order.tenant_id,
-            order_id=order.id,
-            is_production=not order.is_test,
-            reference=new_reference(order.number or "", len(attempts) + 1, self.rng),
-            amount=order.total,
-            received=amount,
-            method=method,
-            actor=actor,
-            note=note,
-            at=at,
+        """Do as `record` in the caller's transaction, which `close_links` may follow.
+
+        The defaults are what is outstanding, and the order's own method or else a transfer.
+        """
+        own = order.payment_method.manual_method if order.payment_method else None
+        method = method or own or ManualMethod.BANK_TRANSFER
+        amount = amount or (order.outstanding if order.outstanding.amount else order.total)
+        [payment] = await book_receipts(
+            uow, [(order, None)], method, amount, actor, options, self.rng
         )
-        uow.payments.add(payment)
-        await uow.flush()  # the evidence refers to the payment's row
-        await _receive(uow, payment, order.total, applied=True, at=at)
-        if order.proof_at is not None:
-            await uow.payment_proofs.decide(order.id, ProofStatus.APPROVED, at=at, actor=actor)
-        await complete_sale(uow, order, at=at)
-        if amount != order.total:
-            surplus = Money(amount.amount - order.total.amount, order.currency)
-            await _receive(uow, payment, surplus, applied=False, at=at)
-            await escalate_to_staff(
-                uow, order, payment, PaymentIssue.SURPLUS, received=amount, refund=surplus
-            )
-        await resolve_missing_account(uow, order, at=at)
         return payment
 
+    async def book_total(self, uow: UnitOfWork, order: Order, *, actor: str) -> Payment:
+        """`book` all that is outstanding, by the order's own method."""
+        return await self.book(uow, order, actor=actor)
 
-def can_reverse(payment: Payment) -> bool:
-    """Check whether staff recorded this payment and have refunded none of it."""
-    return payment.is_recorded and payment.status is PaymentStatus.PAID
+    async def close_links(self, tenant_id: TenantId, order_ids: Iterable[OrderId]) -> None:
+        """Check these orders' open links now. If that fails, the queued check follows."""
+        async with self.uow(tenant_id) as uow:
+            payments = [each for key in order_ids for each in await uow.payments.of_order(key)]
+        for link in (each for each in payments if each.status.is_open):
+            with suppress(PaymentConflict):
+                await self.checks.is_answered(tenant_id, link.id)
+
+    async def waive(
+        self, tenant_id: TenantId, order_id: OrderId, *, reason: str, actor: str
+    ) -> Order:
+        """Give up the rest of a part-paid order, which makes it paid.
+
+        Raises `OrderNotFound`, `AlreadyPaid`, `NothingToPay`, `CannotWaive`, `BadText`.
+        """
+        reason = line(reason, field="reason")
+        async with self.uow(tenant_id) as uow:
+            order, at = await uow.orders.get(order_id), await uow.now()
+            require_payable(order)
+            if not order.is_part_paid:
+                raise CannotWaive
+            if order.proof_at is not None:
+                raise CannotWaive("A payment proof is waiting. Approve or reject it first.")
+            rest = order.outstanding.amount
+            order.write_off(rest, WriteOffKind.WAIVED, reason=reason, actor=actor, at=at)
+            await complete_sale(uow, order, at=at)
+            await uow.commit()
+        await self.close_links(tenant_id, [order_id])
+        return order
+
+    async def apply(
+        self,
+        tenant_id: TenantId,
+        payment_id: PaymentId,
+        order_id: OrderId,
+        *,
+        actor: str,
+        amount: Money | None = None,
+        honour_voucher: bool = False,
+        expected_unapplied: int | None = None,
+    ) -> Payment:
+        """Pay an order of the same customer with unapplied money, by default as much as fits.
+
+        Raises:
+            PaymentNotFound, CannotApply, BadApplication, RefundInProgress: the money is not free.
+            VersionConflict: its unapplied money is not ``expected_unapplied``.
+            As `record` does, if the order cannot take it.
+        """
+        touched = await self._orders_of(tenant_id, payment_id)
+        async with self.uow(tenant_id) as uow:
+            orders = await lock_orders(uow, [*touched, order_id])
+            payment, order = await uow.payments.get(payment_id), orders[order_id]
+            free = Money(payment.balance.unapplied, payment.balance.currency)
+            expect_version(free.amount, expected_unapplied)
+            _require_movable(payment, orders[payment.order_id], order)
+            require_payable(order)
+            require_currency(order, free, amount)
+            moved = amount.amount if amount else min(free.amount, order.outstanding.amount)
+            require_within_due(order, moved)
+            await revive_expired(uow, order, honour_voucher=honour_voucher)
+            at = await uow.now()
+            payment.apply(order.id, moved, actor=actor, at=at)
+            await book_applied(uow, order, moved, at=at)
+            await resolve_unapplied(uow, payment, at=at)
+            await stop_asking(uow, order, at)
+            await uow.commit()
+        await self.close_links(tenant_id, [order_id])
+        return payment
+
+    async def reverse(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        *,
+        reason: str,
+        actor: str,
+        payment_id: PaymentId | None = None,
+        notify: bool = True,
+    ) -> Payment:
+        """Take back a payment that was recorded by mistake. Its orders wait for the money again.
+
+        ``payment_id`` is needed if the order has several.
+
+        Raises `OrderNotFound`, `PaymentNotFound`, `NothingToReverse`, `SeveralPayments`, `BadText`.
+        """
+        reason = line(reason, field="reason")
+        async with self.uow(tenant_id) as uow:
+            seen = await find_reversible(uow, order_id, payment_id)
+        async with self.uow(tenant_id) as uow:
+            await lock_orders(uow, [seen.order_id, *seen.applied, order_id])
+            payment = await find_reversible(uow, order_id, seen.id)
+            await reverse_receipt(uow, payment, reason=reason, actor=actor, notify=notify)
+            await uow.commit()
+        return payment
+
+    async def correct(
+        self,
+        tenant_id: TenantId,
+        payment_id: PaymentId,
+        *,
+        actor: str,
+        method: ManualMethod | None = None,
+        paid_into: str | None = None,
+        paid_at: datetime | None = None,
+        reason: str = "",
+    ) -> Payment:
+        """Replace a recorded payment by one with another method, account or date, and return that.
+
+        Raises `PaymentNotFound`, `CannotCorrect`, `BadReceipt`, `BadText`.
+        """
+        touched = await self._orders_of(tenant_id, payment_id)
+        async with self.uow(tenant_id) as uow:
+            await lock_orders(uow, touched)
+            payment = await correct_receipt(
+                uow,
+                await uow.payments.get(payment_id),
+                method=method,
+                paid_into=paid_into,
+                paid_at=paid_at,
+                reason=reason,
+                actor=actor,
+                rng=self.rng,
+            )
+            await uow.commit()
+        return payment
+
+    async def _orders_of(self, tenant_id: TenantId, payment_id: PaymentId) -> list[OrderId]:
+        """Find the orders to lock, in a transaction apart: a payment is read after its locks."""
+        async with self.uow(tenant_id) as uow:
+            payment = await uow.payments.get(payment_id)
+        return [payment.order_id, *payment.applied]
 
 
-def _require_payable(order: Order) -> None:
-    if order.status.is_paid:
-        raise AlreadyPaid(status=order.status.value)
-    if order.called_off is not None or order.total.amount == 0:
-        raise NothingToPay(status=order.status.value)
-    if not order.status.can_transition_to(OrderStatus.PAID):
-        raise NothingToPay(
-            Detail(
-                "This order is %(status)s, so it is not awaiting payment.",
-                status=order.status.value,
-            ),
-            status=order.status.value,
-        )
-
-
-def _validate_amount(order: Order, amount: Money, *, allow_overpayment: bool) -> None:
-    if amount.currency != order.currency:
-        raise CurrencyMismatch(
-            Detail("this order's currency is %(currency)s", currency=order.currency)
-        )
-    total = format_money(order.total, "en")
-    if amount.amount < order.total.amount:
-        raise AmountTooLow(
-            Detail(
-                "The order's total is %(total)s. Record the payment once all of it has arrived.",
-                total=total,
-            ),
-            total=order.total.amount,
-        )
-    if amount.amount > order.total.amount and not allow_overpayment:
-        raise AmountTooHigh(
-            Detail(
-                "The order's total is %(total)s. Record that amount if you gave change, or set"
-                " allow_overpayment to book the rest as money to refund.",
-                total=total,
-            ),
-            total=order.total.amount,
-        )
-
-
-async def _receive(
-    uow: UnitOfWork, payment: Payment, money: Money, *, applied: bool, at: datetime
-) -> None:
-    capture_id = f"{payment.reference}-{len(payment.paid_ids) + 1}"
-    await _log_statement(
-        uow,
-        payment,
-        TransactionState.PAID,
-        actor=payment.recorded_by,
-        at=at,
-        money=money,
-        capture_id=capture_id,
-    )
-    payment.receive(money, paid_id=capture_id, applied=applied, method=payment.method, at=at)
-
-
-async def _log_statement(
-    uow: UnitOfWork,
-    payment: Payment,
-    state: TransactionState,
-    *,
-    actor: str,
-    at: datetime,
-    money: Money | None = None,
-    capture_id: str = "",
-) -> None:
-    """Log the member's statement where a provider's response would be."""
-    statement = TransactionStatus(
-        reference=payment.reference,
-        state=state,
-        amount=money,
-        provider_id=capture_id,
-        is_production=payment.is_production,
-        raw={"actor": actor, "method": payment.method},
-    )
-    await uow.evidence.keep(payment.id, ProviderOperation.RECORD, statement, asked_at=at)
+def _require_movable(payment: Payment, source: Order, target: Order) -> None:
+    if not payment.balance.unapplied:
+        raise CannotApply
+    if payment.status is PaymentStatus.DISPUTED:
+        raise CannotApply("This payment is disputed, so its money cannot be used.")
+    if source.customer_id != target.customer_id:
+        raise CannotApply("This money can only pay an order of the same customer.")
+    if source.is_test != target.is_test:
+        raise CannotApply("Test orders and real orders cannot share money.")

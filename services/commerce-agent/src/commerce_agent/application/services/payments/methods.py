@@ -8,6 +8,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactor
 from commerce_agent.domain.entities.channel import was_made_by_setup
 from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.deposits import deposit_for
 from commerce_agent.domain.services.payments import (
     PaymentChoices,
     PaymentOffer,
@@ -15,7 +16,7 @@ from commerce_agent.domain.services.payments import (
     max_unique_amount,
     unique_amount,
 )
-from commerce_agent.domain.services.pricing import ChargeKind, PriceTerms, sum_of
+from commerce_agent.domain.services.pricing import PriceTerms, total_before_payment
 from commerce_agent.domain.value_objects.payments import (
     BadPaymentSettings,
     PaymentMethod,
@@ -38,10 +39,10 @@ class PaymentSettingsService:
             return _with_all_holds(await uow.tenants.get(tenant_id))
 
     async def save(self, tenant_id: TenantId, settings: PaymentSettings) -> PaymentSettings:
-        """Replace the settings. They also apply to open baskets.
+        """Replace the settings, but for the deposit terms. They also apply to open baskets.
 
         Raises `UnknownPlace`, `AmbiguousPlace` for the COD area, and `BadPaymentSettings` for a
-        QRIS image that is a chat's file or another shop's.
+        QRIS image that is a chat's file or another shop's, and for rounding other than rupiah.
         """
         if settings.qris_image and not may_show(tenant_id, settings.qris_image):
             raise BadPaymentSettings("QRIS needs the image of your code.", field="qris_image")
@@ -49,9 +50,12 @@ class PaymentSettingsService:
         holds = dict(settings.holds)
         async with self.uow(tenant_id) as uow:
             tenant, at = await uow.tenants.get(tenant_id), await uow.now()
+            if settings.cash_rounding and tenant.currency != "IDR":
+                raise BadPaymentSettings("Only rupiah totals are rounded.", field="cash_rounding")
+            deposits = tenant.payment_settings.deposits
             link_hold = holds.pop(PaymentMethod.LINK, tenant.selling.hold)
             tenant.set_selling_rules(replace(tenant.selling, hold=link_hold), at=at)
-            tenant.set_payment_settings(replace(settings, holds=holds), at=at)
+            tenant.set_payment_settings(replace(settings, holds=holds, deposits=deposits), at=at)
             await uow.commit()
         return _with_all_holds(tenant)
 
@@ -64,33 +68,49 @@ _MAY_STILL_BE_PAID: Final = timedelta(days=3)
 """A new unique amount also avoids the totals of baskets and ended orders of this age."""
 
 
+async def deposit_of(uow: UnitOfWork, order: Order, total: Money) -> int:
+    """Return what must be paid in advance, of a ``total`` without the method's charges."""
+    settings = (await uow.tenants.get(order.tenant_id)).payment_settings.deposits
+    products = sorted({each.product_id for each in order.lines})  # one lock order
+    rules = {each: (await uow.products.get(each)).deposit for each in products}
+    return deposit_for(order, total.amount, settings, rules)
+
+
 async def with_payment_terms(
-    uow: UnitOfWork, order: Order, terms: PriceTerms, *, at: datetime
+    uow: UnitOfWork, order: Order, terms: PriceTerms, *, at: datetime, by_staff: bool = False
 ) -> PriceTerms:
-    """Settle the basket's payment method, and add its fee or unique amount to the terms.
+    """Settle the basket's payment method, and add its fee, rounding or unique amount to the terms.
 
     The basket keeps its method if that fits, and otherwise gets the shop's first that does.
+    A deposit rules out cash and COD, unless staff choose them or the shop has nothing else; the
+    order then has a deposit only if staff set one.
 
     Raises `PaymentMethodUnavailable` if none fits, and as `Order.bill` does.
     """
     tenant = await uow.tenants.get(order.tenant_id)
-    settings = tenant.payment_settings.with_courier_fee(order.delivery)
-    if settings.is_link_only:
+    if tenant.payment_settings.is_link_only:
         order.set_payment_method(None)
         return terms
     total = order.bill(tenant.selling.shipping, terms).total
     assert order.delivery is not None
-    choices = await _choices(uow, order, total)
+    needs_deposit = terms.deposit > order.adjustments.carried and not by_staff
+    choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     method = choices.choose(for_delivery(order.payment_method, order.delivery))
     order.set_payment_method(method)
-    if fee := settings.fee(method):
-        return replace(terms, payment_fee=fee, payment_label=method.name)
-    if method.needs_proof and settings.unique_amount:
-        amounts = range(total.amount + 1, total.amount + max_unique_amount(total.currency) + 1)
+    settings = tenant.payment_settings.for_order(order.delivery, total)
+    if method.is_paid_at_hand_over:
+        fee, step = settings.fee(method), settings.cash_rounding
+        deposit = terms.deposit if order.adjustments.deposit else 0
+        return replace(
+            terms, payment_fee=fee, payment_label=method.name, round_to=step, deposit=deposit
+        )
+    if settings.adds_unique_amount(method):
+        first = Money(terms.deposit or total.amount, total.currency)
+        amounts = range(first.amount + 1, first.amount + max_unique_amount(first.currency) + 1)
         taken = await uow.orders.transfer_totals(
             amounts, for_order=order, since=at - _MAY_STILL_BE_PAID
         )
-        return replace(terms, unique_amount=unique_amount(total, taken, seed=order.customer_id.int))
+        return replace(terms, unique_amount=unique_amount(first, taken, seed=order.customer_id.int))
     return terms
 
 
@@ -100,12 +120,14 @@ async def payment_offer(
     """Return the alternatives to a shown basket's method. ``wanted`` is the one it had before."""
     if order.payment_method is None or order.delivery is None:
         return None
-    choices = await _choices(uow, order, _total_before_payment(order))
+    total = _total_before_payment(order)
+    needs_deposit = await deposit_of(uow, order, total) > order.adjustments.carried
+    choices = await _choices(uow, order, total, needs_deposit=needs_deposit)
     wanted = for_delivery(wanted, order.delivery)
     obstacle = wanted and choices.obstacle(wanted)
     settings = (await uow.tenants.get(order.tenant_id)).payment_settings
     return PaymentOffer(
-        settings=settings.with_courier_fee(order.delivery),
+        settings=settings.for_order(order.delivery, total),
         alternatives=tuple(each for each in choices.available if each is not order.payment_method),
         refused=(wanted, obstacle) if wanted and obstacle else None,
     )
@@ -115,7 +137,9 @@ async def direct_methods(uow: UnitOfWork, order: Order) -> list[PaymentMethod]:
     """Return the methods that fit a placed order and need no provider."""
     if order.delivery is None:
         return []
-    choices = await _choices(uow, order, _total_before_payment(order))
+    choices = await _choices(
+        uow, order, _total_before_payment(order), needs_deposit=order.deposit > order.paid
+    )
     return [each for each in choices.available if not each.needs_provider]
 
 
@@ -138,25 +162,28 @@ async def require_current_payment_terms(uow: UnitOfWork, order: Order) -> None:
     tenant = await uow.tenants.get(order.tenant_id)
     if order.payment_method not in tenant.payment_settings.methods:
         raise RecapOutdated
-    total = range(order.total.amount, order.total.amount + 1)
+    total = range(order.due_now.amount, order.due_now.amount + 1)
     if order.has_unique_amount and await uow.orders.transfer_totals(total, for_order=order):
         raise RecapOutdated
 
 
 def _total_before_payment(order: Order) -> Money:
-    added = sum_of(order.charges, ChargeKind.PAYMENT_FEE, ChargeKind.UNIQUE_AMOUNT)
-    return Money(order.total.amount - added, order.currency)
+    return total_before_payment(order.subtotal, order.charges)
 
 
-async def _choices(uow: UnitOfWork, order: Order, total: Money) -> PaymentChoices:
+async def _choices(
+    uow: UnitOfWork, order: Order, total: Money, *, needs_deposit: bool = False
+) -> PaymentChoices:
     assert order.delivery is not None
     settings = (await uow.tenants.get(order.tenant_id)).payment_settings
     needs_provider = any(each.needs_provider for each in settings.methods)
-    has_provider = needs_provider and await _has_provider(uow, order)
-    return PaymentChoices.of(settings, order.delivery, total, has_provider=has_provider)
+    can_link = needs_provider and await has_provider(uow, order)
+    return PaymentChoices.of(
+        settings, order.delivery, total, has_provider=can_link, needs_deposit=needs_deposit
+    )
 
 
-async def _has_provider(uow: UnitOfWork, order: Order) -> bool:
+async def has_provider(uow: UnitOfWork, order: Order) -> bool:
     """Check that `PaymentService.start` will find an account for this order."""
     if order.is_test:
         return True

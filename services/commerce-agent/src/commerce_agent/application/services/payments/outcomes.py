@@ -4,26 +4,31 @@ Everything runs in one transaction that holds the order's lock. Statuses arrive 
 number of times: money is counted once, and only the provider's own reversal undoes it.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
+from commerce_agent.application.services.payments.applications import (
+    book_applied,
+    release_receipts,
+    reopen_order,
+    withdraw_from_orders,
+)
 from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
-    resolve_sold_out_proof,
+    escalate_unapplied,
     resolve_ticket,
 )
 from commerce_agent.application.services.vouchers import retake_voucher_use
-from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.payments import PaymentIssue, find_payment_issue
 from commerce_agent.domain.services.refund_shares import record_refund
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.domain.value_objects.pricing import Refunds
 from shared.kernel.money import Money
 
 
@@ -84,7 +89,7 @@ class PaymentOutcome:
         await self._record_refunds()
 
     async def _receive(self, money: Money) -> None:
-        issue = find_payment_issue(self.order, money)
+        issue = find_payment_issue(self.order, money, self.payment.amount)
         if self.answer.state is not TransactionState.PAID:
             # Refunded or disputed before it was first seen, so it pays for nothing.
             issue = issue or PaymentIssue.REFUNDED_ELSEWHERE
@@ -100,7 +105,7 @@ class PaymentOutcome:
             at=self.at,
         )
         if issue is None:
-            await complete_sale(self.uow, self.order, at=self.at)
+            await book_applied(self.uow, self.order, money.amount, at=self.at)
             if self.order.called_off is not None:
                 await self._escalate(PaymentIssue.PAID_THOUGH_CALLED_OFF)
         else:
@@ -152,11 +157,14 @@ class PaymentOutcome:
             return
         if not self.payment.is_counted(self.answer.provider_id):
             return  # another attempt on the same page failed, not the one that paid
-        applied = self.payment.balance.allocated > 0
+        applied = self.payment.applied
         self.payment.reverse(at=self.at)
-        if applied:
-            await _restock(self.uow, self.order)
-            self.order.reverse(at=self.at)
+        for order, _ in await withdraw_from_orders(self.uow, self.payment, applied):
+            if order.status.is_paid and not order.paid:
+                await _restock(self.uow, order)
+                order.reverse(at=self.at)
+            else:
+                await reopen_order(self.uow, order, at=self.at)
         await self._escalate(PaymentIssue.REVERSED)
 
     async def _dispute(self) -> None:
@@ -212,19 +220,6 @@ class PaymentOutcome:
         await escalate_to_staff(self.uow, self.order, self.payment, issue, detail=detail)
 
 
-async def complete_sale(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
-    """Mark the order paid, deduct its stock, and queue checks that close its open payment pages."""
-    if order.proof_at is not None:
-        await uow.payment_proofs.decide(order.id, ProofStatus.CLOSED, at=at)
-        await resolve_sold_out_proof(uow, order, at=at)
-    order.pay(at=at)
-    if not order.fulfilment_status.is_dispatched:  # a COD order's stock left with the parcel
-        await uow.stock.consume(order)
-    for other in await uow.payments.of_order(order.id):
-        if other.status.is_open:
-            await uow.tx.enqueue(check_task(other.id))
-
-
 async def refund(
     uow: UnitOfWork,
     order: Order,
@@ -238,12 +233,43 @@ async def refund(
 
     Raises `BadRefund`.
     """
-    left, as_asked = payment.balance.allocated, payment.refund_due is not None
+    applied, as_asked = payment.applied, payment.refund_due is not None
     payment.refund(amount, by_hand=by_hand, at=at)
-    if part := left - payment.balance.allocated:
-        record_refund(order, part, left=left, as_asked=as_asked, at=at)
-    if left and payment.balance.allocated == 0:
-        await _restock(uow, order)
+    for refunded, part in await withdraw_from_orders(uow, payment, applied):
+        if refunded.status.is_paid:
+            await _refund_paid_order(uow, refunded, part, payment, as_asked=as_asked, at=at)
+        else:
+            await reopen_order(uow, refunded, at=at)
+
+
+async def _refund_paid_order(
+    uow: UnitOfWork, order: Order, amount: int, payment: Payment, *, as_asked: bool, at: datetime
+) -> None:
+    """Book money that has left a paid order, and restock the units that it was for.
+
+    An order that has nothing left to send ends. Its fees and shipping then pay for nothing, so they
+    become unapplied: they are owed to the customer, but have not been paid out.
+    """
+    is_in_shop = not order.fulfilment_status.is_dispatched
+    # Staff may have repeated a refused refund in the provider's dashboard.
+    as_asked = as_asked or amount == order.refunds.amount_owed
+    wish = order.refunds.restock if as_asked else None
+    restock = is_in_shop if wish is None else wish
+    known = len(order.refunds.done)
+    if restock and not order.paid:
+        await uow.stock.put_back(order)
+    record_refund(
+        order, amount, left=order.paid + amount, as_asked=as_asked, restock=restock, at=at
+    )
+    shares = [each for done in order.refunds.done[known:] for each in done.shares if each.units]
+    if order.paid and shares:
+        if restock:
+            lines = (replace(order.lines[int(s.item) - 1], quantity=s.units) for s in shares)
+            await uow.stock.put_back(replace(order, lines=tuple(lines), refunds=Refunds()))
+        if is_in_shop and not order.refunds.remaining(order.lines):
+            for receipt in await release_receipts(uow, order, actor=payment.refund_actor, at=at):
+                await escalate_unapplied(uow, order, receipt)
+    if not order.paid:
         order.refund(at=at)
 
 

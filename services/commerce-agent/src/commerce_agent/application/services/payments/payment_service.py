@@ -13,13 +13,19 @@ from commerce_agent.application.ports.payments.gateway import (
     ProviderUnavailable,
 )
 from commerce_agent.application.ports.turns.shop_agent import EffectKey
+from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
     escalate_missing_account,
     escalate_no_way_to_pay,
-    resolve_refunded,
 )
 from commerce_agent.application.services.payments.methods import direct_methods
-from commerce_agent.application.services.payments.outcomes import refund
+from commerce_agent.application.services.payments.refunds import (
+    NotPaid,
+    RefundRequest,
+    orders_concerned,
+    refund_order,
+    refund_receipt,
+)
 from commerce_agent.application.services.payments.status_sync import (
     PaymentConflict,
     PaymentStatusSync,
@@ -31,7 +37,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.entities.payment_account import PaymentAccount
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.services.refund_shares import ask_refund
+from commerce_agent.domain.services.payment_deadlines import payment_deadline
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import (
@@ -39,8 +45,7 @@ from commerce_agent.domain.value_objects.payments import (
     PaymentProvider,
     PaymentStatus,
 )
-from commerce_agent.domain.value_objects.pricing import BadRefundItems, RefundItems, SurplusFirst
-from commerce_agent.domain.value_objects.text import optional_line
+from commerce_agent.domain.value_objects.pricing import RefundItems
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import ConversationId, TenantId
 
@@ -50,6 +55,9 @@ _MIN_TIME_TO_PAY: Final = timedelta(minutes=6)
 """Slightly more than `MIN_PAGE_LIFETIME`, to allow for the request to the provider."""
 _MAX_QRIS_LIFETIME: Final = timedelta(hours=48)
 """Xendit ends a QRIS code after this time, however long the reservation is."""
+_MAX_LIFETIME: Final = timedelta(days=7)
+"""Midtrans's limit for a page. A reservation that ends after a shop's holidays can be longer."""
+_TIME_TO_PAY_REST: Final = timedelta(days=1)
 _MAX_ATTEMPTS: Final = 3
 
 
@@ -65,11 +73,6 @@ class NothingToPay(Conflict):
 
     code = "nothing_to_pay"
     message = "This order is not awaiting payment."
-
-
-class NotPaid(Conflict):
-    code = "not_paid"
-    message = "This order has no settled payment to refund."
 
 
 class PaymentTooLate(Conflict):
@@ -203,8 +206,8 @@ class PaymentService:
         """Return the id of the payment that paid the order. Raises `OrderNotFound`, `NotPaid`."""
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
-            for payment in await uow.payments.of_order(order.id):
-                if payment.balance.allocated:
+            for payment in await uow.payments.receipts_of(order.id):
+                if order.id in payment.applied:
                     return payment.id
         raise NotPaid
 
@@ -219,43 +222,67 @@ class PaymentService:
         by_hand: bool = False,
         expected_refunded: int | None = None,
         items: RefundItems | None = None,
+        restock: bool | None = None,
+        order_id: OrderId | None = None,
     ) -> Payment:
         """Refund ``amount``, what was paid for ``items``, or the whole remaining balance.
 
         ``by_hand`` records a refund that staff made themselves, without calling the provider.
         A recorded payment has no provider, so its refunds are always by hand.
         ``expected_refunded`` is the refunded total that the caller saw, to stop a repeat.
+        ``restock`` says whether the units return to stock; by default they do until dispatch.
+        ``order_id`` limits the refund to one of the orders that the payment pays.
 
         Raises:
             PaymentNotFound, BadRefund, RefundInProgress, BadText: nothing is changed.
             BadRefundItems, SurplusFirst: these items cannot be refunded from this payment.
+            NothingToRestock: ``restock`` is true for a refund that returns no units.
             VersionConflict: another refund was booked since.
             ProviderRefused, AccountRefused: the provider rejected the refund; staff have a ticket.
             ProviderUnavailable: the outcome is unknown; the same refund is retried until it is
                 known.
         """
+        request = RefundRequest(
+            actor=actor, amount=amount, items=items, reason=reason, by_hand=by_hand, restock=restock
+        )
         async with self.uow(tenant_id) as uow:
+            seen = await uow.payments.get(payment_id)
+            concerned = await orders_concerned(uow, [seen.order_id, *seen.applied])
+        async with self.uow(tenant_id) as uow:
+            await lock_orders(uow, concerned)
             payment = await uow.payments.get(payment_id)
-            order = await uow.orders.get(payment.order_id)
-            at = await uow.now()
             expect_version(payment.balance.refunded, expected_refunded)
-            by_hand = by_hand or payment.is_recorded
-            refund_amount = _refund_amount(order, payment, amount, items)
-            refund_reason = optional_line(reason, field="reason", longest=200)
-            payment.ask_refund(refund_amount, actor=actor, reason=refund_reason, by_hand=by_hand)
-            if by_hand:
-                await refund(uow, order, payment, refund_amount, by_hand=True, at=at)
-                await resolve_refunded(uow, payment, by_hand=True, at=at)
-            if not payment.is_recorded:
-                payment.schedule_check(at)
-                await uow.tx.enqueue(check_task(payment.id, payment.check_at))
+            receipts = await refund_receipt(uow, payment, request, order_id=order_id)
             await uow.commit()
-        if by_hand:
-            return payment
-        synced = await self.checks.check(tenant_id, payment_id)
-        if synced.heard.refused is not None:
-            raise synced.heard.refused
-        return synced.payment
+        return await self._send_refunds(receipts)
+
+    async def refund_order(
+        self, tenant_id: TenantId, order_id: OrderId, request: RefundRequest
+    ) -> Payment:
+        """Refund an order's money from as many receipts as it takes, and return the first.
+
+        Raises `OrderNotFound`, `NotPaid`, and as `refund` does.
+        """
+        async with self.uow(tenant_id) as uow:
+            concerned = await orders_concerned(uow, [order_id])
+        async with self.uow(tenant_id) as uow:
+            orders = await lock_orders(uow, concerned)
+            receipts = await refund_order(uow, orders[order_id], request)
+            await uow.commit()
+        return await self._send_refunds(receipts)
+
+    async def _send_refunds(self, receipts: Sequence[Payment]) -> Payment:
+        """Ask the providers for their parts. After a failure, the queued checks send the others."""
+        latest = []
+        for receipt in receipts:
+            if receipt.refund_due is None:
+                latest.append(receipt)
+                continue
+            synced = await self.checks.check(receipt.tenant_id, receipt.id)
+            if synced.heard.refused is not None:
+                raise synced.heard.refused
+            latest.append(synced.payment)
+        return latest[0]
 
     async def _account_for(self, tenant_id: TenantId, order_id: OrderId) -> PaymentAccount | None:
         """Return the account that this order's customer pays into, if there is one."""
@@ -295,15 +322,15 @@ class PaymentService:
                 raise NoPaymentAccount
             code_method = _code_method(order, attempts)
             closes_at = await _closing_time(uow, order, at, is_first=not attempts)
-            if code_method is PaymentMethod.DYNAMIC_QRIS:
-                closes_at = min(closes_at, at + _MAX_QRIS_LIFETIME)
+            is_qris = code_method is PaymentMethod.DYNAMIC_QRIS
+            closes_at = min(closes_at, at + (_MAX_QRIS_LIFETIME if is_qris else _MAX_LIFETIME))
             payment = Payment.start(
                 tenant_id=tenant_id,
                 order_id=order_id,
                 account_id=account.id,
                 is_production=account.is_production,
                 reference=new_reference(order.number or "", len(attempts) + 1, self.rng),
-                amount=order.total,
+                amount=order.due_now,
                 closes_at=closes_at,
                 code_method=code_method,
                 at=at,
@@ -320,22 +347,6 @@ class PaymentService:
         return OrderPaymentStatus(order=order, payments=attempts, is_fresh=False)
 
 
-def _refund_amount(
-    order: Order, payment: Payment, amount: int | None, items: RefundItems | None
-) -> int:
-    """Return the amount of the refund that is asked for, and note its items on the order."""
-    balance = payment.balance
-    if items is None:
-        if balance.allocated:
-            order.refunds = replace(order.refunds, asked={})
-        return balance.left if amount is None else amount
-    if balance.unapplied:
-        raise SurplusFirst
-    if not balance.allocated:
-        raise BadRefundItems
-    return ask_refund(order, items, left=balance.allocated)
-
-
 def _code_method(order: Order, attempts: Sequence[Payment]) -> PaymentMethod | None:
     """Return the kind of code that the customer chose, unless the provider has refused it."""
     method = order.payment_method
@@ -349,9 +360,10 @@ async def _closing_time(uow: UnitOfWork, order: Order, at: datetime, *, is_first
     Raises:
         PaymentTooLate: the reservation ends too soon.
     """
-    if order.expires_at is None:  # it is being prepared for COD, or its proof is being checked
-        hold = (await uow.tenants.get(order.tenant_id)).selling.hold
-        return at + max(hold, _MIN_TIME_TO_PAY)
+    if order.expires_at is None:  # it runs unpaid, or its proof is being checked
+        tenant = await uow.tenants.get(order.tenant_id)
+        least = _TIME_TO_PAY_REST if order.is_on_credit else _MIN_TIME_TO_PAY
+        return payment_deadline(tenant, at, max(tenant.selling.hold, least))
     min_expiry = at + _MIN_TIME_TO_PAY + _EXPIRY_MARGIN
     if order.expires_at < min_expiry:
         if not is_first:

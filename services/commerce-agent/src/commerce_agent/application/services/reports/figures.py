@@ -4,17 +4,30 @@ import datetime
 from collections import Counter
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Generic, Self, TypeAlias, TypeVar
+from typing import Final, Generic, Self, TypeAlias, TypeVar
 
 from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS, Metric
+from commerce_agent.domain.entities.write_off import WriteOffKind
 from commerce_agent.domain.services.pricing import ChargeKind
+from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.period import Period
+from shared.kernel.money import Money
 
 Row = TypeVar("Row", covariant=True)
 Sums: TypeAlias = Counter[tuple[str, str]]
 """Values by metric and key."""
+MONEY_METRICS: Final = (
+    Metric.SALES,
+    Metric.REFUNDS,
+    Metric.REVERSALS,
+    Metric.TAKEN_OFF,
+    Metric.UNAPPLIED,
+    Metric.ORDER_TOTALS,
+    Metric.KEPT_DEPOSITS,
+)
+"""The metrics that `SalesRow` shows under their own names."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,6 +36,11 @@ class Amount:
 
     amount: int
     currency: str
+
+    @property
+    def in_major_units(self) -> Decimal:
+        size = Decimal(in_major_units(Money(abs(self.amount), self.currency)))
+        return -size if self.amount < 0 else size
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,8 +70,18 @@ class Series(Ranking[Row]):
     total: Row
 
 
+_ZERO: Final = Amount(0, "")
+"""The default of fields that were added after a release."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SalesRow:
+    """`revenue` = `sales` - `refunds` - `reversals` - `taken_off`.
+
+    It also equals `order_totals` - `waived` - `collection_fees` + `part_payments` + `kept_deposits`
+    - `refunds`. `revenue` + `unapplied` = `net_cash`, the cash book's net.
+    """
+
     date: datetime.date
     revenue: Amount
     sales: Amount
@@ -61,19 +89,39 @@ class SalesRow:
     orders_placed: int
     orders_paid: int
     average_order: Amount | None
+    reversals: Amount = _ZERO
+    taken_off: Amount = _ZERO
+    order_totals: Amount = _ZERO
+    waived: Amount = _ZERO
+    collection_fees: Amount = _ZERO
+    part_payments: Amount = _ZERO
+    unapplied: Amount = _ZERO
+    net_cash: Amount = _ZERO
+    kept_deposits: Amount = _ZERO
 
     @classmethod
     def of(cls, day: datetime.date, sums: Sums, currency: str) -> Self:
-        sales, refunds = sums[Metric.SALES, currency], sums[Metric.REFUNDS, currency]
-        paid = sums[Metric.ORDERS_PAID, ""]
+        money = {metric.value: sums[metric, currency] for metric in MONEY_METRICS}
+        waived = sums[Metric.WRITE_OFFS, WriteOffKind.WAIVED]
+        fees = sums[Metric.WRITE_OFFS, WriteOffKind.COLLECTION_FEE]
+        applied = money["sales"] - money["reversals"] - money["taken_off"]
+        revenue = applied - money["refunds"]
+        settled = money["order_totals"] - waived - fees + money["kept_deposits"]
+        money |= {
+            "revenue": revenue,
+            "waived": waived,
+            "collection_fees": fees,
+            "part_payments": applied - settled,
+            "net_cash": revenue + money["unapplied"],
+        }
+        paid, totals = sums[Metric.ORDERS_PAID, ""], money["order_totals"]
+        has_average = paid > 0 and totals >= 0
         return cls(
             date=day,
-            revenue=Amount(sales - refunds, currency),
-            sales=Amount(sales, currency),
-            refunds=Amount(refunds, currency),
             orders_placed=sums[Metric.ORDERS_PLACED, ""],
             orders_paid=paid,
-            average_order=Amount(round(sales / paid), currency) if paid else None,
+            average_order=Amount(round(totals / paid), currency) if has_average else None,
+            **{name: Amount(value, currency) for name, value in money.items()},
         )
 
 
@@ -167,7 +215,7 @@ class AiCostRow:
             date=day,
             cost=Dollars.of_nanos(nanos),
             orders_paid=paid,
-            cost_per_paid_order=Dollars.of_nanos(nanos // paid) if paid else None,
+            cost_per_paid_order=Dollars.of_nanos(nanos // paid) if paid > 0 else None,
         )
 
 
@@ -224,6 +272,38 @@ class TopProductRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class AxisValueRow:
+    axis: str
+    value: str
+    units: int
+    sales: Amount
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GrossProfitRow:
+    """`gross_profit` = `sales_with_cost` - `cost`. Items without a cost are left out of it."""
+
+    date: datetime.date
+    gross_profit: Amount
+    sales_with_cost: Amount
+    cost: Amount
+    margin: float | None
+    sales_without_cost: Amount
+
+    @classmethod
+    def of(cls, day: datetime.date, sums: Sums, currency: str) -> Self:
+        sales, cost, uncosted = (sums[Metric.PROFIT, key] for key in ("sales", "cost", "uncosted"))
+        return cls(
+            date=day,
+            gross_profit=Amount(sales - cost, currency),
+            sales_with_cost=Amount(sales, currency),
+            cost=Amount(cost, currency),
+            margin=_share(sales - cost, max(sales, 0)),
+            sales_without_cost=Amount(uncosted, currency),
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class HandOverRow:
     reason: str
     hand_overs: int
@@ -241,7 +321,7 @@ def _share(part: int, whole: int) -> float | None:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ChargesRow:
-    """`items` - `discounts` + `shipping` + `service` + `tax` + `other_fees` = `sales`."""
+    """The parts of paid orders: `items` to `other_fees` and `rounding`, less `discounts`."""
 
     date: datetime.date
     items: Amount
@@ -255,6 +335,7 @@ class ChargesRow:
     included_tax: Amount
     refunded_tax: Amount
     net_tax: Amount
+    rounding: Amount = _ZERO
 
     @classmethod
     def of(cls, day: datetime.date, sums: Sums, currency: str) -> Self:
@@ -275,6 +356,7 @@ class ChargesRow:
             included_tax=charged("included tax"),
             refunded_tax=Amount(refunded_tax, currency),
             net_tax=Amount(charged("tax", "included tax").amount - refunded_tax, currency),
+            rounding=charged(ChargeKind.ROUNDING),
         )
 
 

@@ -20,12 +20,15 @@ from commerce_agent.application.ports.reports import Metric, ReportTotals
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
 from commerce_agent.application.services.reports.figures import (
+    MONEY_METRICS,
     AiCostRow,
     AiShareRow,
     Amount,
+    AxisValueRow,
     ChargesRow,
     Dollars,
     FunnelRow,
+    GrossProfitRow,
     HandOverRow,
     MissedSearchRow,
     PaymentMethodRow,
@@ -39,12 +42,10 @@ from commerce_agent.application.services.reports.figures import (
     TopProductRow,
     VoucherRow,
 )
-from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.period import Interval, Period
 from shared.kernel.clock import Clock
 from shared.kernel.ids import TenantId
-from shared.kernel.money import Money
 
 T = TypeVar("T")
 
@@ -76,7 +77,7 @@ class Reports:
         return replace(self, interval=interval)
 
     async def sales(self) -> Series[SalesRow]:
-        metrics = (Metric.SALES, Metric.REFUNDS, Metric.ORDERS_PLACED, Metric.ORDERS_PAID)
+        metrics = (*MONEY_METRICS, Metric.WRITE_OFFS, Metric.ORDERS_PLACED, Metric.ORDERS_PAID)
         return await self._series(partial(SalesRow.of, currency=self.shop.currency), *metrics)
 
     async def charges(self) -> Series[ChargesRow]:
@@ -85,9 +86,12 @@ class Reports:
 
     async def payment_methods(self) -> Ranking[PaymentMethodRow]:
         counts = await self._largest(Metric.METHOD_ORDERS)
-        sales = await self._amounts(Metric.METHOD_SALES, list(counts))
+        # A method that brought only part payments has money and no orders.
+        methods = list(counts | await self._largest(Metric.METHOD_SALES))[: self.limit]
+        sales = await self._amounts(Metric.METHOD_SALES, methods)
         rows = (
-            PaymentMethodRow(method=k, orders_paid=n, sales=sales[k]) for k, n in counts.items()
+            PaymentMethodRow(method=k, orders_paid=counts.get(k, 0), sales=sales[k])
+            for k in methods
         )
         return Ranking(period=self.period, rows=tuple(rows))
 
@@ -134,6 +138,18 @@ class Reports:
             for product in await self.products.get_many(self.shop.id, ids)
         )
         return Ranking(period=self.period, rows=rows)
+
+    async def top_axis_values(self) -> Ranking[AxisValueRow]:
+        totals = await self.totals.by_axis(self.shop.id, self.period, limit=self.limit)
+        rows = tuple(
+            AxisValueRow(axis=axis, value=value, units=n, sales=Amount(sales, self.shop.currency))
+            for axis, value, n, sales in totals
+        )
+        return Ranking(period=self.period, rows=rows)
+
+    async def gross_profit(self) -> Series[GrossProfitRow]:
+        row_of = partial(GrossProfitRow.of, currency=self.shop.currency)
+        return await self._series(row_of, Metric.PROFIT)
 
     async def hand_overs(self) -> Ranking[HandOverRow]:
         counts = await self._largest(Metric.HAND_OVERS)
@@ -216,8 +232,7 @@ class ReportService:
 
 def _cell(value: object) -> Value:
     if isinstance(value, Amount):
-        size = in_major_units(Money(abs(value.amount), value.currency))
-        return -size if value.amount < 0 else size
+        return value.in_major_units
     if isinstance(value, Dollars):
         return value.amount
     if isinstance(value, float):

@@ -1,7 +1,7 @@
 """The context of a turn: pending messages, the journal so far and the conversation history."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Final
 
@@ -23,6 +23,11 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.delivery import delivery_terms
 from commerce_agent.domain.services.customer_texts.payment_methods import payment_terms
+from commerce_agent.domain.services.customer_texts.storefront import (
+    basket_note,
+    read_basket_message,
+    storefront_path,
+)
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
@@ -77,6 +82,7 @@ async def read_turn(
     rejected: Draft | None,
     cached: CachedHistory | None,
     left: timedelta,
+    public_url: str = "",
 ) -> TurnContext:
     """Journal new messages, starting a turn if none is open, and build the agent's context.
 
@@ -94,7 +100,15 @@ async def read_turn(
         read=tuple(e.body.message_id for e in visible if isinstance(e.body, CustomerMessageStep)),
         entries=visible,
         next_step=step_after(journal.entries),
-        turn=_build_turn(conversation, scene, journal.turn_id, lease, remembered.history, left),
+        turn=_build_turn(
+            conversation,
+            scene,
+            journal.turn_id,
+            lease,
+            remembered.history,
+            left=left,
+            public_url=public_url,
+        ),
         remembered=remembered,
     )
 
@@ -110,7 +124,7 @@ async def _journal_new_messages(
     latest = {
         e.body.message_id: e.body.text for e in entries if isinstance(e.body, CustomerMessageStep)
     }
-    steps = [_message_step(message) for message in snapshot.waiting]
+    steps = _message_steps(snapshot)
     fresh = [each for each in steps if latest.get(each.message_id) != each.text]
     discards = turn.discards
     if not fresh:
@@ -130,7 +144,7 @@ async def _journal_new_messages(
 
 
 async def _begin(uow: UnitOfWork, snapshot: TurnSnapshot, lease: Lease) -> _Journal:
-    entries = _numbered([_message_step(message) for message in snapshot.waiting], first=0)
+    entries = _numbered(_message_steps(snapshot), first=0)
     turn = await uow.turns.begin(
         lease.conversation_id,
         llm_config_name=snapshot.tenant.llm_config_name,
@@ -146,6 +160,27 @@ def _numbered(
     return [
         JournalEntry(step=number, call=0, body=step) for number, step in enumerate(steps, first)
     ]
+
+
+def _message_steps(snapshot: TurnSnapshot) -> list[CustomerMessageStep]:
+    return [_message_step(_as_cart(each, snapshot.tenant)) for each in snapshot.waiting]
+
+
+def _as_cart(message: PendingMessage, tenant: Tenant) -> PendingMessage:
+    """Turn a typed basket message into a cart with a note, as WhatsApp's catalogue sends it.
+
+    A model that read its lines as a request would order them again, or undo what code left out.
+    """
+    text = message.body or ""
+    cart = read_basket_message(text, slug=tenant.slug) if message.content_type == "text" else None
+    if cart is None:
+        return message
+    return replace(
+        message,
+        content_type="order",
+        body=basket_note(text, cart, shop=tenant.name),
+        content={**message.content, **cart.content()},
+    )
 
 
 def _message_step(message: PendingMessage) -> CustomerMessageStep:
@@ -199,7 +234,9 @@ def _build_turn(
     turn_id: TurnId,
     lease: Lease,
     history: tuple[HistoryMessage, ...],
+    *,
     left: timedelta,
+    public_url: str,
 ) -> Turn:
     return Turn(
         id=turn_id,
@@ -211,7 +248,7 @@ def _build_turn(
         owner_epoch=conversation.owner_epoch,
         llm_config_name=snapshot.tenant.llm_config_name,
         state=conversation.state,
-        shop=shop_info(snapshot.tenant, snapshot.now),
+        shop=shop_info(snapshot.tenant, snapshot.now, public_url),
         customer=snapshot.customer,
         history=history,
         handles=snapshot.handles,
@@ -221,11 +258,12 @@ def _build_turn(
     )
 
 
-def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
+def shop_info(tenant: Tenant, at: datetime | None = None, public_url: str = "") -> ShopInfo:
     """Collect the shop details that prompts and templates may use."""
     profile, language = tenant.profile, tenant.language.value
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language, tenant.delivery)
     payment = payment_terms(tenant.payment_settings, tenant.currency, language)
+    has_page = tenant.storefront_enabled and public_url
     return ShopInfo(
         name=tenant.name,
         currency=tenant.currency,
@@ -236,6 +274,7 @@ def shop_info(tenant: Tenant, at: datetime | None = None) -> ShopInfo:
         hours=tenant.hours_text(at),
         policies=(*profile.policies, *delivery, *payment),
         links=profile.links,
+        storefront_url=public_url + storefront_path(tenant.slug) if has_page else "",
         persona=profile.persona,
         tone=profile.tone.value,
         hand_over_rules=profile.hand_over_rules,

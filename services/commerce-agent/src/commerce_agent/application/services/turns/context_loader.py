@@ -24,6 +24,7 @@ from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease, LeaseTaken
+from commerce_agent.domain.services.reply_check.payment_claims import presents_payment
 from commerce_agent.domain.services.text.message_text import TRANSCRIPT
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from shared.kernel.ids import ConversationId
@@ -51,6 +52,7 @@ class TurnContextLoader:
     limits: TurnLimits
     claim: Claim
     awaits_transcripts: bool = False
+    public_url: str = ""
 
     async def take(self, worker: UUID) -> tuple[Lease, TurnContext] | None:
         """Take the lease and load the turn in one transaction.
@@ -118,7 +120,14 @@ class TurnContextLoader:
             # a tool may have written this state just after the order moved on
             await uow.conversations.follow_orders(conversation.customer_id)
         context = await read_turn(
-            uow, conversation, snapshot, lease=lease, rejected=rejected, cached=cached, left=left
+            uow,
+            conversation,
+            snapshot,
+            lease=lease,
+            rejected=rejected,
+            cached=cached,
+            left=left,
+            public_url=self.public_url,
         )
         await uow.commit()
         return context
@@ -145,7 +154,7 @@ class TurnContextLoader:
             snapshot.tenant.llm_config_name
         ):
             raise Postpone(_RECHECK_DELAY)
-        if _is_proof_pending(conversation, snapshot):
+        if _is_proof_pending(snapshot):
             raise Postpone(_RECHECK_DELAY)
         if self.awaits_transcripts and _is_transcript_pending(conversation, snapshot):
             raise Postpone(_RECHECK_DELAY)
@@ -170,12 +179,11 @@ class TurnContextLoader:
             await self.prompts.put(self.claim.tenant_id, conversation_id, context.remembered)
 
 
-def _is_proof_pending(conversation: Conversation, snapshot: TurnSnapshot) -> bool:
+def _is_proof_pending(snapshot: TurnSnapshot) -> bool:
     """Check whether a file that may be a payment proof is still being downloaded."""
-    return (
-        conversation.state is not ConversationState.GREETING
-        and any(each.needs_proof for each in snapshot.tenant.payment_settings.methods)
-        and _is_image_pending(snapshot, ("image", "document"))
+    return _is_image_pending(snapshot, ("image", "document")) and (
+        any(each.needs_proof for each in snapshot.tenant.payment_settings.methods)
+        or any(presents_payment(each.body or "") for each in snapshot.waiting)
     )
 
 

@@ -18,6 +18,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.orders import announce_placed
+from commerce_agent.application.services.payments.proof_filing import acknowledge_proofs
 from commerce_agent.application.services.turns.commit import commit_reply
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.services.turns.context_loader import TurnContextLoader
@@ -139,6 +140,7 @@ class TurnRun:
             now = await uow.now()
             if conversation.state is ConversationState.PAYMENT:
                 await announce_placed(uow, conversation, await language_for(uow, conversation))
+            await acknowledge_proofs(uow, conversation, await language_for(uow, conversation))
             if conversation.delay(cause=cause, at=now):
                 line = please_wait_line(await language_for(uow, conversation))
                 await uow.sends.add(

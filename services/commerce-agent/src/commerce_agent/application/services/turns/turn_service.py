@@ -49,6 +49,8 @@ class TurnService:
     new_worker: Callable[[], UUID] = new_id
     awaits_transcripts: bool = False
     """Whether a turn waits until its voice notes are transcribed."""
+    public_url: str = ""
+    """The gateway's address, for links to a shop's public catalogue."""
 
     async def handle(self, claim: Claim) -> None:
         """Answer one conversation.
@@ -63,6 +65,7 @@ class TurnService:
             limits=self.limits,
             claim=claim,
             awaits_transcripts=self.awaits_transcripts,
+            public_url=self.public_url,
         )
         try:
             taken = await reader.take(self.new_worker())

@@ -4,11 +4,11 @@ An order's actual fee is calculated only by `pricing`.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from typing import Final
 from zoneinfo import ZoneInfo
 
-from babel.dates import format_datetime, format_timedelta
+from babel.dates import format_date, format_datetime, format_timedelta
 from babel.numbers import format_decimal
 
 from commerce_agent.domain.services.delivery.couriers import COURIERS, Rate, ShippingOffer, Tracking
@@ -109,6 +109,11 @@ def time_text(moment: datetime, language: str) -> str:
     """Format a time in its own time zone, such as "Sabtu 26 Des, 15.00"."""
     locale = language if language in _TEXTS else "id"
     return format_datetime(moment.replace(tzinfo=None), _words(language)["clock"], locale=locale)
+
+
+def day_text(day: date, language: str) -> str:
+    """Format a day, such as "Sabtu 26 Des"."""
+    return format_date(day, "EEEE d MMM", locale=language if language in _TEXTS else "id")
 
 
 def last_address_text(delivery: Delivery, language: str) -> str:

@@ -2,12 +2,15 @@
 
 from collections.abc import Collection, Mapping
 from enum import StrEnum
-from typing import Final
+from typing import Final, Literal
 
+from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
+from commerce_agent.domain.value_objects.selling import initials
 from commerce_agent.domain.value_objects.text import paragraph
 from llm_worker.domain.services.template_renderer import find_placeholders, render
 from shared.kernel.errors import Detail, Invalid
+from shared.kernel.money import Money
 
 
 class UnknownPlaceholder(Invalid):
@@ -30,7 +33,7 @@ class NotificationKind(StrEnum):
     """A payment that cannot be applied: too little, too much, too late or a duplicate."""
     EXPIRED = "order.expired"
     CANCELLED = "order.cancelled"
-    """A deferred cancellation completed. Immediate ones are confirmed in the chat reply."""
+    """The customer's own cancellation completed late. An immediate one is confirmed in the chat."""
     REMINDER = "order.reminder"
     """The stock reservation ends soon."""
     PROOF_REJECTED = "order.proof_rejected"
@@ -38,6 +41,15 @@ class NotificationKind(StrEnum):
     """Paid, for a cash or COD order whose goods had already left the shop."""
     LAPSED = "order.lapsed"
     """Expired, for a cash or COD order that the shop did not prepare in time."""
+    PART_PAID = "order.part_paid"
+    REST_DUE = "order.rest_due"
+    CHANGED = "order.changed"
+    """Staff replaced an order. It is sent for the new one."""
+    CANCELLED_BY_SHOP = "order.cancelled_by_shop"
+    RETURNED = "order.returned"
+    """Cancelled by staff, for a parcel that was refused or not collected."""
+    PAYMENT_REVERSED = "order.payment_reversed"
+    """Staff took back a payment that they had recorded."""
 
     @property
     def can_wait(self) -> bool:
@@ -47,18 +59,26 @@ class NotificationKind(StrEnum):
 
 PLACEHOLDERS: Final[Mapping[str, str]] = {
     "name": "Sari",
-    "shop": "Kopi Braga",
+    "shop": "Toko Contoh",
     "number": "KB-2611-0042",
     "total": "Rp143.000",
     "amount": "Rp20.000",
-    "items": "2 × Kopi Arabika 250g",
+    "items": "2 × Produk Contoh",
     "address": "Jl. Melati 5, Bandung",
     "tracking": "JNE 0123456789",
     "held_until": "18/12 15.30",
     "payment_link": "https://pay.example.com/KB-2611-0042",
-    "receipt": "*Struk KB-2611-0042*\n1. Kopi Arabika 250g × 2 – Rp143.000\n*Total: Rp143.000*",
+    "receipt": "*Struk KB-2611-0042*\n1. Produk Contoh × 2 – Rp143.000\n*Total: Rp143.000*",
     "cash_due": "Rp143.000",
     "reason": "Dana belum masuk ke rekening kami",
+    "amount_due": "Rp123.000",
+    "due_now": "Rp50.000",
+    "due_date": "24/12",
+    "replaces": "KB-2611-0041",
+    "summary": "📦 Pesanan *KB-2611-0042*: menunggu pembayaran\n"
+    "1. Produk Contoh × 2 – Rp143.000\n*Total: Rp143.000*\nDiambil di toko",
+    "how_to_pay": "Transfer ke:\nBCA *1234567890* a.n. Dewi",
+    "money_note": "Dana *Rp50.000* yang sudah kami terima akan kami kembalikan.",
 }
 """All placeholders, with example values."""
 
@@ -66,28 +86,29 @@ _DEFAULT_NAME: Final = {"id": "Kak", "en": "there"}
 
 DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
     NotificationKind.PAID: {
-        "id": "✅ Pembayaran *{{ total }}* untuk pesanan *{{ number }}* sudah kami terima. "
-        "Terima kasih, {{ name }}! Pesanannya segera kami siapkan.\n\n{{ receipt }}",
-        "en": "✅ We have received your payment of *{{ total }}* for order *{{ number }}*. "
-        "Thank you, {{ name }}! We are getting it ready.\n\n{{ receipt }}",
+        "id": "✅ Pembayaran *{{ amount }}* untuk pesanan *{{ number }}* sudah kami terima. "
+        "Terima kasih, {{ name }}! Pesanannya segera kami siapkan.\n{{ money_note? }}\n\n"
+        "{{ receipt }}",
+        "en": "✅ We have received your payment of *{{ amount }}* for order *{{ number }}*. "
+        "Thank you, {{ name }}! We are getting it ready.\n{{ money_note? }}\n\n{{ receipt }}",
     },
     NotificationKind.SHIPPED: {
         "id": "📦 Pesanan *{{ number }}* sudah dikirim.\nNomor resi: {{ tracking? }}\n"
-        "Siapkan uang tunai *{{ cash_due? }}* untuk kurir ya.",
+        "Siapkan uang tunai *{{ cash_due? }}* untuk kurir ya.\n{{ money_note? }}",
         "en": "📦 Order *{{ number }}* is on its way.\nTracking number: {{ tracking? }}\n"
-        "Please have *{{ cash_due? }}* in cash ready for the courier.",
+        "Please have *{{ cash_due? }}* in cash ready for the courier.\n{{ money_note? }}",
     },
     NotificationKind.READY: {
         "id": "🛍️ Pesanan *{{ number }}* sudah siap diambil. Kami tunggu ya, {{ name }}!\n"
-        "Bayar *{{ cash_due? }}* di toko.",
+        "Bayar *{{ cash_due? }}* di toko.\n{{ money_note? }}",
         "en": "🛍️ Order *{{ number }}* is ready to be picked up. See you soon, {{ name }}!\n"
-        "Please pay *{{ cash_due? }}* at the shop.",
+        "Please pay *{{ cash_due? }}* at the shop.\n{{ money_note? }}",
     },
     NotificationKind.REFUNDED: {
         "id": "Dana *{{ amount }}* untuk pesanan *{{ number }}* sudah kami kembalikan. Waktu "
-        "masuknya tergantung bank atau dompet digital yang dipakai.",
+        "masuknya tergantung bank atau dompet digital yang dipakai.\n{{ money_note? }}",
         "en": "We have refunded *{{ amount }}* for order *{{ number }}*. When it arrives depends "
-        "on your bank or wallet.",
+        "on your bank or wallet.\n{{ money_note? }}",
     },
     NotificationKind.UNMATCHED: {
         "id": "Kami menerima *{{ amount }}* untuk pesanan *{{ number }}*, tetapi dana ini tidak "
@@ -113,10 +134,10 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "{{ held_until? }}.",
     },
     NotificationKind.HANDED_OVER: {
-        "id": "✅ Pembayaran *{{ total }}* untuk pesanan *{{ number }}* sudah kami terima. "
-        "Terima kasih, {{ name }}!\n\n{{ receipt }}",
-        "en": "✅ We have received your payment of *{{ total }}* for order *{{ number }}*. "
-        "Thank you, {{ name }}!\n\n{{ receipt }}",
+        "id": "✅ Pembayaran *{{ amount }}* untuk pesanan *{{ number }}* sudah kami terima. "
+        "Terima kasih, {{ name }}!\n{{ money_note? }}\n\n{{ receipt }}",
+        "en": "✅ We have received your payment of *{{ amount }}* for order *{{ number }}*. "
+        "Thank you, {{ name }}!\n{{ money_note? }}\n\n{{ receipt }}",
     },
     NotificationKind.LAPSED: {
         "id": "Maaf {{ name }}, pesanan *{{ number }}* tidak sempat kami proses, jadi batal. "
@@ -126,11 +147,95 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
     },
     NotificationKind.REMINDER: {
         "id": "Halo {{ name }}, pesanan *{{ number }}* (*{{ total }}*) kami simpan sampai "
-        "{{ held_until }}.\nBayar di sini: {{ payment_link? }}",
+        "{{ held_until }}. Mohon bayar *{{ due_now }}* sebelum itu ya.\n\n{{ how_to_pay? }}",
         "en": "Hi {{ name }}, we hold order *{{ number }}* (*{{ total }}*) for you until "
-        "{{ held_until }}.\nPay here: {{ payment_link? }}",
+        "{{ held_until }}. Please pay *{{ due_now }}* before then.\n\n{{ how_to_pay? }}",
+    },
+    NotificationKind.PART_PAID: {
+        "id": "Pembayaran *{{ amount }}* untuk pesanan *{{ number }}* sudah kami terima. Terima "
+        "kasih, {{ name }}!\nSisa yang perlu dibayar: *{{ amount_due }}* dari total {{ total }}.\n"
+        "Jatuh tempo: {{ due_date? }}",
+        "en": "We have received *{{ amount }}* for order *{{ number }}*. Thank you, {{ name }}!\n"
+        "Still to pay: *{{ amount_due }}* of {{ total }}.\nDue on: {{ due_date? }}",
+    },
+    NotificationKind.REST_DUE: {
+        "id": "Sisa pembayaran pesanan *{{ number }}*: *{{ amount_due }}*, jatuh tempo "
+        "{{ due_date }}.\n\n{{ how_to_pay? }}",
+        "en": "The rest of order *{{ number }}*, *{{ amount_due }}*, is due on {{ due_date }}.\n\n"
+        "{{ how_to_pay? }}",
+    },
+    NotificationKind.CHANGED: {
+        "id": "Halo {{ name }}, pesanan {{ replaces }} sudah kami ubah menjadi:\n\n{{ summary }}\n"
+        "Yang perlu dibayar: *{{ amount_due? }}*\n\n{{ how_to_pay? }}",
+        "en": "Hi {{ name }}, we have changed order {{ replaces }} to this:\n\n{{ summary }}\n"
+        "To pay: *{{ amount_due? }}*\n\n{{ how_to_pay? }}",
+    },
+    NotificationKind.CANCELLED_BY_SHOP: {
+        "id": "Halo {{ name }}, pesanan *{{ number }}* sudah dibatalkan.\n{{ money_note? }}\n"
+        "Ada pertanyaan? Balas saja di sini.",
+        "en": "Hi {{ name }}, we have cancelled order *{{ number }}*.\n{{ money_note? }}\n"
+        "Any questions? Just reply here.",
+    },
+    NotificationKind.RETURNED: {
+        "id": "Halo {{ name }}, pesanan *{{ number }}* tidak jadi diterima dan barangnya sudah "
+        "kembali ke stok kami, jadi pesanannya dibatalkan.\n{{ money_note? }}\n"
+        "Masih berminat? Balas saja di sini.",
+        "en": "Hi {{ name }}, order *{{ number }}* was not taken and its items are back in our "
+        "stock, so we have cancelled it.\n{{ money_note? }}\nStill interested? Just reply here.",
+    },
+    NotificationKind.PAYMENT_REVERSED: {
+        "id": "Maaf {{ name }}, ada koreksi: pembayaran *{{ amount }}* untuk pesanan "
+        "*{{ number }}* keliru kami catat, jadi catatan itu tidak berlaku.\n"
+        "Yang masih perlu dibayar: *{{ amount_due? }}*\n"
+        "Kalau sudah membayar, kabari kami di sini ya.\n\n{{ how_to_pay? }}",
+        "en": "Sorry {{ name }}, a correction: we recorded *{{ amount }}* for order *{{ number }}* "
+        "by mistake, so that entry no longer counts.\nStill to pay: *{{ amount_due? }}*\n"
+        "If you have paid, please tell us here.\n\n{{ how_to_pay? }}",
     },
 }
+
+_MONEY_NOTES: Final = {
+    "id": {
+        "kept": "Uang muka *{kept}* yang sudah dibayar tidak dikembalikan.",
+        "owed": "Dana *{owed}* yang sudah kami terima akan kami kembalikan.",
+        "surplus": "Kelebihan bayar *{surplus}* akan kami kembalikan.",
+        "rest": "Sisa yang perlu dibayar: *{rest}*.",
+        "parts": "Jumlah ini sudah termasuk pembayaran sebelumnya.",
+        "ended": "Pesanan ini tidak dilanjutkan.",
+        "none": "Mohon jangan dibayar. Kalau sudah terlanjur membayar, kirim buktinya di sini ya.",
+    },
+    "en": {
+        "kept": "The deposit of *{kept}* that you paid is not refunded.",
+        "owed": "We will refund the *{owed}* that we have received.",
+        "surplus": "We will refund the *{surplus}* that you paid above the new total.",
+        "rest": "Still to pay: *{rest}*.",
+        "parts": "This includes what you paid earlier.",
+        "ended": "This order will not go ahead.",
+        "none": "Please do not pay it. If you already have, send the receipt here.",
+    },
+}
+
+
+def examples_for(shop: str) -> dict[str, str]:
+    """Return the example values with a shop's name, and order numbers in its initials."""
+    prefix = f"{initials(shop)}-"
+    examples = {name: value.replace("KB-", prefix) for name, value in PLACEHOLDERS.items()}
+    return examples | {"shop": shop}
+
+
+def money_note(kept: Money, owed: Money, language: str, *, is_prepaid: bool) -> str:
+    """Say what becomes of a cancelled order's money: what the shop keeps and what it refunds."""
+    amounts = {"kept": kept, "owed": owed}
+    values = {key: format_money(each, language) for key, each in amounts.items() if each.amount}
+    keys = list(values) or (["none"] if is_prepaid else [])
+    return " ".join(_MONEY_NOTES[language][key].format(**values) for key in keys)
+
+
+def standing_note(
+    kind: Literal["surplus", "rest", "parts", "ended"], amount: Money, language: str
+) -> str:
+    """Say where the money of an order that is not cancelled stands."""
+    return _MONEY_NOTES[language][kind].format(**{kind: format_money(amount, language)})
 
 
 def validate_notification_template(template: str) -> str:
@@ -156,13 +261,19 @@ def require_known_placeholders(text: str, known: Collection[str]) -> None:
         )
 
 
-def render_notification(template: str, values: Mapping[str, str | None], language: str) -> str:
+def render_notification(
+    template: str,
+    values: Mapping[str, str | None],
+    language: str,
+    *,
+    longest: int | None = MAX_PART_LENGTH,
+) -> str:
     """Render a notification, dropping each line whose placeholders are all empty."""
     known = {name: values.get(name) or None for name in PLACEHOLDERS}
     known["name"] = name_or_default(known["name"], language)
     lines = [line for line in template.split("\n") if _has_content(line, known)]
     text = render("\n".join(lines), {name: value or "" for name, value in known.items()})
-    return text.strip()[:MAX_PART_LENGTH]
+    return text.strip()[:longest]
 
 
 def name_or_default(name: str | None, language: str) -> str:
@@ -181,8 +292,8 @@ def _has_content(line: str, known: Mapping[str, str | None]) -> bool:
 
 STANDARD_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
     NotificationKind.PAID: {
-        "id": "Pembayaran {{total}} untuk pesanan {{number}} sudah kami terima. Terima kasih!",
-        "en": "We have received your payment of {{total}} for order {{number}}. Thank you!",
+        "id": "Pembayaran {{amount}} untuk pesanan {{number}} sudah kami terima. Terima kasih!",
+        "en": "We have received your payment of {{amount}} for order {{number}}. Thank you!",
     },
     NotificationKind.SHIPPED: {
         "id": "Pesanan {{number}} sudah dikirim. Nomor resi: {{tracking}}. Balas pesan ini jika "
@@ -221,17 +332,53 @@ STANDARD_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "{{reason}}. Reply to this message with the right proof.",
     },
     NotificationKind.HANDED_OVER: {
-        "id": "Pembayaran tunai {{total}} untuk pesanan {{number}} sudah kami catat. Terima kasih!",
-        "en": "We have recorded your cash payment of {{total}} for order {{number}}. Thank you!",
+        "id": "Pembayaran {{amount}} untuk pesanan {{number}} sudah kami catat. Terima kasih!",
+        "en": "We have recorded your payment of {{amount}} for order {{number}}. Thank you!",
     },
     NotificationKind.LAPSED: {
         "id": "Mohon maaf, pesanan {{number}} tidak sempat kami proses, jadi pesanannya batal.",
         "en": "We are sorry that we did not get to order {{number}} in time, so it has lapsed.",
     },
     NotificationKind.REMINDER: {
-        "id": "Pesanan {{number}} sebesar {{total}} menunggu pembayaran sampai {{held_until}}. "
+        "id": "Pesanan {{number}} menunggu pembayaran {{due_now}} sampai {{held_until}}. "
         "Balas pesan ini jika perlu bantuan untuk membayar.",
-        "en": "Your order {{number}} of {{total}} awaits payment until {{held_until}}. Reply to "
-        "this message if you need help with paying.",
+        "en": "Your order {{number}} awaits a payment of {{due_now}} until {{held_until}}. Reply "
+        "to this message if you need help with paying.",
+    },
+    NotificationKind.PART_PAID: {
+        "id": "Pembayaran {{amount}} untuk pesanan {{number}} sudah kami terima. Sisanya "
+        "{{amount_due}}. Terima kasih!",
+        "en": "We have received {{amount}} for order {{number}}, and {{amount_due}} is still to "
+        "pay. Thank you!",
+    },
+    NotificationKind.REST_DUE: {
+        "id": "Sisa pembayaran pesanan {{number}} sebesar {{amount_due}} jatuh tempo pada "
+        "{{due_date}}. Balas pesan ini untuk cara membayarnya.",
+        "en": "The rest of your order {{number}}, which is {{amount_due}}, is due on {{due_date}}. "
+        "Reply to this message for how to pay.",
+    },
+    NotificationKind.CHANGED: {
+        "id": "Pesanannya sudah kami ubah menjadi pesanan {{number}} dengan total {{total}}. Balas "
+        "pesan ini untuk rincian dan cara membayarnya.",
+        "en": "We have changed your order. It is now order {{number}}, with a total of {{total}}. "
+        "Reply to this message for the details and how to pay.",
+    },
+    NotificationKind.CANCELLED_BY_SHOP: {
+        "id": "Pesanan {{number}} sudah dibatalkan. Balas pesan ini jika sudah membayar atau ada "
+        "pertanyaan.",
+        "en": "We have cancelled your order {{number}}. Reply to this message if you have paid or "
+        "have a question.",
+    },
+    NotificationKind.RETURNED: {
+        "id": "Pesanan {{number}} tidak jadi diterima, jadi pesanannya dibatalkan. Balas pesan ini "
+        "jika ada pertanyaan.",
+        "en": "Your order {{number}} was not taken, so we have cancelled it. Reply to this message "
+        "if you have a question.",
+    },
+    NotificationKind.PAYMENT_REVERSED: {
+        "id": "Pembayaran {{amount}} untuk pesanan {{number}} keliru kami catat, jadi catatan itu "
+        "tidak berlaku. Balas pesan ini jika sudah membayar.",
+        "en": "We recorded {{amount}} for order {{number}} by mistake, so that entry no longer "
+        "counts. Reply to this message if you have paid.",
     },
 }

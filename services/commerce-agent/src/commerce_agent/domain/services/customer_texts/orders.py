@@ -10,21 +10,28 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.order import Order, OrderLine, PriceChange
 from commerce_agent.domain.services.customer_texts.delivery import detail_lines
-from commerce_agent.domain.services.customer_texts.payment_methods import method_line, offer_text
+from commerce_agent.domain.services.customer_texts.payment_methods import (
+    method_line,
+    offer_text,
+    payment_head,
+)
+from commerce_agent.domain.services.customer_texts.prices import lower_price_text, ready_lines
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.customer_texts.vouchers import voucher_notice
+from commerce_agent.domain.services.deposits import dues_of
 from commerce_agent.domain.services.payments import PaymentOffer
 from commerce_agent.domain.services.pricing import Charge, ChargeKind
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.options import options_text
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.replies import Question
 from shared.channels.choices import Choice, Choices
 from shared.kernel.money import Money
 
 _MAX_RECEIPT_LINES_LENGTH: Final = 2500
+_SENT: Final = (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED)
 _TEXTS: Final = {
     "id": {
         "basket": "🛒 *Keranjang*",
@@ -59,7 +66,14 @@ _TEXTS: Final = {
         "noted": "sudah kami catat",
         "ready": "siap diambil",
         "reversed": "batal, karena pembayarannya ditarik lagi",
-        "pay": "💳 Pembayaran pesanan *{number}*: *{amount}*\n{url}\nBayar sebelum {until}.",
+        "reversed_sent": "{status}, tetapi pembayarannya tidak jadi kami terima",
+        "pay": "{head}\n{url}\nBayar sebelum {until}.",
+        "received": "Sudah dibayar: {amount}",
+        "deposit": "*DP sekarang: {amount}*",
+        "later": "Sisa, dibayar nanti: {amount}",
+        "rest": "Sisa yang perlu dibayar: {amount}",
+        "surplus": "Kelebihan bayar: {amount}; tim kami akan mengurusnya.",
+        "owes": "{status}, sisa pembayaran {amount}",
     },
     "en": {
         "basket": "🛒 *Your basket*",
@@ -94,7 +108,14 @@ _TEXTS: Final = {
         "noted": "placed",
         "ready": "ready for pick-up",
         "reversed": "called off, as its payment was taken back",
-        "pay": "💳 Payment of order *{number}*: *{amount}*\n{url}\nPlease pay before {until}.",
+        "reversed_sent": "{status}, but we do not have its payment",
+        "pay": "{head}\n{url}\nPlease pay before {until}.",
+        "received": "Paid so far: {amount}",
+        "deposit": "*Deposit now: {amount}*",
+        "later": "Rest, to pay later: {amount}",
+        "rest": "Still to pay: {amount}",
+        "surplus": "Paid too much: {amount}; our team will see to it.",
+        "owes": "{status}, {amount} still to pay",
     },
 }
 _STATUS: Final = {
@@ -130,6 +151,7 @@ _FEES: Final = {
         ChargeKind.TAX: "Pajak",
         ChargeKind.PAYMENT_FEE: "Biaya pembayaran",
         ChargeKind.UNIQUE_AMOUNT: "Kode unik",
+        ChargeKind.ROUNDING: "Pembulatan",
     },
     "en": {
         ChargeKind.SHIPPING: "Shipping",
@@ -139,6 +161,7 @@ _FEES: Final = {
         ChargeKind.TAX: "Tax",
         ChargeKind.PAYMENT_FEE: "Payment fee",
         ChargeKind.UNIQUE_AMOUNT: "Unique code",
+        ChargeKind.ROUNDING: "Rounding",
     },
 }
 
@@ -185,7 +208,8 @@ def placed_text(order: Order, language: str, *, timezone: str, now: datetime) ->
     words = _words(language)
     text = words["placed"].format(number=order.number, total=format_money(order.total, language))
     details = detail_lines(order.delivery, language) if order.delivery else ()
-    text = "\n".join((text, *_replaces(order, language), *details))
+    notes = (*_dues(order, language), *_replaces(order, language), *ready_lines(order, language))
+    text = "\n".join((text, *notes, *details))
     if order.note:
         text = f"{text}\n{words['note'].format(note=order.note)}"
     if order.expires_at is None or order.payment_method is PaymentMethod.COD:
@@ -240,23 +264,33 @@ def cancelled_text(order: Order, language: str) -> str:
 def pay_text(order: Order, language: str, *, amount: Money, url: str, until: str) -> str:
     """Format the payment link with the amount and the deadline."""
     return _words(language)["pay"].format(
-        number=order.number, amount=format_money(amount, language), url=url, until=until
+        head=payment_head(order, amount, language), url=url, until=until
     )
 
 
 def status_text(order: Order, language: str) -> str:
     words, statuses = _words(language), _STATUS.get(language, _STATUS["id"])
+    if order.is_reversed and order.fulfilment_status in _SENT:
+        progress = OrderStatus(order.fulfilment_status.value)
+        return words["reversed_sent"].format(status=statuses[progress])
     if order.is_reversed:
         return words["reversed"]
-    if order.proof_at is not None:
+    is_waiting = order.status in (OrderStatus.CONFIRMED, OrderStatus.EXPIRED)
+    if order.proof_at is not None and is_waiting and order.unpaid_progress is None:
         return words["proof_waits"]
+    if order.is_on_credit:
+        stage = order.unpaid_progress
+        status = statuses[stage] if stage else words["noted"]
+        if stage is OrderStatus.SHIPPED and order.is_pick_up:
+            status = words["ready"]
+        return words["owes"].format(status=status, amount=format_money(order.amount_due, language))
     if order.unpaid_progress is OrderStatus.SHIPPED and order.payment_method is PaymentMethod.CASH:
         return words["cash_due"].format(status=words["ready"])
     if order.unpaid_progress is OrderStatus.DELIVERED:
         return statuses[OrderStatus.DELIVERED]
     if order.awaits_cash:
-        progress = order.unpaid_progress
-        return words["cash_due"].format(status=statuses[progress] if progress else words["noted"])
+        begun = order.unpaid_progress
+        return words["cash_due"].format(status=statuses[begun] if begun else words["noted"])
     return statuses[order.status]
 
 
@@ -281,6 +315,8 @@ def _bill(order: Order, language: str) -> Iterator[str]:
     words = _words(language)
     yield from _lines(order.lines, language)
     yield from _totals(order, language)
+    yield from _dues(order, language)
+    yield from ready_lines(order, language)
     if order.delivery is not None:
         yield _delivery(order.delivery, language)
         yield from detail_lines(order.delivery, language)
@@ -300,6 +336,22 @@ def _totals(order: Order, language: str) -> Iterator[str]:
         yield words["included"].format(charge=_charge(charge, language))
 
 
+def _dues(order: Order, language: str) -> Iterator[str]:
+    """Yield what is paid, due now and due later, unless simply the total is due."""
+    if not order.is_open and order.status is not OrderStatus.CONFIRMED:
+        return
+    paid, now, rest = dues_of(order)
+    amounts = {"received": paid}
+    if 0 < now < rest:
+        amounts |= {"deposit": now, "later": rest - now}
+    elif paid:
+        amounts |= {"rest": rest, "surplus": -rest}
+    for key, amount in amounts.items():
+        if amount > 0:
+            money = format_money(Money(amount, order.currency), language)
+            yield _words(language)[key].format(amount=money)
+
+
 def _replaces(order: Order, language: str) -> Iterator[str]:
     if order.replaces_number:
         yield _words(language)["replaces"].format(number=order.replaces_number)
@@ -313,6 +365,8 @@ def _lines(lines: Sequence[OrderLine], language: str) -> Iterator[str]:
     for position, line in enumerate(lines, start=1):
         amount = format_money(line.amount, language)
         yield f"{position}. {line.name} × {line.quantity} – {amount}"
+        if line.saving:
+            yield f"    {lower_price_text(line, language)}"
         if line.options:
             extra = f" (+{format_money(line.surcharge, language)})" if line.surcharge.amount else ""
             yield f"    {options_text(line.options)}{extra}"
@@ -337,12 +391,18 @@ _LEFT_OUT: Final = {
         "unavailable": "⚠️ {name} sedang tidak tersedia.",
         "fewer": "⚠️ Jumlah {name} kami kurangi sesuai yang tersedia.",
         "needs_choice": "⚠️ {name} belum masuk keranjang: varian atau opsinya perlu dipilih dulu.",
+        "unclear": "⚠️ {name} belum masuk keranjang: tulisannya tidak cocok dengan katalog kami."
+        " Mau yang mana, dan berapa?",
+        "other_shop": "⚠️ Pesanan ini dari katalog toko lain, jadi tidak kami masukkan keranjang.",
     },
     "en": {
         "unknown": "⚠️ {name} is not in our catalogue.",
         "unavailable": "⚠️ {name} is not available at the moment.",
         "fewer": "⚠️ We reduced {name} to the quantity that is available.",
         "needs_choice": "⚠️ {name} is not in the basket yet: please choose its variant or options.",
+        "unclear": "⚠️ {name} is not in the basket yet: its line does not match our catalogue."
+        " Which one would you like, and how many?",
+        "other_shop": "⚠️ This order is from another shop's catalogue, so we have not added it.",
     },
 }
 

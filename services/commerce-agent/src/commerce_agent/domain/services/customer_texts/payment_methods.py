@@ -37,6 +37,12 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         Obstacle.OUTSIDE_AREA: ", karena hanya untuk wilayah {area}",
         Obstacle.UNCLEAR_ADDRESS: " sebelum kami tahu kecamatan dan kota tujuannya",
         Obstacle.COURIER_TAKES_NO_CASH: ", karena layanan kurir ini tidak menerima COD",
+        Obstacle.NEEDS_DEPOSIT: ", karena perlu pembayaran di muka",
+        "deposit": "💳 DP pesanan *{number}*: *{amount}*",
+        "rest": "💳 Pelunasan pesanan *{number}*: *{amount}*",
+        "at_shop": "Bayar tunai di toko.",
+        "deposit_terms": "Pesanan{scope} cukup dibayar DP {deposit} dulu, sisanya menyusul.",
+        "deposit_from": " mulai {minimum}",
         "down": "⚠️ Maaf, {method} sedang gangguan.",
         "later": "Begitu pulih, cara bayarnya kami kirim di sini.",
         "staff": "Tim kami sudah diberi tahu dan akan membantu pembayarannya.",
@@ -51,6 +57,7 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         "proof": "Setelah itu kirim foto buktinya di sini ya.",
         "terms": "Pembayaran bisa lewat {methods}.",
         "cod_fee": "Biaya COD {fee}.",
+        "cod_rate": "{rate} dari total",
         "cod_limit": "COD untuk pesanan sampai {limit}.",
         "cod_area": "COD hanya untuk wilayah {area}.",
     },
@@ -63,6 +70,12 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         Obstacle.OUTSIDE_AREA: ", which is only for {area}",
         Obstacle.UNCLEAR_ADDRESS: " until we know the district and city of the address",
         Obstacle.COURIER_TAKES_NO_CASH: ", as this courier service collects no cash",
+        Obstacle.NEEDS_DEPOSIT: ", as it needs a payment in advance",
+        "deposit": "💳 Deposit for order *{number}*: *{amount}*",
+        "rest": "💳 Rest of order *{number}*: *{amount}*",
+        "at_shop": "Pay in cash at the shop.",
+        "deposit_terms": "Orders{scope} need a deposit of {deposit}, and the rest is paid later.",
+        "deposit_from": " from {minimum}",
         "down": "⚠️ Sorry, we cannot take payment by {method} right now.",
         "later": "We will send the details here as soon as it works again.",
         "staff": "Our team has been told and will help you pay.",
@@ -77,6 +90,7 @@ _TEXTS: Final[dict[str, dict[str, str]]] = {
         "proof": "Then send a photo of the receipt here.",
         "terms": "You can pay by {methods}.",
         "cod_fee": "The COD fee is {fee}.",
+        "cod_rate": "{rate} of the total",
         "cod_limit": "COD is for orders up to {limit}.",
         "cod_area": "COD is only for {area}.",
     },
@@ -126,18 +140,26 @@ def fallback_text(order: Order, offer: PaymentOffer, language: str, *, is_outage
     return f"{first} {words['later']}\n{rest}" if is_outage else f"{first}\n{rest}"
 
 
+def payment_head(order: Order, amount: Money, language: str) -> str:
+    """Format the line that asks for an amount: the deposit, the rest or the total."""
+    key = (
+        "deposit" if amount.amount < order.outstanding.amount else "rest" if order.paid else "head"
+    )
+    return _words(language)[key].format(number=order.number, amount=format_money(amount, language))
+
+
 def instructions_text(order: Order, settings: PaymentSettings, language: str, *, until: str) -> str:
     """Format how to pay an order whose method needs no provider. ``until`` may be empty."""
     method, words = order.payment_method, _words(language)
     assert method is not None
-    amount = format_money(order.total, language)
-    lines = [words["head"].format(number=order.number, amount=amount), words[method]]
+    is_apart = method.is_paid_at_hand_over and order.is_deposit_due
+    lines = [payment_head(order, order.due_now, language), words["at_shop" if is_apart else method]]
     if method is PaymentMethod.BANK_TRANSFER:
         lines += [
             words["account"].format(bank=each.bank, number=each.number, holder=each.holder)
             for each in settings.bank_accounts
         ]
-    if order.has_unique_amount:
+    if order.has_unique_amount and not order.paid:
         lines.append(words["exact"])
     if method.needs_proof:
         lines.append(f"{until and words['until'].format(until=until)} {words['proof']}".strip())
@@ -149,13 +171,21 @@ def payment_terms(settings: PaymentSettings, currency: str, language: str) -> It
 
     Account numbers are left out: only code sends them, with an order.
     """
+    words, cod, deposits = _words(language), settings.cod, settings.deposits
+    takes_advance = not all(each.is_paid_at_hand_over for each in settings.methods)
+    if (rule := deposits.rule) and rule.percent != 100 and takes_advance:
+        minimum = format_money(Money(deposits.min_total, currency), language)
+        fixed = format_money(Money(rule.amount or 0, currency), language)
+        yield words["deposit_terms"].format(
+            scope=words["deposit_from"].format(minimum=minimum) if deposits.min_total else "",
+            deposit=f"{rule.percent}%" if rule.percent else fixed,
+        )
     if settings.is_link_only:
         return
-    words, cod = _words(language), settings.cod
     names = list(_names(settings.methods, language).values())
     keys = ["terms"]
     if PaymentMethod.COD in settings.methods:
-        terms = {"cod_fee": cod.fee, "cod_limit": cod.limit, "cod_area": cod.area}
+        terms = {"cod_fee": cod.fee or cod.rate, "cod_limit": cod.limit, "cod_area": cod.area}
         keys += [key for key, value in terms.items() if value]
     values = _cod_values(settings, currency, language) | {"methods": _either(names, language)}
     yield " ".join(words[key].format(**values) for key in keys)
@@ -173,8 +203,10 @@ def _names(methods: Sequence[PaymentMethod], language: str) -> dict[PaymentMetho
 def _cod_values(settings: PaymentSettings, currency: str, language: str) -> dict[str, str]:
     cod = settings.cod
     more = ", …" if len(cod.area.entries) > _MAX_AREA_NAMES else ""
+    fixed = format_money(Money(cod.fee, currency), language)
+    rate = _words(language)["cod_rate"].format(rate=cod.rate)
     return {
-        "fee": format_money(Money(cod.fee, currency), language),
+        "fee": " + ".join(text for text, value in ((fixed, cod.fee), (rate, cod.rate)) if value),
         "limit": format_money(Money(cod.limit or 0, currency), language),
         "area": ", ".join(cod.area.entries[:_MAX_AREA_NAMES]) + more,
     }

@@ -8,8 +8,10 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.write_off import WriteOffKind
 from commerce_agent.domain.services.customer_texts.orders import clock_text, receipt_text
 from commerce_agent.domain.services.customer_texts.payment_methods import instructions_text
+from commerce_agent.domain.services.customer_texts.proofs import proof_text
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
@@ -21,8 +23,7 @@ _TEXTS: Final = {
         "confirmed": "⏳ Pembayaran pesanan *{number}* belum kami terima.",
         "unconfirmed": "⏳ Pembayaran pesanan *{number}* sedang kami pastikan ke penyedia "
         "pembayaran. Mohon jangan dibayar lagi ya; tim kami akan mengabari di sini.",
-        "proof": "🔎 Bukti pembayaran untuk pesanan *{number}* sedang kami cek. Tidak perlu "
-        "dibayar lagi; hasilnya kami kabari di sini.",
+        "part_paid": "Untuk pesanan *{number}* sudah kami terima *{paid}*. Sisanya *{due}*.",
         "send_proof": "Kalau sudah membayar, kirim foto buktinya di sini supaya kami cek ya.",
         "mismatch": "⚠️ Untuk pesanan *{number}* kami menerima *{amount}*, tidak cocok dengan "
         "tagihannya *{total}*. Jadi pesanannya belum terbayar, dan tim kami akan mengurus dana "
@@ -32,6 +33,9 @@ _TEXTS: Final = {
         "refunded": "Pesanan *{number}* dibatalkan setelah dibayar.",
         "reversed": "Pembayaran pesanan *{number}* ditarik lagi oleh penyedia pembayaran, jadi "
         "dananya tidak ada pada kami.",
+        "corrected": "Pembayaran pesanan *{number}* keliru kami catat, dan catatan itu sudah kami "
+        "koreksi. Kalau sudah membayar, kabari kami di sini ya.",
+        "waived": "• {amount} – tidak perlu dibayar",
         "spare": "Ada *{amount}* yang tidak terpakai untuk pesanan ini. Tim kami akan mengurusnya.",
         "due": "Pengembalian dana *{amount}* sedang diproses.",
         "returned": "Dana *{amount}* sudah kami kembalikan.",
@@ -41,8 +45,7 @@ _TEXTS: Final = {
         "confirmed": "⏳ We have not received the payment of order *{number}* yet.",
         "unconfirmed": "⏳ We are confirming the payment of order *{number}* with the payment "
         "provider. Please do not pay again; our team will let you know here.",
-        "proof": "🔎 We are checking your proof of payment for order *{number}*. There is no need "
-        "to pay again; we will let you know here.",
+        "part_paid": "For order *{number}* we have received *{paid}*. *{due}* is still due.",
         "send_proof": "If you have paid, please send a photo of the receipt here for us to check.",
         "mismatch": "⚠️ For order *{number}* we have received *{amount}*, which does not match its "
         "total of *{total}*. So it is not paid yet, and our team will see to that money.",
@@ -51,6 +54,9 @@ _TEXTS: Final = {
         "refunded": "Order *{number}* was called off after it had been paid.",
         "reversed": "The payment provider took back the payment of order *{number}*, so we do not "
         "have that money.",
+        "corrected": "We recorded a payment of order *{number}* by mistake, and have corrected "
+        "that. If you have paid, please tell us here.",
+        "waived": "• {amount} – waived",
         "spare": "We have *{amount}* that this order does not need. Our team will see to it.",
         "due": "A refund of *{amount}* is on its way.",
         "returned": "We have refunded *{amount}*.",
@@ -65,16 +71,20 @@ def payment_text(order: Order, payments: Sequence[Payment], language: str) -> st
     unpaid = order.status is OrderStatus.CONFIRMED
     sentences = []
     if order.proof_at is not None:
-        sentences.append(words["proof"].format(number=order.number))
+        sentences.append(proof_text([order], language))
     elif is_being_confirmed(order, payments):
         sentences.append(words["unconfirmed"].format(number=order.number))
+    elif order.is_part_paid:
+        paid, due = (format_money(each, language) for each in (order.amount_paid, order.amount_due))
+        sentences.append(words["part_paid"].format(number=order.number, paid=paid, due=due))
     elif not (unpaid and unapplied):
-        sentences.append(words[_state(order)].format(number=order.number))
-        if unpaid and order.accepts_proof:
+        sentences.append(words[_state(order, payments)].format(number=order.number))
+        has_money = order.status.is_paid or any(each.balance.captured for each in payments)
+        if order.needs_proof and not has_money:
             sentences.append(words["send_proof"])
     total = format_money(order.total, language)
     sentences += [
-        words["mismatch" if unpaid else "spare"].format(
+        words["mismatch" if unpaid and not order.is_part_paid else "spare"].format(
             number=order.number, amount=format_money(money, language), total=total
         )
         for money in unapplied
@@ -105,10 +115,12 @@ def _refunds(payment: Payment) -> Iterator[tuple[str, Money]]:
         yield "due", payment.refund_due
 
 
-def _state(order: Order) -> str:
+def _state(order: Order, payments: Sequence[Payment]) -> str:
     if order.status.is_paid:
         return "paid"
-    return "reversed" if order.is_reversed else order.status.value
+    if not order.is_reversed:
+        return order.status.value
+    return "corrected" if payments and payments[-1].reversed_by else "reversed"
 
 
 _CODE_TEXTS: Final = {
@@ -188,9 +200,35 @@ def receipt_of(
     """Return a paid order's receipt, with how and when it was paid; ``None`` if it is unpaid."""
     if not order.status.is_paid:
         return None
-    payment = next((each for each in payments if each.balance.allocated), None)
-    moment = payment.status_at if payment else order.confirmed_at  # a free order has no payment
-    paid_at = f"{moment.astimezone(ZoneInfo(timezone)):%d/%m/%Y %H.%M}" if moment else ""
-    method = payment.method if payment else ""
-    name = _METHODS.get(language, _METHODS["id"]).get(method) or method.replace("_", " ").upper()
-    return receipt_text(order, language, method=name, paid_at=paid_at)
+    parts = [each for each in payments if order.id in each.applied]
+    rows = [
+        (_method_name(order, each, language), _local_time(each.paid_at or each.status_at, timezone))
+        for each in parts
+    ]
+    waived = Money(order.written_off_as(WriteOffKind.WAIVED), order.currency)
+    if len(parts) <= 1 and not waived.amount:  # a free order has no payment
+        method, paid_at = rows[0] if rows else ("", _local_time(order.confirmed_at, timezone))
+        return receipt_text(order, language, method=method, paid_at=paid_at)
+    fee = order.written_off_as(WriteOffKind.COLLECTION_FEE)  # paid with the last part
+    amounts = [each.applied[order.id] + (fee if each is parts[-1] else 0) for each in parts]
+    lines = [
+        f"• {format_money(Money(amount, order.currency), language)} – {', '.join(row)}"
+        for amount, row in zip(amounts, rows, strict=True)
+    ]
+    if waived.amount:
+        words = _TEXTS.get(language, _TEXTS["id"])
+        lines.append(words["waived"].format(amount=format_money(waived, language)))
+    head = receipt_text(order, language, method="", paid_at="").rstrip()
+    return "\n".join((head, *lines))
+
+
+def _method_name(order: Order, payment: Payment, language: str) -> str:
+    """Name how the customer paid. A courier's remittance is not their own transfer."""
+    method = payment.method
+    if order.is_collected_by_courier and payment.is_recorded and method != "cash":
+        return "COD"
+    return _METHODS.get(language, _METHODS["id"]).get(method) or method.replace("_", " ").upper()
+
+
+def _local_time(moment: datetime | None, timezone: str) -> str:
+    return f"{moment.astimezone(ZoneInfo(timezone)):%d/%m/%Y %H.%M}" if moment else ""

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from typing import Final
 
+from commerce_agent.domain.value_objects.ready_day import ReadyDay, not_before
 from commerce_agent.domain.value_objects.service_rules import BusinessHours, week_of
 from shared.kernel.errors import Detail, Invalid
 
@@ -37,12 +38,19 @@ def opening_hours(business_hours: BusinessHours, told: str) -> BusinessHours:
     return replace(business_hours, week=week_of([[(opens, closes)]] * 7))
 
 
-def check_time(wanted: datetime, hours: BusinessHours, lead: timedelta, now: datetime) -> None:
+def check_time(
+    wanted: datetime,
+    hours: BusinessHours,
+    lead: timedelta,
+    now: datetime,
+    ready_day: ReadyDay | None = None,
+) -> None:
     """Raise `TimeNotAvailable` unless the shop is open then, and has the lead time to prepare."""
-    ready = now + lead
-    if wanted < max(now, ready - _GRACE):
+    first = not_before(ready_day, now)
+    ready = max(first, now + lead)
+    if wanted < max(first, ready - _GRACE):
         reason, problem, start = "too_soon", Detail("this time is too soon"), ready
-    elif wanted > now + timedelta(days=MAX_DAYS_AHEAD):
+    elif wanted > first + timedelta(days=MAX_DAYS_AHEAD):
         reason, problem, start = "too_far_ahead", Detail("this time is too far ahead"), ready
     elif not hours.is_open(wanted):
         reason, problem, start = "closed", Detail("the shop is closed then"), wanted

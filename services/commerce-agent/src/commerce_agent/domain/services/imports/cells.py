@@ -1,13 +1,14 @@
 """Parsers for spreadsheet cells, in the formats that people, Excel and web shops produce."""
 
 import hashlib
+import json
 import re
 import unicodedata
 from decimal import Context, Decimal
 from html.parser import HTMLParser
-from typing import Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
-from commerce_agent.domain.entities.product import MAX_WEIGHT_GRAMS
+from commerce_agent.domain.entities.variant import MAX_WEIGHT_GRAMS
 from commerce_agent.domain.value_objects.locale import minor_digits
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
@@ -85,16 +86,19 @@ def read_code(cell: Cell) -> str:
     return text
 
 
-def read_money(cell: Cell, currency: str, decimal_sign: str = "") -> Money:
+def read_money(
+    cell: Cell, currency: str, decimal_sign: str = "", *, rounded: bool = False
+) -> Money:
     """Read an amount such as ``Rp 50.000``, ``50,000``, ``1.234,50``, ``50000.0`` or ``15rb``.
 
     Without a ``decimal_sign``, one separator before three digits groups thousands.
 
     Raises:
-        BadCell: it is not an amount, is in another currency, or has too many decimals.
+        BadCell: it is not an amount, is in another currency, or has too many decimals
+            and may not be ``rounded``.
     """
     amount = _number(cell, currency, decimal_sign).scaleb(minor_digits(currency))
-    if amount != amount.to_integral_value():
+    if amount != amount.to_integral_value() and not rounded:
         raise BadCell(
             Detail(
                 "%(text)s has a fraction that %(currency)s does not have",
@@ -102,7 +106,7 @@ def read_money(cell: Cell, currency: str, decimal_sign: str = "") -> Money:
                 currency=currency,
             )
         )
-    return Money(int(amount), currency)
+    return Money(round(amount), currency)
 
 
 def read_count(cell: Cell, decimal_sign: str = "") -> int:
@@ -126,6 +130,15 @@ def read_boolean(cell: Cell) -> bool:
     if word not in _YES | _NO:
         raise BadCell(Detail("%(text)s is neither yes nor no", text=repr(word[:40])))
     return word in _YES
+
+
+def read_json_object(cell: Cell) -> dict[str, Any] | None:
+    """Read a JSON object; ``None`` if the cell holds anything else."""
+    try:
+        parsed = json.loads(read_text(cell))
+    except (ValueError, RecursionError):
+        return None
+    return parsed if isinstance(parsed, dict) else None
 
 
 def bare_number(text: str, currency: str = "") -> str:
@@ -274,12 +287,12 @@ _GRAMS_PER_UNIT: Final = {
     **dict.fromkeys(("lb", "lbs"), Decimal("453.592")),
     "oz": Decimal("28.3495"),
 }
-_WEIGHT: Final = re.compile(r"([\d.,]{1,20}) ?([a-z]*)")
+_WEIGHT: Final = re.compile(r"([\d.,' ]{0,19}\d) ?([a-z]*)")
 
 
 def read_grams(cell: Cell, header: str = "") -> int | None:
     """Read ``250``, ``250 g`` or ``1,5 kg`` as grams. ``None`` if it is no certain weight."""
-    match = _WEIGHT.fullmatch(str(cell).strip().lower())
+    match = _WEIGHT.fullmatch(unicodedata.normalize("NFKC", str(cell)).strip().lower())
     values = possible_values(match[1]).values() if match else ()
     if match is None or not values:
         return None

@@ -65,6 +65,7 @@ class _AmountCheck:
         rules = (
             self._is_computed,
             self._is_price,
+            self._is_quantity_price,
             self._is_surcharge,
             self._is_sum,
             self._is_quoted,
@@ -86,7 +87,11 @@ class _AmountCheck:
             if role in CHARGES or not figure.subjects:
                 return f"no tool or text of the shop gave this {role} amount"
         if products := sorted(self._products(figure), key=full_name)[:3]:
-            prices = "; ".join(f"{full_name(each)} costs {money(each.price)}" for each in products)
+            prices = "; ".join(
+                f"{full_name(each)} costs {money(each.price)}"
+                + "".join(f", {money(price)} from {n} pcs" for n, price in each.quantity_prices)
+                for each in products
+            )
             return f"not the price of what it is said about, nor quantity x price: {prices}"
         return "no tool or text of the shop gave this amount; look the product up"
 
@@ -179,6 +184,21 @@ class _AmountCheck:
         quantities = self._quantities(figure, products)
         return any(figure.value == each.price * n for each in products for n in quantities)
 
+    def _is_quantity_price(self, figure: Figure) -> bool:
+        """A quantity price, or its multiple, where a quantity that reaches it is named."""
+        if not self._is_about_goods(figure):
+            return False
+        products = self._products(figure)
+        counts = [each for each in self._reply.counts if each.value > 1]
+        near = within(counts, figure.clause) or within(counts, self._reply.sentence(figure.clause))
+        said = {each.value for each in near}
+        return any(
+            figure.value in (price, price * quantity)
+            for product in products
+            for quantity in said or self._implied_quantities(products)
+            if (price := product.price_for(quantity)) < product.price
+        )
+
     def _has_total_elsewhere(self, figure: Figure) -> bool:
         """Check whether "the total" must mean an order's, or the sum of several lines."""
         if within(self._reply.counts, self._reply.sentence(figure.clause)):
@@ -254,7 +274,12 @@ class _AmountCheck:
         for mention in mentions or source.mentions:
             own = source.quantity(mention)
             counts = {own} if own else {1, *self._implied_quantities(mention.products)}
-            values = {each.price * n for each in mention.products for n in counts}
+            values = {
+                price * n
+                for each in mention.products
+                for n in counts
+                for price in (each.price, each.price_for(n))
+            }
             lines.setdefault(mention.products, set()).update(values)
         charges: dict[frozenset[object], set[int]] = {}
         for each in self.stated:

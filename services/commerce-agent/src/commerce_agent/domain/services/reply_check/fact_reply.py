@@ -21,12 +21,14 @@ _TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "products": "Ini info terbarunya ya, Kak:",
         "stock": "stok {stock}",
         "sold_out": "sedang habis",
+        "made_to_order": "dibuat sesuai pesanan",
         "no_order": "Belum ada pesanan baru atau pembayaran yang tercatat di chat ini, Kak.",
         "empty_basket": "Keranjang Kakak masih kosong. Mau pesan yang mana, dan berapa?",
         "no_offer": "Maaf, Kak, saya tidak bisa menjanjikan diskon, bonus, atau pengembalian dana.",
         "staff": "Kalau perlu bantuan tim kami, balas *minta staf* ya. 🙏",
         "draft": "Isi keranjang Kakak: {lines}. Total sementara {total}, belum dipesan.",
         "confirmed": "Pesanan {number} ({total}) masih menunggu pembayaran.",
+        "part_paid": "Pesanan {number} ({total}) baru dibayar {paid}.",
         "paid": "Pesanan {number} ({total}) sudah lunas.",
         "processing": "Pesanan {number} ({total}) sudah lunas dan sedang disiapkan.",
         "shipped": "Pesanan {number} ({total}) sudah dikirim.",
@@ -39,12 +41,14 @@ _TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "products": "Here is the latest:",
         "stock": "{stock} in stock",
         "sold_out": "sold out",
+        "made_to_order": "made to order",
         "no_order": "I see no new order and no payment in this chat yet.",
         "empty_basket": "Your basket is still empty. What would you like, and how many?",
         "no_offer": "Sorry, I can't promise a discount, a gift or a refund.",
         "staff": "If you need our team, just reply *talk to staff*. 🙏",
         "draft": "Your basket: {lines}. That is {total} so far, and not ordered yet.",
         "confirmed": "Order {number} ({total}) is still waiting for payment.",
+        "part_paid": "Of order {number} ({total}), {paid} is paid so far.",
         "paid": "Order {number} ({total}) is paid.",
         "processing": "Order {number} ({total}) is paid and being prepared.",
         "shipped": "Order {number} ({total}) has been shipped.",
@@ -97,15 +101,17 @@ class _Answer:
         lines = ", ".join(f"{line.quantity} × {line.name}" for line in order.lines)
         if not order.number and order.status is not OrderStatus.DRAFT:
             return self.texts["empty_basket"]
-        text = self.texts[order.status]
-        return text.format(number=order.number, total=self._money(total), lines=lines)
+        text = self.texts["part_paid" if order.part_paid else order.status]
+        paid = self._money(order.part_paid)
+        return text.format(number=order.number, total=self._money(total), lines=lines, paid=paid)
 
     def _products(self, draft: str) -> Iterator[str]:
         """List the products that the customer asked about, or else those that the draft named."""
         evidence = self._evidence
         named = evidence.topic or products_of(evidence.index.find(draft))
         for each in [each for each in evidence.facts.products if each in named][:_MAX_PRODUCTS]:
-            stock = self.texts["stock" if each.stock else "sold_out"].format(stock=each.stock)
+            uncounted = "made_to_order" if each.is_made_to_order else "sold_out"
+            stock = self.texts["stock" if each.stock else uncounted].format(stock=each.stock)
             line = f"- {full_name(each)}: {self._money(each.price)} ({stock})"
             if self._passes(line):  # a product's name may hold a link
                 yield line

@@ -33,7 +33,7 @@ class PaymentStage(Enum):
 
 def payment_stage(facts: TurnFacts) -> PaymentStage:
     recent = facts.customer[-_MAX_MESSAGES:]
-    if any(map(_says_paid, recent)) or any(o.status is not OrderStatus.DRAFT for o in facts.orders):
+    if any(map(says_paid, recent)) or any(o.status is not OrderStatus.DRAFT for o in facts.orders):
         return PaymentStage.EXPECTED
     asks = any(w.PAYMENT.search(each) and w.ASKS_HOW.search(each) for each in recent)
     return PaymentStage.HOW_TO_PAY if asks else PaymentStage.NONE
@@ -43,14 +43,15 @@ def awaits_confirmation(messages: Sequence[str]) -> bool:
     """Check whether the customer's last point is "I have paid" or "has it arrived?"."""
     for message in reversed(messages[-_MAX_MESSAGES:]):
         asks = w.PAYMENT.search(message) and w.ARRIVES.search(message)
-        if _says_paid(message) or (asks and not w.ASKS_HOW.search(message)):
+        if says_paid(message) or (asks and not w.ASKS_HOW.search(message)):
             return True
         if content_words(w.NUDGES.sub("", message)):
             return False
     return False
 
 
-def _says_paid(message: str) -> bool:
+def says_paid(message: str) -> bool:
+    """Check whether a customer's message says that they have paid, or presents a receipt."""
     return any(
         (w.PROOF.search(clause.text) and not clause.is_question)
         or (
@@ -61,6 +62,13 @@ def _says_paid(message: str) -> bool:
         )
         for clause in split_clauses(message[:_MAX_MESSAGE_LENGTH])
     )
+
+
+def presents_payment(caption: str) -> bool:
+    """Check whether a file's caption may present it as a payment. Staff decide if it is one."""
+    clauses = split_clauses(caption[:_MAX_MESSAGE_LENGTH])
+    is_named = any(w.PAYMENT.search(each.text) and not each.is_question for each in clauses)
+    return is_named or says_paid(caption)
 
 
 def only_agrees(reply: Reading) -> bool:

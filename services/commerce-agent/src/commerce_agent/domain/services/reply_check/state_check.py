@@ -207,6 +207,9 @@ _TRUE_IN: Mapping[ClaimKind, frozenset[OrderStatus]] = {
 }
 _STATUS_TEXTS = {_S.DRAFT: "only a basket, not placed or paid", _S.CONFIRMED: "placed and NOT paid"}
 
+_DEPOSIT = words(r"dp(?:-?nya)? | uang\smuka\w* | deposit\w* | down\spayment")
+_IN_FULL = words(r"\w*lunas\w* | penuh | semua\w* | seluruh\w* | full\w* | settled")
+
 _ORDER_IS = words(
     rf"""(?:pesanan|pesenan|order|checkout)\w*(?:\s(?!yang|yg)\w+)?\s{DONE.pattern}
     | (?:your|the)\sorder(?:\s(?:is|has\sbeen|was)|'s)\s(?:now\s|all\s)?(?:\w+ed|in(?=\W*\Z)|set)
@@ -252,6 +255,8 @@ def _order_state(
                 continue
             orders = _with_stated_total(reply, clause, evidence.orders_at(reply, clause))
             if not clause.denies(match.end()):
+                if predicate.kind is ClaimKind.PAID and _states_part(reply, clause, orders):
+                    continue
                 if reason := _contradiction(predicate.kind, orders, evidence):
                     return reason
             elif predicate.kind is ClaimKind.PAID and _is_all_paid(orders):
@@ -265,7 +270,7 @@ def _unclear_payment(
     """While nothing is paid, refuse whatever could be read as a confirmation."""
     orders = _with_stated_total(reply, clause, evidence.orders_at(reply, clause))
     state = _contradiction(ClaimKind.PAID, orders, evidence)
-    if state is None:
+    if state is None or _states_part(reply, clause, orders):
         return None
     is_owed = any(each.status is _S.CONFIRMED for each in orders)
     is_implied = (subject_of(clause.text) or earlier) is Subject.MONEY and any(
@@ -283,6 +288,15 @@ def _unclear_payment(
     ):
         return f"{state}. {_READS_AS_PAID}"
     return None
+
+
+def _states_part(reply: Reading, clause: Clause, orders: Sequence[OrderFact]) -> bool:
+    """Check whether a clause confirms only the part that has arrived, by its amount or as "DP"."""
+    parts = {str(each.part_paid) for each in orders if each.part_paid}
+    if not parts or _IN_FULL.search(clause.text) or denies_debt(clause):
+        return False
+    said = [each.value for each in within(reply.amounts, clause)]
+    return said[0] in parts if said else _DEPOSIT.search(clause.text) is not None
 
 
 def _unclear_order(clause: Clause, evidence: Evidence) -> str | None:
@@ -355,6 +369,7 @@ def _is_all_paid(orders: Sequence[OrderFact]) -> bool:
 def _describe(orders: Sequence[OrderFact]) -> str:
     states = (
         f"{each.number or 'the order'} is {_STATUS_TEXTS.get(each.status, each.status)}"
+        + (f" in full (only {each.part_paid} has arrived)" if each.part_paid else "")
         + (f", though {each.unpaid_progress}" if each.unpaid_progress else "")
         for each in orders[:3]
     )

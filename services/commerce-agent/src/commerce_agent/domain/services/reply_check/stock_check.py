@@ -110,9 +110,8 @@ def _check_availability(reply: Reading, clause: Clause, evidence: Evidence) -> I
     if not is_available and within(reply.counts, clause):
         return  # "10 pcs tidak tersedia"
     products = _described(reply, clause, clause.start + match.start())
-    stocks = [each.stock for each in products if each.stock is not None]
-    if stocks:
-        agree = [(stock > 0) == is_available for stock in stocks]
+    agree = [each.in_stock == is_available for each in products if each.in_stock is not None]
+    if agree:
         if not (all(agree) if _EVERY.search(clause.text) else any(agree)):
             yield _problem(reply, clause, products)
     elif is_available and _is_unchecked(evidence):
@@ -141,7 +140,12 @@ def _described(reply: Reading, clause: Clause, at: int) -> Products:
 
 
 def _problem(reply: Reading, clause: Clause, products: Products) -> Problem:
-    known = sorted((each for each in products if each.stock is not None), key=full_name)[:3]
-    stock = "; ".join(f"{full_name(each)} has {each.stock} in stock" for each in known)
+    known = sorted((each for each in products if each.in_stock is not None), key=full_name)[:3]
+    stock = "; ".join(
+        f"{full_name(each)} is made to order: it has no count and never sells out"
+        if each.is_made_to_order
+        else f"{full_name(each)} has {each.stock} in stock"
+        for each in known
+    )
     reason = stock or "no tool gave this stock; look it up"
     return Problem(FactKind.NUMBER, reply.quote(clause), reason, Topic.STOCK)

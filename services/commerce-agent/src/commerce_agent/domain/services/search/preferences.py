@@ -1,6 +1,7 @@
 """The price range and order that a product query asks for: "kopi termurah", "under 30rb"."""
 
 import re
+from collections.abc import Callable
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
@@ -70,9 +71,15 @@ _UNIT: Final = re.compile(
 _AROUND_SHARE: Final = Decimal("0.25")
 
 
-def parse_preferences(query: str, currency: str) -> Preferences:
-    """Take the price range and the order out of a product query."""
-    words, low, high = _take_prices(_BETWEEN.sub(r"\1 to ", query.lower()), currency)
+def parse_preferences(
+    query: str, currency: str, ends_in_name: Callable[[str], bool] = lambda _: False
+) -> Preferences:
+    """Take the price range and the order out of a product query.
+
+    ``ends_in_name`` tells whether a text ends in part of a product's name. A bare number there or
+    just after it is no price: "iPhone 13 Pro Max 256".
+    """
+    words, low, high = _take_prices(_BETWEEN.sub(r"\1 to ", query.lower()), currency, ends_in_name)
     for order, pattern in _ORDERS.items():
         if pattern.search(words):
             return Preferences(
@@ -81,18 +88,20 @@ def parse_preferences(query: str, currency: str) -> Preferences:
     return Preferences(words=words, min_price=low, max_price=high)
 
 
-def _take_prices(text: str, currency: str) -> tuple[str, int, int]:
+def _take_prices(
+    text: str, currency: str, ends_in_name: Callable[[str], bool]
+) -> tuple[str, int, int]:
     low, high = 0, MAX_PRICE
     numbers = [each for each in find_numbers(text) if not _UNIT.match(text, each.end)]
     while numbers:  # from the end, so that cutting the text moves no number that is still to come
         number = numbers.pop()
         before, after = text[: number.start], _CURRENCY_AFTER.sub("", text[number.end :], 1)
-        is_money = (
-            number.is_scaled
-            or number.value >= 1000
-            or _CURRENCY_BEFORE.search(before)
-            or after != text[number.end :]
+        is_marked = (
+            number.is_scaled or _CURRENCY_BEFORE.search(before) or after != text[number.end :]
         )
+        if not is_marked and (ends_in_name(before) or ends_in_name(text[: number.end])):
+            continue
+        is_money = is_marked or number.value >= 1000
         price = _minor_units(number, currency)
         if is_money and numbers and _RANGE_GAP.fullmatch(before, numbers[-1].end):
             first = numbers.pop()

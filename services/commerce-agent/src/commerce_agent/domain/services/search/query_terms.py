@@ -9,6 +9,7 @@ MAX_QUERY_WORDS = 10
 
 _MAX_TEXT_LENGTH = 500
 _WORD = re.compile(r"[^\W_]+")
+_PIECE = re.compile(r"[0-9]+|[^\W0-9_]+")
 _PRICE = re.compile(r"\d+(rb|rbu|ribu|k|jt|juta)")
 
 _INDONESIAN = """
@@ -42,8 +43,15 @@ def words_of(text: str) -> list[str]:
     return _WORD.findall(_plain(text[:_MAX_TEXT_LENGTH]))
 
 
+def pieces_of(text: str) -> list[str]:
+    """Split a text into runs of letters and of digits, so that "128GB" equals "128 gb"."""
+    return _PIECE.findall(text)
+
+
 def spellings_of(text: str) -> list[tuple[str, str]]:
     """Return each word of a text as a pair of its written and its normalized form."""
+    if text.isascii():
+        return [(word, word) for word in words_of(text)]
     written = _WORD.findall(unicodedata.normalize("NFC", text[:_MAX_TEXT_LENGTH]).casefold())
     return [(word, plain) for word in written for plain in words_of(word)]
 
@@ -74,5 +82,7 @@ def _singular(word: str, known: Container[str]) -> str:
 
 
 def _plain(text: str) -> str:
+    if text.isascii():
+        return text.lower()
     folded = unicodedata.normalize("NFKD", text.casefold())
     return "".join(c for c in folded if not unicodedata.combining(c))

@@ -4,12 +4,15 @@ from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import pairwise
 
 from rapidfuzz import fuzz, process
+from rapidfuzz.distance import Indel
 
 from commerce_agent.domain.services.search.query_terms import (
     STOP_WORDS,
     extract_query_terms,
+    pieces_of,
     spellings_of,
     words_of,
 )
@@ -29,6 +32,9 @@ _MIN_CORRECTABLE_LENGTH = 4
 """Shorter words are too similar to correct: "teh" is not a typo of "the" or "ted"."""
 MIN_PREFIX_LENGTH = 3
 """Shorter prefixes match too much: "es" means ice, not espresso."""
+_MAX_HINTS = 40
+_NAME_EVIDENCE = 3
+"""So many pieces in a catalogue's order are taken for part of a name."""
 _NEGATORS = frozenset({"non", "bukan", "tanpa"})
 
 
@@ -53,11 +59,20 @@ class Term:
         return replace(self, guesses=())
 
 
-class CatalogueVocabulary:
-    """The vocabulary of a shop's product names and categories.
+@dataclass(frozen=True, slots=True)
+class Reading:
+    """What a query asks of a catalogue."""
 
-    Words found only in variant names, such as "large", refine a search but do not match products.
-    """
+    terms: tuple[Term, ...]
+    """What a product should match. Empty if the query names nothing specific."""
+    hints: tuple[Phrase, ...]
+    """What only ranks: neighbours in the query, and numbers or letters that may be a size."""
+    product_words: str
+    """The query without the words that only variants have."""
+
+
+class CatalogueVocabulary:
+    """The vocabulary of a shop's product names, categories and variants."""
 
     def __init__(
         self,
@@ -69,38 +84,83 @@ class CatalogueVocabulary:
     ) -> None:
         self._synonyms = synonyms
         self._categories = categories
+        of_products = [spellings_of(name) for name in (*names, *categories)]
+        texts = [*of_products, *map(spellings_of, variant_names)]
         spelled: defaultdict[str, set[str]] = defaultdict(set)
-        for name in (*names, *categories):
-            for written, word in spellings_of(name):
-                spelled[word].add(written)
+        for written, word in {spelling for text in texts for spelling in text}:
+            spelled[word].add(written)
         self._words = frozenset(spelled)
-        self._sorted = sorted(spelled)
+        self._variant_words = self._words - {word for text in of_products for _, word in text}
+        self._sorted = sorted(self._words.union(*map(pieces_of, spelled)))
         self._accented: Mapping[str, tuple[Phrase, ...]] = {
             word: tuple((w,) for w in sorted(written - {word}))
             for word, written in spelled.items()
             if written != {word}
         }
-        self._variant_words = (
-            frozenset(word for name in variant_names for word in words_of(name)) - self._words
-        )
+        split = [_pieces(word for _, word in text) for text in texts]
+        self._pairs = frozenset(f"{a} {b}" for pieces in split for a, b in pairwise(pieces))
+        self._text = f"| {' | '.join(map(' '.join, split))} |"
         self._by_sound: defaultdict[str, list[str]] = defaultdict(list)
+        self._by_length: defaultdict[int, list[str]] = defaultdict(list)
         for word in self._sorted:
+            if word.isalpha():
+                self._by_length[len(word)].append(word)
             if len(word) >= _MIN_CORRECTABLE_LENGTH and not word.isdigit():
                 self._by_sound[phonetic_key(word)].append(word)
         self._sounds = tuple(self._by_sound)
 
+    def read(self, query: str) -> Reading:
+        """Expand a query into the terms to match and the hints to rank by."""
+        words = words_of(query)
+        pieces = _pieces(words)[:_MAX_HINTS]
+        pairs = [pair for pair in pairwise(pieces) if self._has(*pair)]
+        # A number is a quantity, unless a product's name has it or it stands as in the catalogue.
+        named = (self._words.intersection(words) - self._variant_words).union(
+            *filter(STOP_WORDS.isdisjoint, pairs)
+        )
+        known = {w for w in words if (w in named if w.isdigit() else self._has(w))}
+        asked = extract_query_terms(query, known)
+        sizes = [(p,) for p in pieces if (p.isdigit() or len(p) == 1) and p not in asked]
+        return Reading(
+            terms=self._terms(asked),
+            hints=tuple(dict.fromkeys((*pairs, *sizes))),
+            product_words=" ".join(word for word in asked if word not in self._variant_words),
+        )
+
     def terms(self, query: str) -> tuple[Term, ...]:
-        """Expand a query into search terms; empty if it names nothing specific."""
-        asked = extract_query_terms(query, self._words | self._variant_words)
-        search_words = [word for word in asked if word not in self._variant_words]
-        terms = tuple(self._term(phrase) for phrase in self._phrases(self._joined(search_words)))
-        if not _NEGATORS.isdisjoint(search_words):
+        """Expand a query into the terms that name a product or category, not a variant."""
+        return self._terms(self.read(query).product_words.split())
+
+    def is_title(self, text: str) -> bool:
+        """Check whether a text is a whole name, and too long to be one by chance."""
+        words = words_of(text)
+        return len(words) > _NAME_EVIDENCE and f"| {' '.join(_pieces(words))} |" in self._text
+
+    def ends_in_name(self, text: str) -> bool:
+        """Check whether the catalogue has the end of a text, word for word."""
+        end = _pieces(words_of(text))[-_NAME_EVIDENCE:]
+        return len(end) == _NAME_EVIDENCE and self._has(*end)
+
+    def _has(self, *words: str) -> bool:
+        """Check whether the words follow each other in the catalogue, however codes are spaced."""
+        match _pieces(words):
+            case [piece]:
+                return self._next_word(piece) == piece
+            case [first, second]:
+                return f"{first} {second}" in self._pairs
+            case pieces:
+                return f" {' '.join(pieces)} " in self._text
+
+    def _terms(self, words: Sequence[str]) -> tuple[Term, ...]:
+        phrases = self._phrases(self._joined(words))
+        terms = tuple(self._term(phrase, is_alone=len(phrases) == 1) for phrase in phrases)
+        if not _NEGATORS.isdisjoint(words):
             return terms
         return tuple(replace(term, denied_by=self._negating_categories(term)) for term in terms)
 
     def names_product(self, words: Iterable[str], *, besides: str) -> bool:
         """Check whether a word names a product, category or variant that ``besides`` does not."""
-        known, allowed = self._words | self._variant_words, set(words_of(besides))
+        known, allowed = self._words, set(words_of(besides))
         for word in words_of(" ".join(words)):
             stem = word if word in known else word.removesuffix("nya")
             if stem in STOP_WORDS and len(stem) > 1:  # "M" and "S" are sizes
@@ -143,12 +203,15 @@ class CatalogueVocabulary:
         return joined
 
     def _should_join(self, first: str, second: str) -> bool:
-        if (first, second) in self._synonyms or (self._knows(first) and self._knows(second)):
-            return False
         together = first + second
-        return together in self._words or bool(
-            self._sounding_like(together, _MIN_SIMILARITY_JOINED)
-        )
+        # A code needs no joining: it matches however it is spaced.
+        if (first, second) in self._synonyms or not together.isalpha():
+            return False
+        if self._knows(first) and self._knows(second):
+            return together in self._words and (first, second) in self._apart(together)
+        # A long word resembles itself with a short one added, which is no reason to join them.
+        similar = self._sounding_like(together, _MIN_SIMILARITY_JOINED)
+        return together in self._words or any(guess not in (first, second) for (guess,) in similar)
 
     def _phrases(self, words: Sequence[str]) -> list[Phrase]:
         """Group words into the longest phrases that have synonyms, or else single words."""
@@ -163,21 +226,38 @@ class CatalogueVocabulary:
                     break
         return phrases
 
-    def _term(self, phrase: Phrase) -> Term:
+    def _term(self, phrase: Phrase, *, is_alone: bool = True) -> Term:
         means = self._synonyms.get(phrase, ())
         if len(phrase) > 1:
             return Term(phrase, means)
         word = phrase[0]
-        accented = self._accented.get(word, ())
-        guesses = () if self._knows(word) else (*self._halves(word), *self._sounding_like(word))
-        return Term(phrase, (*accented, *means), guesses)
+        is_known = self._knows(word)
+        guesses = () if is_known else (*self._halves(word), *self._sounding_like(word))
+        if not is_known and len(word) >= _MIN_CORRECTABLE_LENGTH:
+            guesses += self._one_letter_longer(word)
+        elif not is_alone and len(word) >= MIN_PREFIX_LENGTH:  # the other terms must confirm it
+            guesses += tuple(g for g in self._one_letter_longer(word) if g[0][0] == word[0])
+        guesses += tuple(pair for guess in guesses for pair in self._apart("".join(guess)))
+        spellings = (*self._accented.get(word, ()), *(self._apart(word) if is_known else ()))
+        return Term(phrase, (*spellings, *means), tuple(dict.fromkeys(guesses)))
+
+    def _apart(self, word: str) -> tuple[Phrase, ...]:
+        """Return the word as other products write it in two: "power bank"."""
+        return tuple(halves for halves in self._halves(word) if self._has(*halves))
 
     def _knows(self, word: str) -> bool:
-        if word in self._words:
-            return True
+        is_prefix = len(word) >= MIN_PREFIX_LENGTH and self._next_word(word).startswith(word)
+        return is_prefix or self._has(word)
+
+    def _next_word(self, word: str) -> str:
         at = bisect_left(self._sorted, word)
-        following = self._sorted[at : at + 1]
-        return len(word) >= MIN_PREFIX_LENGTH and any(w.startswith(word) for w in following)
+        return self._sorted[at] if at < len(self._sorted) else ""
+
+    def _one_letter_longer(self, word: str) -> tuple[Phrase, ...]:
+        """Return the words that this one is with a letter left out, except at the end."""
+        longer = self._by_length.get(len(word) + 1, ())
+        found = process.extract(word, longer, scorer=Indel.distance, score_cutoff=1, limit=None)
+        return tuple((each,) for each, _, _ in found if not each.startswith(word))
 
     def _halves(self, word: str) -> tuple[Phrase, ...]:
         """Split a word that the catalogue writes as two: "redvelvet"."""
@@ -203,6 +283,10 @@ class CatalogueVocabulary:
         )
         close = [sound for sound, score, _ in found if score >= found[0][1] - _SCORE_MARGIN]
         return tuple((guess,) for sound in close for guess in self._by_sound[sound])
+
+
+def _pieces(words: Iterable[str]) -> list[str]:
+    return pieces_of(" ".join(words))
 
 
 def _names(term: Term, category: Sequence[str]) -> bool:

@@ -12,6 +12,8 @@ RATING: Final = "rating"
 """The content key that holds the score and comment of an answer to a rating question."""
 PAYMENT_PROOF: Final = "payment_proof"
 """The key that marks a stored file as a payment proof, and the type of its message in a turn."""
+FILE_TYPES: Final = ("image", "document", "view_once")
+"""The types of message that may carry a receipt."""
 
 _NAMES: Final = {
     "image": "picture",
@@ -76,6 +78,12 @@ def as_typed(content_type: str, body: str | None, content: Mapping[str, Any]) ->
 
 def is_payment_proof(content: Mapping[str, Any]) -> bool:
     return bool(content.get("file", {}).get(PAYMENT_PROOF))
+
+
+def describes_file(text: str) -> bool:
+    """Check whether a message, as rendered for the agent, has a file that may be a receipt."""
+    marks = tuple(f"[{_NAMES[each]}" for each in (*FILE_TYPES, PAYMENT_PROOF))
+    return without_quote(text).startswith(marks)
 
 
 def text_for_agent(content_type: str, body: str | None, content: Mapping[str, Any]) -> str:

@@ -56,7 +56,7 @@ def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=OneProduct)
     async def send_product_image(context: AgentContext, product: str) -> ToolOutcome | None:
-        """Send a photo of a product along with your reply."""
+        """Send a photo of a product, or of one variant, with your reply."""
         return await executors["send_product_image"](context, product=product)
 
     return [search_products, get_product_details, check_stock, send_product_image]

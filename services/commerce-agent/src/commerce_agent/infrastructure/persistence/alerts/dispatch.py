@@ -1,5 +1,6 @@
 """The fan-out of a shop's new events into one alert task per member and device."""
 
+from collections import Counter
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from typing import Any, Final
@@ -20,7 +21,14 @@ from commerce_agent.domain.events.conversation_events import (
     MessageReceived,
     NoteWritten,
 )
-from commerce_agent.domain.events.order_events import OrderConfirmed, OrderPaid, OrderProofReceived
+from commerce_agent.domain.events.order_events import (
+    OrderConfirmed,
+    OrderPaid,
+    OrderPartPaid,
+    OrderProofReceived,
+    OrderRestOverdue,
+)
+from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.events.tenant_events import ChannelStateChanged
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -34,6 +42,8 @@ from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 _BATCH_SIZE: Final = 500
+_MAX_LOW_STOCK_ALERTS: Final = 5
+"""For one action, such as an import. Each alert opens the list of all that is low."""
 _KINDS: Final = {
     ConversationHandedOver.name: AlertKind.NEEDS_PERSON,
     AttentionNeeded.name: AlertKind.NEEDS_PERSON,
@@ -42,10 +52,13 @@ _KINDS: Final = {
     ConversationAssigned.name: AlertKind.ASSIGNED,
     NoteWritten.name: AlertKind.MENTIONED,
     OrderPaid.name: AlertKind.ORDER_PAID,
+    OrderPartPaid.name: AlertKind.PART_PAID,
+    OrderRestOverdue.name: AlertKind.REST_OVERDUE,
     OrderProofReceived.name: AlertKind.PAYMENT_PROOF,
     OrderConfirmed.name: AlertKind.CASH_ORDER,
     ChannelStateChanged.name: AlertKind.DISCONNECTED,
     BroadcastMoved.name: AlertKind.BROADCAST_STOPPED,
+    StockLow.name: AlertKind.LOW_STOCK,
 }
 # No new event can appear below the oldest running transaction, so events are read up to there.
 _NEW_EVENTS: Final = text(
@@ -114,11 +127,16 @@ async def _dispatch(tx: Transaction, down: set[UUID]) -> None:
     members = (await recipients(tx)).values()
     # one action can record several events, such as a hand-over and its assignment
     alerted: set[tuple[str, UUID, UUID]] = set()
+    low_stock_alerts: Counter[str] = Counter()
     for event in events:
         kind = _KINDS.get(event.name)
         subject = _subject(kind, event, down) if kind else None
         if kind is None or subject is None or not event.is_recent:
             continue
+        if kind is AlertKind.LOW_STOCK:
+            low_stock_alerts[event.tx] += 1
+            if low_stock_alerts[event.tx] > _MAX_LOW_STOCK_ALERTS:
+                continue
         for member in _audience(kind, event, members):
             if kind in member.muted or (event.tx, subject, member.id) in alerted:
                 continue
@@ -144,11 +162,15 @@ def _subject(kind: AlertKind, event: Row[Any], down: set[UUID]) -> UUID | None:
     if kind is AlertKind.CASH_ORDER:
         is_cash = event.body.get("payment_method") in (PaymentMethod.CASH, PaymentMethod.COD)
         return UUID(event.body["order_id"]) if is_cash else None
-    if kind in (AlertKind.ORDER_PAID, AlertKind.PAYMENT_PROOF):
+    if kind is AlertKind.PART_PAID:
+        return None if event.body.get("is_carried") else UUID(event.body["order_id"])
+    if kind in (AlertKind.ORDER_PAID, AlertKind.PAYMENT_PROOF, AlertKind.REST_OVERDUE):
         return UUID(event.body["order_id"])
     if kind is AlertKind.BROADCAST_STOPPED:
         is_automatic = event.body.get("reason") not in (None, PauseReason.STAFF)
         return UUID(event.body["broadcast_id"]) if is_automatic else None
+    if kind is AlertKind.LOW_STOCK:
+        return UUID(event.body["variant_id"])
     if kind is AlertKind.DISCONNECTED:
         return event.channel_id if _starts_outage(event, down) else None
     if kind is AlertKind.CUSTOMER_REPLY and not event.starts_wait:

@@ -16,10 +16,15 @@ from commerce_agent.application.queries.page import (
     validate_limit,
 )
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
-from commerce_agent.domain.entities.product import ProductNotFound
+from commerce_agent.domain.entities.product_errors import ProductNotFound
 from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.infrastructure.persistence.catalogue.deposits import to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.options import to_option_groups
 from commerce_agent.infrastructure.persistence.catalogue.repository import PRODUCT_COLUMNS
+from commerce_agent.infrastructure.persistence.catalogue.values import (
+    to_axes,
+    to_quantity_prices,
+)
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -65,7 +70,13 @@ class SqlProductQueries:
             which.append(_after(decode_cursor(cursor, id=UUID)["id"], by_name=by_name))
         which += map(_contains, (search or "").replace("\0", "").split())
         if sold_out:
-            which.append(_has_variant(variants.c.active, variants.c.on_hand <= variants.c.reserved))
+            which.append(
+                _has_variant(
+                    variants.c.active,
+                    variants.c.track_stock,
+                    variants.c.on_hand <= variants.c.reserved,
+                )
+            )
         if category is not None:
             which.append(products.c.category == category)
         if active is not None:
@@ -104,7 +115,7 @@ def _contains(word: str) -> ColumnElement[bool]:
     def has_word(*columns: ColumnElement[str]) -> ColumnElement[bool]:
         return or_(*(column.icontains(word, autoescape=True) for column in columns))
 
-    return has_word(products.c.name, products.c.category) | _has_variant(
+    return has_word(products.c.name, products.c.category, products.c.variant_words) | _has_variant(
         has_word(variants.c.sku, variants.c.name)
     )
 
@@ -142,6 +153,8 @@ def to_product_row(row: Mapping[Any, Any], sold_as: Sequence[VariantRow]) -> Pro
         images=tuple(row["images"]),
         variants=tuple(sold_as),
         option_groups=to_option_groups(row["option_groups"]),
+        deposit=to_deposit(row["deposit"]),
+        axes=to_axes(row["axes"]),
     )
 
 
@@ -152,4 +165,6 @@ def to_variant_row(row: Mapping[Any, Any]) -> VariantRow:
         row,
         price=Money(row["price"], row["currency"]),
         stock=row["on_hand"] - row["reserved"],
+        is_list_price=False,
+        quantity_prices=to_quantity_prices(row),
     )

@@ -1,6 +1,7 @@
 """SQL repository for products and their variants."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
 from typing import Any, NoReturn
 from uuid import UUID
 
@@ -8,15 +9,17 @@ from sqlalchemy import TextClause, func, select, text, union
 from sqlalchemy.exc import IntegrityError
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.domain.entities.product import (
-    Product,
+from commerce_agent.domain.entities.product import Product
+from commerce_agent.domain.entities.product_errors import (
     ProductNotFound,
     SkuTaken,
     StockBelowReserved,
-    Variant,
 )
+from commerce_agent.domain.entities.variant import Variant
+from commerce_agent.domain.events.product_events import ProductDeleted
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
-from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.stock import StockCause
 from commerce_agent.infrastructure.persistence.base.bulk import (
     insert_many,
     recordset,
@@ -27,19 +30,32 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     Row,
     violated_constraint,
 )
+from commerce_agent.infrastructure.persistence.catalogue.deletion import delete_unused, lock_ordered
+from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 from commerce_agent.infrastructure.persistence.catalogue.options import (
     option_rows,
     to_option_groups,
 )
-from commerce_agent.infrastructure.persistence.catalogue.stock import record_stock_adjustments
+from commerce_agent.infrastructure.persistence.catalogue.stock import (
+    low_stock_events,
+    record_stock_adjustments,
+)
+from commerce_agent.infrastructure.persistence.catalogue.values import (
+    axis_rows,
+    quantity_price_rows,
+    to_axes,
+    to_quantity_prices,
+)
 from commerce_agent.infrastructure.persistence.tables import products, variants
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 from shared.persistence.mapping import from_row, to_row
 
-PRODUCT_COLUMNS = [column for column in products.c if column.name != "search"]
-"""All product columns except the large search vector."""
+PRODUCT_COLUMNS = [
+    column for column in products.c if column.name not in ("search", "variant_words")
+]
+"""All product columns except those that only search reads."""
 
 
 _DISABLE_PLAN_CACHE = text("SET LOCAL plan_cache_mode = force_custom_plan")
@@ -48,8 +64,31 @@ _ENABLE_PLAN_CACHE = text("SET LOCAL plan_cache_mode = auto")
 
 A plan cached at that point would scan all the rows imported since, once for every few rows.
 """
-_PRODUCT_FIELDS = ("name", "category", "description", "active", "images", "option_groups")
-_VARIANT_FIELDS = ("name", "price", "currency", "attributes", "active", "weight_grams")
+_PRODUCT_FIELDS = (
+    "name",
+    "category",
+    "description",
+    "active",
+    "images",
+    "option_groups",
+    "deposit",
+    "axes",
+    "lead_days",
+    "min_quantity",
+    "variant_words",
+)
+_VARIANT_FIELDS = (
+    "name",
+    "price",
+    "currency",
+    "attributes",
+    "active",
+    "weight_grams",
+    "track_stock",
+    "low_stock_at",
+    "cost",
+    "quantity_prices",
+)
 _RAISE_VERSION, _UPDATE_PRODUCTS = (
     rows_statement(
         f"""
@@ -72,6 +111,13 @@ _WRITE_VARIANTS = rows_statement(
     RETURNING v.id
     """  # noqa: S608 - our own columns
 )
+_REARRANGE_VARIANTS = text("""
+    WITH removed AS (
+        DELETE FROM variants WHERE tenant_id = :tenant AND product_id = :product AND id <> ALL(:ids)
+    )
+    UPDATE variants SET position = array_position(CAST(:ids AS uuid[]), id) - 1
+    WHERE tenant_id = :tenant AND id = ANY(:ids)
+""")
 
 
 class SqlProductRepository:
@@ -84,6 +130,8 @@ class SqlProductRepository:
         self._connection = connection
         self._tenant_id = tenant_id
         self._identity_map: IdentityMap[Product] = IdentityMap(_to_row)
+        self._stock_cause = StockCause()
+        self._deletions: list[DomainEvent] = []
 
     async def get(self, product_id: ProductId) -> Product:
         product = await self.find(product_id)
@@ -122,11 +170,11 @@ class SqlProductRepository:
         )
         await self._connection.execute(_DISABLE_PLAN_CACHE)
         ids = (await self._connection.execute(wanted)).scalars().all()
-        found = await self._load(ids, lock=lock) if ids else ()
+        found = await self.find_many(ids, lock=lock) if ids else ()
         await self._connection.execute(_ENABLE_PLAN_CACHE)
         return found
 
-    async def _load(self, ids: Sequence[UUID], *, lock: bool) -> tuple[Product, ...]:
+    async def find_many(self, ids: Sequence[UUID], *, lock: bool) -> tuple[Product, ...]:
         listed = (
             select(*PRODUCT_COLUMNS)
             .where(products.c.tenant_id == self._tenant_id, products.c.id == func.any(ids))
@@ -159,6 +207,24 @@ class SqlProductRepository:
     def add(self, product: Product) -> None:
         self._identity_map.add(product)
 
+    async def ordered_variants(self, product: Product) -> frozenset[VariantId]:
+        return frozenset(await lock_ordered(self._connection, self._tenant_id, [product.id]))
+
+    async def delete_unused(
+        self, products: Sequence[Product], *, at: datetime
+    ) -> tuple[Product, ...]:
+        ids = await delete_unused(self._connection, self._tenant_id, [each.id for each in products])
+        deleted = tuple(each for each in products if each.id in ids)
+        for product in deleted:
+            self._identity_map.forget(product)
+            self._deletions.append(
+                ProductDeleted(tenant_id=self._tenant_id, occurred_at=at, product_id=product.id)
+            )
+        return deleted
+
+    def explain_stock(self, cause: StockCause) -> None:
+        self._stock_cause = cause
+
     async def flush(self) -> list[DomainEvent]:
         await self._insert(self._identity_map.new())
         changed = list(self._identity_map.changed())
@@ -172,6 +238,10 @@ class SqlProductRepository:
         added, counted = [], []
         for product, _, before in changed:
             known = {variant.id: variant for variant in before["variants"]}
+            ids = [variant.id for variant in product.variants]
+            if ids[: len(known)] != list(known):
+                values = {"tenant": self._tenant_id, "product": product.id, "ids": ids}
+                await self._connection.execute(_REARRANGE_VARIANTS, values)
             for position, variant in enumerate(product.variants):
                 old = known.get(variant.id)
                 if old is None:
@@ -180,7 +250,10 @@ class SqlProductRepository:
                     counted.append((old, variant))
         await self._insert_variants(added)
         await self._write_variants(counted)
-        return self._identity_map.settle()
+        found = {new.id: new.on_hand - old.on_hand for old, new in counted}
+        low = await low_stock_events(self._connection, self._tenant_id, found)
+        deletions, self._deletions = self._deletions, []
+        return self._identity_map.settle() + deletions + low
 
     async def _insert(self, new: Sequence[Product]) -> None:
         await insert_many(
@@ -216,7 +289,7 @@ class SqlProductRepository:
                 raise SkuTaken([row["sku"] for row in rows]) from error
             raise
         found = {row["id"]: row["on_hand"] for row in rows}
-        await record_stock_adjustments(self._connection, self._tenant_id, found)
+        await record_stock_adjustments(self._connection, self._tenant_id, found, self._stock_cause)
 
     async def _write_variants(self, changed: Sequence[tuple[Variant, Variant]]) -> None:
         """Update variants. Orders change stock without a version bump, so reject stale counts."""
@@ -232,7 +305,7 @@ class SqlProductRepository:
         for old, new in changed:
             if new.id not in written:
                 await self._raise_stock_conflict(old, new)
-        await record_stock_adjustments(self._connection, self._tenant_id, found)
+        await record_stock_adjustments(self._connection, self._tenant_id, found, self._stock_cause)
 
     async def _raise_stock_conflict(self, old: Variant, new: Variant) -> NoReturn:
         condition = (variants.c.tenant_id == self._tenant_id) & (variants.c.id == new.id)
@@ -261,6 +334,8 @@ def _variant_columns(variant: Variant) -> Row:
         price=variant.price.amount,
         currency=variant.price.currency,
         attributes=dict(variant.attributes),
+        cost=None if variant.cost is None else variant.cost.amount,
+        quantity_prices=quantity_price_rows(variant.quantity_prices),
     )
 
 
@@ -277,8 +352,21 @@ def _to_row(product: Product) -> Row:
         but=("search", "created_at", "updated_at"),
         images=list(product.images),
         option_groups=option_rows(product.option_groups),
+        deposit=deposit_row(product.deposit),
+        axes=axis_rows(product.axes),
         variants=product.variants,
+        variant_words=_variant_words(product),
     )
+
+
+def _variant_words(product: Product) -> str:
+    """Return the names and attribute values of the active variants for search, one on a line.
+
+    They are saved with the product, whose version rises with each change to a variant.
+    """
+    active = (variant for variant in product.variants if variant.active)
+    texts = (text for variant in active for text in (variant.name, *variant.attributes.values()))
+    return "\n".join(sorted(set(texts) - {""}))
 
 
 def _to_product(row: Mapping[Any, Any], variant_rows: Sequence[Mapping[Any, Any]]) -> Product:
@@ -288,8 +376,16 @@ def _to_product(row: Mapping[Any, Any], variant_rows: Sequence[Mapping[Any, Any]
         images=tuple(row["images"]),
         variants=tuple(_to_variant(variant) for variant in variant_rows),
         option_groups=to_option_groups(row["option_groups"]),
+        deposit=to_deposit(row["deposit"]),
+        axes=to_axes(row["axes"]),
     )
 
 
 def _to_variant(row: Mapping[Any, Any]) -> Variant:
-    return from_row(Variant, row, price=Money(row["price"], row["currency"]))
+    return from_row(
+        Variant,
+        row,
+        price=Money(row["price"], row["currency"]),
+        cost=None if row["cost"] is None else Money(row["cost"], row["currency"]),
+        quantity_prices=to_quantity_prices(row),
+    )

@@ -20,9 +20,13 @@ from commerce_agent.application.ports.knowledge import Corpus
 from commerce_agent.application.queries.product_queries import VariantRow
 from commerce_agent.application.services.knowledge.search import SemanticSearch
 from commerce_agent.domain.services.knowledge.ranking import fuse
-from commerce_agent.domain.services.search.preferences import ProductOrder, parse_preferences
+from commerce_agent.domain.services.search.preferences import (
+    Preferences,
+    ProductOrder,
+    parse_preferences,
+)
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, Term
+from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, Reading
 from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.domain.value_objects.text import line, lines
 from commerce_agent.infrastructure.persistence.catalogue.queries import (
@@ -87,10 +91,16 @@ MAX_RESULTS = 50
 _MAX_CACHED_TENANTS = 256
 _MIN_SIMILARITY = 0.5
 _CURRENCY = text("SELECT currency FROM tenants WHERE id = :tenant")
+_PLAN_EACH_TIME = text(
+    "SELECT set_config('plan_cache_mode', 'force_custom_plan', true),"
+    " set_config('jit', 'off', true)"
+)
+"""A cached plan would parse the terms again for every product. JIT costs more than it saves."""
 
 _NAMES = text(f"SELECT p.name FROM products p WHERE {FOR_SALE}")  # noqa: S608 - constants
 _VARIANT_NAMES = text(
-    "SELECT DISTINCT name FROM variants WHERE tenant_id = :tenant AND active AND name <> ''"
+    "SELECT DISTINCT string_to_table(variant_words, chr(10)) FROM products"
+    " WHERE tenant_id = :tenant AND active"
 )
 _CATEGORIES = text(
     f"SELECT DISTINCT p.category FROM products p WHERE {FOR_SALE} AND p.category <> ''"  # noqa: S608
@@ -117,7 +127,7 @@ class SqlCatalogueSearch:
         self._semantic = semantic
         self._words_ttl = words_ttl.total_seconds()
         self._monotonic = monotonic
-        self._words: dict[TenantId, tuple[float, CatalogueVocabulary]] = {}
+        self._words: dict[TenantId, tuple[float, int, CatalogueVocabulary]] = {}
 
     async def search(
         self, tenant_id: TenantId, query: str, *, category: str | None = None, limit: int = 8
@@ -132,13 +142,19 @@ class SqlCatalogueSearch:
                     values["categories"] = list(meant)
                 else:
                     query = f"{query} {category}"
-            wanted = parse_preferences(query, await _currency(tx.connection, tenant_id, query))
+            currency = await _currency(tx.connection, tenant_id, query)
+            wanted = (
+                Preferences(words=query)  # its "termurah" or "10-25K" is not the customer's wish
+                if words.is_title(query)
+                else parse_preferences(query, currency, words.ends_in_name)
+            )
             values |= {"min_price": wanted.min_price, "max_price": wanted.max_price}
             if wanted.order is ProductOrder.BEST_SELLING:
                 sold = await BEST_SELLERS.fetch(tx.connection, values)
                 values["best_sellers"] = [product_id for (product_id,) in sold]
-            if terms := words.terms(wanted.words):
-                found = await _find(tx.connection, terms, values, wanted.order)
+            reading = words.read(wanted.words)
+            if reading.terms:
+                found = await _find(tx.connection, query, reading, values, wanted.order)
             else:
                 statement = browse_statement("categories" in values, wanted.order)
                 found = await _page(tx.connection, statement, values)
@@ -149,7 +165,7 @@ class SqlCatalogueSearch:
             return replace(
                 found, sorted_by=None if lacks_sales else wanted.order, lacks_sales=lacks_sales
             )
-        if terms and (found.near or not found.products):
+        if reading.terms and (found.near or not found.products):
             return await self._with_similar(tenant_id, wanted.words, found, values)
         return found
 
@@ -186,27 +202,26 @@ class SqlCatalogueSearch:
     async def _words_of(
         self, connection: AsyncConnection, tenant_id: TenantId
     ) -> CatalogueVocabulary:
-        known = self._words.get(tenant_id)
-        if known is not None and self._monotonic() < known[0]:
-            return known[1]
-        words = await _load_words(connection, tenant_id)
+        expires, built_from, words = self._words.get(tenant_id, (0.0, 0, None))
+        if words is not None and self._monotonic() < expires:
+            return words
+        shop = {"tenant": tenant_id}
+        names = frozenset((await connection.execute(_NAMES, shop)).scalars())
+        variant_names = frozenset((await connection.execute(_VARIANT_NAMES, shop)).scalars())
+        categories = await _categories(connection, tenant_id)
+        synonyms = await synonyms_of(connection, tenant_id)
+        source = hash((names, variant_names, categories, str(synonyms)))
+        if words is None or source != built_from:  # building costs far more than reading
+            words = CatalogueVocabulary(
+                names=names,
+                categories=categories,
+                variant_names=variant_names,
+                synonyms=with_tenant_words(synonyms.items()),
+            )
         if len(self._words) >= _MAX_CACHED_TENANTS:
             self._words.clear()
-        self._words[tenant_id] = (self._monotonic() + self._words_ttl, words)
+        self._words[tenant_id] = (self._monotonic() + self._words_ttl, source, words)
         return words
-
-
-async def _load_words(connection: AsyncConnection, tenant_id: TenantId) -> CatalogueVocabulary:
-    known = {"tenant": tenant_id}
-    named = await connection.execute(_NAMES, known)
-    sizes = await connection.execute(_VARIANT_NAMES, known)
-    synonyms = await synonyms_of(connection, tenant_id)
-    return CatalogueVocabulary(
-        names=named.scalars().all(),
-        categories=await _categories(connection, tenant_id),
-        variant_names=sizes.scalars().all(),
-        synonyms=with_tenant_words(synonyms.items()),
-    )
 
 
 async def _currency(connection: AsyncConnection, tenant_id: TenantId, query: str) -> str:
@@ -222,16 +237,24 @@ async def _categories(connection: AsyncConnection, tenant_id: TenantId) -> tuple
 
 async def _find(
     connection: AsyncConnection,
-    terms: Sequence[Term],
+    query: str,
+    reading: Reading,
     values: Mapping[str, Any],
     order: ProductOrder | None,
 ) -> SearchResult:
     """Try all terms as written, then all with spelling corrections, then any of them."""
-    as_said = [term.as_said() for term in terms]
-    attempts = ((as_said, True), (terms, True), (terms, False))
+    await connection.execute(_PLAN_EACH_TIME)
+    as_said = tuple(term.as_said() for term in reading.terms)
+    attempts = dict.fromkeys(((as_said, True), (reading.terms, True), (reading.terms, False)))
     for meant, all_of_them in attempts:
         statement, own = match_statement(
-            meant, all_of_them=all_of_them, within_categories="categories" in values, order=order
+            meant,
+            all_of_them=all_of_them,
+            within_categories="categories" in values,
+            order=order,
+            hints=reading.hints,
+            query=query,
+            product_words=reading.product_words,
         )
         found = await _page(connection, statement, {**values, **own})
         if found.products:

@@ -1,8 +1,6 @@
 """The SQL of catalogue search: matching, ranking and paging.
 
-Statements are cached by query shape, because building them costs more than running them. Words from
-`CatalogueVocabulary` hold only letters and digits, but are quoted anyway so that customer text can
-never act as a ``to_tsquery`` operator.
+Statements are cached by query shape, because building them costs more than running them.
 """
 # ruff: noqa: S608 - every interpolated value is a constant of this module
 
@@ -11,6 +9,7 @@ from functools import lru_cache
 from typing import Any, Final
 
 from commerce_agent.domain.services.search.preferences import ProductOrder
+from commerce_agent.domain.services.search.query_terms import pieces_of
 from commerce_agent.domain.services.search.synonyms import Phrase
 from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
@@ -22,7 +21,8 @@ FOR_SALE: Final = """p.tenant_id = :tenant AND p.active AND EXISTS (
 """Active products of the tenant with at least one active variant."""
 _OFFERED = """v.tenant_id = :tenant AND v.product_id = p.id AND v.active
     AND v.price BETWEEN :min_price AND :max_price"""
-_IN_STOCK = f"EXISTS (SELECT FROM variants v WHERE {_OFFERED} AND v.on_hand > v.reserved)"
+_IN_STOCK = f"""EXISTS (SELECT FROM variants v WHERE {_OFFERED}
+    AND (v.on_hand > v.reserved OR NOT v.track_stock))"""
 _PAGE = """
     SELECT found.*, (
         SELECT jsonb_agg(to_jsonb(v) - 'tenant_id' ORDER BY v.position, v.id) FROM variants v
@@ -30,16 +30,22 @@ _PAGE = """
           AND v.price BETWEEN :min_price AND :max_price) AS variants
     FROM (
         SELECT p.id, p.name, p.category, p.description, p.active, p.images, p.version,
-               p.option_groups, p.created_at, p.updated_at, count(*) OVER () AS total,
+               p.option_groups, p.deposit, p.axes, p.lead_days, p.min_quantity,
+               p.created_at, p.updated_at, count(*) OVER () AS total,
                row_number() OVER (ORDER BY {order}) AS place
         FROM products p WHERE {which} ORDER BY place LIMIT :limit
     ) AS found ORDER BY place
 """
-_ORDER = """lower(p.name) = ANY(:whole_names) DESC, {occurs} DESC, {where} DESC, {in_stock} DESC,
-    length(p.name), p.name, p.id"""
-"""Ranking: an exact name match, the number of matching terms, where they match (name, name or
-category, description), products in stock, and finally the shorter name.
+_ORDER = """lower(p.name) = ANY(:whole_names) DESC, {occurs} {where} DESC, {hinted} DESC,
+    {in_name} DESC, {in_stock} DESC, length(p.name), p.name, p.id"""
+"""Ranking: an exact name match, the number of matching terms, where they match (name or variant,
+category, description), the hints, the name before a variant, products in stock, the shorter name.
 """
+_HINTED = """(SELECT count(*) FROM unnest((
+    SELECT array_agg(to_tsquery('simple', hint)) FROM unnest(CAST(:hints AS text[])) AS hint
+    )) AS query WHERE p.search @@ query)"""
+_NAME_OR_VARIANT = "AC"
+"""Weights in ``products.search``: A is the name, B the category and stems, C the variants."""
 
 _PREFERRED: Final = {
     ProductOrder.CHEAPEST: f"(SELECT min(v.price) FROM variants v WHERE {_OFFERED}),",
@@ -71,14 +77,28 @@ def match_statement(
     all_of_them: bool,
     within_categories: bool,
     order: ProductOrder | None = None,
+    hints: Sequence[Phrase] = (),
+    query: str = "",
+    product_words: str = "",
 ) -> tuple[Prepared, dict[str, Any]]:
     """Return the statement that matches all or any of the terms, and its term parameters.
+
+    A product whose name is ``query`` comes first. One whose name is ``product_words`` matches even
+    without the variant that was asked for.
 
     The caller adds ``tenant``, ``limit``, ``min_price`` and ``max_price``, and ``categories`` and
     ``best_sellers`` if the options need them.
     """
     shape = tuple(bool(term.denied_by) for term in terms)
-    values: dict[str, Any] = {"whole_names": _whole_names(terms)}
+    said = sum(len(term.said) for term in terms)
+    values: dict[str, Any] = {
+        "whole_names": [
+            *_whole_names(terms),
+            " ".join(filter(str.isprintable, query.lower().split())),
+        ],
+        "product_words": product_words if len(product_words.split()) < said else None,
+        "hints": [_is(" ".join(hint), _NAME_OR_VARIANT) for hint in hints],
+    }
     for number, term in enumerate(terms):
         values |= _values(f"t{number}", term)
     return _matching(shape, all_of_them, within_categories, order), values
@@ -93,10 +113,15 @@ def _matching(
     counted = " + ".join(f"CASE WHEN {each} THEN 1 ELSE 0 END" for each in occurs)
     ranked = " + ".join(_rank(name) for name in names)
     fits = (" AND " if all_of_them else " OR ").join(occurs)
-    order = _ORDER.format(occurs=counted, where=ranked, in_stock=_IN_STOCK)
+    fits += " OR lower(p.name) = CAST(:product_words AS text)"
+    most = "" if all_of_them else f"{counted} DESC,"
+    in_name = " + ".join(f"CAST({_simple(f'{name}_name')} AS int)" for name in names)
+    order = _ORDER.format(
+        occurs=most, where=ranked, hinted=_HINTED, in_name=in_name, in_stock=_IN_STOCK
+    )
     if preferred:  # the cheapest coffee is not a cake whose description mentions coffee
         named = f"least({', '.join(_rank(name) for name in names)}) > 0"
-        order = f"{counted} DESC, {named} DESC, {_IN_STOCK} DESC, {_PREFERRED[preferred]} {order}"
+        order = f"{most} {named} DESC, {_IN_STOCK} DESC, {_PREFERRED[preferred]} {order}"
     return Prepared(_PAGE.format(order=order, which=f"{_within(within_categories)} AND ({fits})"))
 
 
@@ -140,13 +165,17 @@ def _occurs(name: str, denied: bool) -> str:
 
 
 def _rank(name: str) -> str:
-    return f"""CASE WHEN {_matches(_query("simple", f"{name}_said"))} THEN 3
+    return f"""CASE WHEN {_simple(f"{name}_said")} THEN 3
         WHEN {_named(name)} THEN 2
         WHEN {_matches(_either(f"{name}_shelf", f"{name}_shelf_is"))} THEN 1 ELSE 0 END"""
 
 
 def _named(name: str) -> str:
-    return _matches(_query("simple", f"{name}_named"))
+    return _simple(f"{name}_named")
+
+
+def _simple(value: str) -> str:
+    return _matches(_query("simple", value))
 
 
 def _matches(query: str) -> str:
@@ -165,8 +194,9 @@ def _values(name: str, term: Term) -> dict[str, Any]:
     values = {
         f"{name}_begins": _tsquery_text(term.phrases, _begins_with()),
         f"{name}_is": _tsquery_text(term.phrases, _is),
-        f"{name}_said": _tsquery_text([term.said], lambda word: _is(word, "A")),
-        f"{name}_named": _tsquery_text(term.phrases, _begins_with("A")),
+        f"{name}_said": _tsquery_text([term.said], lambda word: _is(word, _NAME_OR_VARIANT)),
+        f"{name}_named": _tsquery_text(term.phrases, _begins_with(_NAME_OR_VARIANT)),
+        f"{name}_name": _tsquery_text(term.phrases, _begins_with("A")),
         f"{name}_shelf": _tsquery_text(term.phrases, _begins_with("AB")),
         f"{name}_shelf_is": _tsquery_text(term.phrases, lambda word: _is(word, "AB")),
     }
@@ -177,16 +207,18 @@ def _tsquery_text(phrases: Sequence[Phrase], part: Callable[[str], str]) -> str:
     return " | ".join("(" + " & ".join(map(part, phrase)) + ")" for phrase in phrases)
 
 
-def _begins_with(weights: str = "") -> Callable[[str], str]:
+def _begins_with(weights: str = "ABCD") -> Callable[[str], str]:
     def part(word: str) -> str:
-        return _is(word, weights if len(word) < MIN_PREFIX_LENGTH else f"*{weights}")
+        is_whole = len(word) < MIN_PREFIX_LENGTH or word[-1].isdigit()  # 100 is not 1000
+        return _is(word, weights, is_prefix=not is_whole)
 
     return part
 
 
-def _is(word: str, flags: str = "") -> str:
-    quoted = word.replace("\\", "\\\\").replace("'", "''")
-    return f"'{quoted}':{flags}" if flags else f"'{quoted}'"
+def _is(text: str, weights: str = "ABCD", *, is_prefix: bool = False) -> str:
+    """Match a text's pieces in a row. They hold only letters and digits, so never an operator."""
+    row = " <-> ".join(f"'{piece}':{weights}" for piece in pieces_of(text))
+    return f"({row}{'*' if is_prefix else ''})"
 
 
 def _whole_names(terms: Sequence[Term]) -> list[str]:

@@ -3,34 +3,68 @@
 from collections import Counter
 from collections.abc import Mapping
 from typing import Any
+from uuid import UUID
 
-from sqlalchemy import bindparam, insert, select, update
+from sqlalchemy import Integer, bindparam, case, exists, func, insert, select, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
 from commerce_agent.infrastructure.persistence.base.bulk import insert_many
 from commerce_agent.infrastructure.persistence.orders.tables import stock_movements
-from commerce_agent.infrastructure.persistence.tables import variants
+from commerce_agent.infrastructure.persistence.tables import products, variants
+from shared.kernel.audit_actor import current_actor
+from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
+from shared.persistence.metadata import NOW
+from shared.persistence.tables import tenants
+
+AVAILABLE = variants.c.on_hand - variants.c.reserved
+LOW_STOCK_LIMIT = func.coalesce(
+    variants.c.low_stock_at,
+    select(tenants.c.selling["low_stock_at"].astext.cast(Integer))
+    .where(tenants.c.id == bindparam("tenant"))
+    .scalar_subquery(),
+)
+"""A variant's own limit, or else that of the shop ``:tenant``. Null if neither has one."""
+IS_LOW = (
+    products.c.active & variants.c.active & variants.c.track_stock & (AVAILABLE <= LOW_STOCK_LIMIT)
+)
 
 _BY_ID = (
     variants.c.tenant_id == bindparam("tenant"),
     variants.c.id == bindparam("variant"),
 )
 _QUANTITY = bindparam("wanted", type_=variants.c.reserved.type)
-_RESERVE = (
-    update(variants)
-    .where(*_BY_ID, variants.c.on_hand - variants.c.reserved >= _QUANTITY)
-    .values(reserved=variants.c.reserved + _QUANTITY)
+_WAS_MADE_TO_ORDER = exists().where(
+    stock_movements.c.tenant_id == bindparam("tenant"),
+    stock_movements.c.order_id == bindparam("order"),
+    stock_movements.c.variant_id == bindparam("variant"),
+    stock_movements.c.kind == MovementKind.MADE_TO_ORDER,
 )
-_RELEASE = update(variants).where(*_BY_ID).values(reserved=variants.c.reserved - _QUANTITY)
+_MOVE = update(variants).where(*_BY_ID, ~_WAS_MADE_TO_ORDER)
+_RESERVE = _MOVE.where(variants.c.track_stock, AVAILABLE >= _QUANTITY).values(
+    reserved=variants.c.reserved + _QUANTITY
+)
+_RELEASE = _MOVE.values(reserved=variants.c.reserved - _QUANTITY)
 _CONSUME = _RELEASE.values(on_hand=variants.c.on_hand - _QUANTITY)
-_PUT_BACK = update(variants).where(*_BY_ID).values(on_hand=variants.c.on_hand + _QUANTITY)
+_PUT_BACK = _MOVE.values(on_hand=variants.c.on_hand + _QUANTITY)
 _LOCK = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
-_AVAILABLE = select(variants.c.on_hand - variants.c.reserved).where(*_BY_ID)
+_AVAILABLE = select(case((variants.c.track_stock & ~_WAS_MADE_TO_ORDER, AVAILABLE))).where(*_BY_ID)
+"""Null if the order needs no stock of the variant."""
+_LOW = (
+    select(variants.c.id, variants.c.product_id, AVAILABLE, LOW_STOCK_LIMIT, NOW)
+    .join_from(variants, products)
+    .where(
+        variants.c.tenant_id == bindparam("tenant"),
+        variants.c.id == func.any(bindparam("variants")),
+        IS_LOW,
+    )
+)
 
 
 class SqlStock:
@@ -39,15 +73,19 @@ class SqlStock:
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         self._connection = connection
         self._tenant_id = tenant_id
+        # Netted, so that a changed order, which releases and reserves again, crosses no limit.
+        self._added: Counter[VariantId] = Counter()
 
     async def reserve(self, order: Order) -> None:
         if order.is_test:
             await self._require_available(order)
         for (sku, variant_id), wanted in _to_move(order):
-            if not await self._update(_RESERVE, variant_id, wanted):
-                left = await self._connection.scalar(_AVAILABLE, self._key(variant_id))
-                raise OutOfStock(sku=sku, wanted=wanted, available=left or 0)
-            await self._record_movement(order, variant_id, "reserved", reserved=wanted)
+            if await self._update(_RESERVE, order, variant_id, wanted):
+                await self._record(order, variant_id, MovementKind.RESERVED, reserved=wanted)
+            elif (left := await self._available(order, variant_id)) is None:
+                await self._record(order, variant_id, MovementKind.MADE_TO_ORDER)
+            else:
+                raise OutOfStock(sku=sku, wanted=wanted, available=left)
 
     async def try_reserve(self, order: Order) -> bool:
         await self.lock(order)
@@ -60,55 +98,69 @@ class SqlStock:
 
     async def lock(self, *orders: Order) -> None:
         for _, variant_id in sorted({key for each in orders for key, _ in _to_move(each)}):
-            await self._connection.execute(_LOCK, self._key(variant_id))
+            await self._connection.execute(
+                _LOCK, {"tenant": self._tenant_id, "variant": variant_id}
+            )
 
     async def release(self, order: Order) -> None:
         for (_, variant_id), wanted in _to_move(order):
-            await self._update(_RELEASE, variant_id, wanted)
-            await self._record_movement(order, variant_id, "released", reserved=-wanted)
+            if await self._update(_RELEASE, order, variant_id, wanted):
+                await self._record(order, variant_id, MovementKind.RELEASED, reserved=-wanted)
 
     async def consume(self, order: Order) -> None:
         for (_, variant_id), wanted in _to_move(order):
-            await self._update(_CONSUME, variant_id, wanted)
-            await self._record_movement(
-                order, variant_id, "consumed", reserved=-wanted, on_hand=-wanted
-            )
+            if await self._update(_CONSUME, order, variant_id, wanted):
+                await self._record(
+                    order, variant_id, MovementKind.CONSUMED, reserved=-wanted, on_hand=-wanted
+                )
 
     async def put_back(self, order: Order) -> None:
         for (_, variant_id), wanted in _to_move(order):
-            await self._update(_PUT_BACK, variant_id, wanted)
-            await self._record_movement(order, variant_id, "returned", on_hand=wanted)
+            if await self._update(_PUT_BACK, order, variant_id, wanted):
+                await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
+
+    async def received(self, receipt_id: UUID) -> dict[VariantId, int]:
+        query = select(stock_movements.c.variant_id, stock_movements.c.on_hand).filter_by(
+            tenant_id=self._tenant_id, receipt_id=receipt_id
+        )
+        return {row.variant_id: row.on_hand for row in await self._connection.execute(query)}
+
+    async def flush(self) -> list[DomainEvent]:
+        events = await low_stock_events(self._connection, self._tenant_id, self._added)
+        self._added = +self._added
+        return events
 
     async def _require_available(self, order: Order) -> None:
         for (sku, variant_id), quantity in _sorted(order):
-            available = await self._connection.scalar(_AVAILABLE, self._key(variant_id)) or 0
-            if available < quantity:
+            available = await self._available(order, variant_id)
+            if available is not None and available < quantity:
                 raise OutOfStock(sku=sku, wanted=quantity, available=available)
 
-    async def _update(self, statement: Any, variant_id: VariantId, wanted: int) -> bool:
-        result = await self._connection.execute(
-            statement, self._key(variant_id) | {"wanted": wanted}
-        )
-        return bool(result.rowcount)
+    async def _available(self, order: Order, variant_id: VariantId) -> int | None:
+        row = (await self._connection.execute(_AVAILABLE, self._key(order, variant_id))).first()
+        return row[0] if row else 0
 
-    async def _record_movement(
-        self, order: Order, variant_id: VariantId, kind: str, *, reserved: int = 0, on_hand: int = 0
+    async def _update(
+        self, statement: Any, order: Order, variant_id: VariantId, wanted: int
+    ) -> bool:
+        values = self._key(order, variant_id) | {"wanted": wanted}
+        return bool((await self._connection.execute(statement, values)).rowcount)
+
+    async def _record(
+        self,
+        order: Order,
+        variant_id: VariantId,
+        kind: MovementKind,
+        *,
+        reserved: int = 0,
+        on_hand: int = 0,
     ) -> None:
-        await self._connection.execute(
-            _MOVEMENT,
-            {
-                "tenant_id": self._tenant_id,
-                "id": new_id(),
-                "variant_id": variant_id,
-                "kind": kind,
-                "on_hand": on_hand,
-                "reserved": reserved,
-                "order_id": order.id,
-            },
-        )
+        self._added[variant_id] += on_hand - reserved
+        row = _movement(self._tenant_id, variant_id, kind, on_hand, reserved)
+        await self._connection.execute(_MOVEMENT, row | {"order_id": order.id})
 
-    def _key(self, variant_id: VariantId) -> dict[str, Any]:
-        return {"tenant": self._tenant_id, "variant": variant_id}
+    def _key(self, order: Order, variant_id: VariantId) -> dict[str, Any]:
+        return {"tenant": self._tenant_id, "order": order.id, "variant": variant_id}
 
 
 def _to_move(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
@@ -116,27 +168,66 @@ def _to_move(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
 
 
 def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
-    """Return the quantity per variant, sorted by SKU, which is the lock order for all writers."""
+    """Return the quantity per variant, sorted by SKU, which is the lock order for all writers.
+
+    Refunded units are left out: their refund has decided whether they return to stock.
+    """
     wanted: Counter[tuple[str, VariantId]] = Counter()
-    for line in order.lines:
+    for line in order.refunds.remaining(order.lines):
         wanted[line.sku, line.variant_id] += line.quantity
     return sorted(wanted.items())
 
 
+def _movement(
+    tenant_id: TenantId, variant_id: VariantId, kind: MovementKind, on_hand: int, reserved: int = 0
+) -> dict[str, Any]:
+    actor = current_actor()
+    return {
+        "tenant_id": tenant_id,
+        "id": new_id(),
+        "variant_id": variant_id,
+        "kind": kind.value,
+        "on_hand": on_hand,
+        "reserved": reserved,
+        "actor": actor.name,
+        "via": actor.via.value if actor.via and actor.name else "",
+    }
+
+
 async def record_stock_adjustments(
-    connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, int]
+    connection: AsyncConnection,
+    tenant_id: TenantId,
+    added: Mapping[VariantId, int],
+    cause: StockCause = StockCause(),  # noqa: B008 - immutable
 ) -> None:
-    """Record stock movements for manual changes to the quantity on hand."""
+    """Record stock movements for changes to the quantity on hand that no order made."""
+    costs = {variant_id: cost.amount for variant_id, cost in cause.costs.items()}
     rows = [
-        {
-            "tenant_id": tenant_id,
-            "id": new_id(),
-            "variant_id": variant_id,
-            "kind": "counted",
-            "on_hand": number,
-            "reserved": 0,
-        }
+        _movement(tenant_id, variant_id, cause.kind, number)
+        | {"note": cause.note, "receipt_id": cause.receipt_id, "cost": costs.get(variant_id)}
         for variant_id, number in added.items()
         if number
     ]
     await insert_many(connection, stock_movements, rows)
+
+
+async def low_stock_events(
+    connection: AsyncConnection, tenant_id: TenantId, added: Mapping[VariantId, int]
+) -> list[DomainEvent]:
+    """Return an event for each variant that these changes, already written, took to its limit."""
+    lowered = [variant_id for variant_id, units in added.items() if units < 0]
+    if not lowered:
+        return []
+    rows = await connection.execute(_LOW, {"tenant": tenant_id, "variants": lowered})
+    return [
+        StockLow(
+            tenant_id=tenant_id,
+            occurred_at=at,
+            product_id=product_id,
+            variant_id=variant_id,
+            available=available,
+            limit=limit,
+        )
+        for variant_id, product_id, available, limit, at in rows
+        if available - added[variant_id] > limit
+    ]

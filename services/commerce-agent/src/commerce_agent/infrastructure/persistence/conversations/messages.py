@@ -38,6 +38,7 @@ _ORIGINAL = "original_body"
 _FILE: Final = "file"
 """The ``content`` key that holds the result of downloading the attachment."""
 
+_MAX_RECENT: Final = 30
 _WAITING = and_(messages.c.direction == "in", messages.c.answered_how.is_(None))
 _TYPED_ON_PHONE = and_(
     messages.c.direction == "out",
@@ -359,6 +360,19 @@ class SqlMessageStore:
             proof_from=row.customer_id if may_be_proof else None,
             caption=row.body or "",
         )
+
+    async def recent_from_customer(
+        self, conversation_id: ConversationId, within: timedelta | None
+    ) -> Sequence[PendingMessage]:
+        is_wanted = messages.c.received_at > func.platform_now() - within if within else _WAITING
+        rows = await self._connection.execute(
+            select(messages)
+            .where(*self._of(conversation_id), messages.c.direction == "in", is_wanted)
+            .where(messages.c.revoked_at.is_(None))
+            .order_by(messages.c.received_at.desc(), messages.c.id.desc())
+            .limit(_MAX_RECENT)
+        )
+        return [_waiting(row) for row in rows][::-1]
 
     async def has_file(self, message_id: MessageId, path: str) -> bool:
         query = select(messages.c.id).where(

@@ -78,6 +78,8 @@ _CLEAR_FREE_TEXT: Final = """
     WITH bought AS (
         UPDATE orders SET delivery = NULL, note = '', tracking = '', version = version + 1,
             called_off = jsonb_set(called_off, '{reason}', '""', false),
+            write_offs = (SELECT coalesce(jsonb_agg(each || '{"reason": ""}'), '[]')
+                          FROM jsonb_array_elements(write_offs) each),
             adjustments = jsonb_set(jsonb_set(adjustments, '{discount,reason}', '"-"', false),
                                     '{shipping_fee,reason}', '"-"', false)
         WHERE tenant_id = :tenant AND customer_id = :customer
@@ -158,6 +160,7 @@ _DELETE_ROWS: Final = tuple(
         ("import_runs", "kind = 'customers'"),  # any uploaded contact list may name them
         ("simulator_messages", "split_part(address, '@', 1) = ANY(:numbers)"),
         ("simulator_customers", "split_part(address, '@', 1) = ANY(:numbers)"),
+        ("price_list_customers", "customer_id = :customer"),
         ("voucher_misses", "customer_id = :customer"),
         ("broadcast_recipients", "customer_id = :customer"),
         ("customer_aliases", "customer_id = :customer"),

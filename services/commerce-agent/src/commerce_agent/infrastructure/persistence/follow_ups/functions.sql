@@ -39,7 +39,8 @@ BEGIN
             SELECT FROM products p
             JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
             WHERE p.tenant_id = p_tenant AND p.id = f.product_id AND p.active
-            AND v.id = coalesce(f.variant_id, v.id) AND v.active AND v.on_hand > v.reserved
+            AND v.id = coalesce(f.variant_id, v.id) AND v.active
+            AND (v.on_hand > v.reserved OR NOT v.track_stock)
         ) THEN 'sold_out'
         WHEN f.author IS NULL AND c.owner <> 'ai' OR EXISTS (
             SELECT FROM domain_events e

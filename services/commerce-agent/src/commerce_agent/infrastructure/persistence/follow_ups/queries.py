@@ -123,9 +123,9 @@ FOLLOW_UP_FIGURES: Final = f"""
             ('ratings', f.rating::text, (f.rating IS NOT NULL)::int)) m (metric, key, value)
         WHERE f.sent_at >= c.since
         UNION ALL
-        SELECT o.id, o.paid_at, m.* FROM sold o,
-            LATERAL (VALUES ('recovered_orders', '', 1), ('recovered_sales', o.currency, o.total)) m
-        WHERE o.paid_at IS NOT NULL AND o.status <> 'refunded' AND EXISTS (
+        SELECT o.id, o.at, m.* FROM goods o, LATERAL (VALUES
+            ('recovered_orders', '', o.sign), ('recovered_sales', o.currency, o.sign * o.total)) m
+        WHERE EXISTS (
             SELECT FROM (SELECT id FROM conversations WHERE customer_id = (
                              SELECT customer_id FROM orders WHERE tenant_id = :tenant AND id = o.id)
                          OFFSET 0) c, LATERAL ({_SENT}) f
@@ -136,4 +136,4 @@ FOLLOW_UP_FIGURES: Final = f"""
                        AND l.order_id = o.id AND l.product_id = f.product_id)))
     )
 """  # noqa: S608 - constants
-"""Reads ``chats`` and ``sold``. A rating counts on the day of its question, and an order once."""
+"""Reads ``chats`` and ``goods``. A rating counts on the day of its question, and an order once."""

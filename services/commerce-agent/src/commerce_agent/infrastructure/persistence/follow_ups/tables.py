@@ -49,8 +49,12 @@ follow_ups = Table(
         ondelete="CASCADE",
     ),
     ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
-    ForeignKeyConstraint(["tenant_id", "product_id"], ["products.tenant_id", "products.id"]),
-    ForeignKeyConstraint(["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"]),
+    ForeignKeyConstraint(
+        ["tenant_id", "product_id"], ["products.tenant_id", "products.id"], ondelete="CASCADE"
+    ),
+    ForeignKeyConstraint(
+        ["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"], ondelete="CASCADE"
+    ),
     CheckConstraint(
         "state in ('waiting', 'scheduled', 'queued', 'skipped', 'cancelled')", name="state"
     ),

@@ -1,5 +1,6 @@
--- Enforce the transitions of `OrderStatus`, with two exceptions. Paying a cash or COD order moves
--- its status to its fulfilment status. Reversing a recorded payment makes its order unpaid again.
+-- Enforce the transitions of `OrderStatus`, with three exceptions. Paying an order that the shop
+-- has begun moves its status to its fulfilment status. A part payment places an expired order
+-- again. Reversing a recorded payment, or one of several, makes its order unpaid again.
 CREATE FUNCTION orders_follow_the_graph() RETURNS trigger
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -17,13 +18,17 @@ BEGIN
         ('paid', 'processing'), ('paid', 'shipped'), ('paid', 'refunded'),
         ('processing', 'shipped'), ('processing', 'refunded'),
         ('shipped', 'delivered'), ('shipped', 'refunded'), ('delivered', 'refunded')
-    ) OR (OLD.status = 'confirmed' AND NEW.status = OLD.fulfilment_status) THEN
+    ) OR (OLD.status = 'confirmed' AND NEW.status = OLD.fulfilment_status)
+      OR (OLD.status = 'expired' AND NEW.status = 'confirmed' AND NEW.due_at IS NOT NULL) THEN
         RETURN NEW;
-    ELSIF (OLD.status IN ('paid', 'processing')
-           OR OLD.status IN ('shipped', 'delivered') AND OLD.payment_method IN ('cash', 'cod')
-    ) AND NEW.status = 'confirmed' AND (
-        SELECT bool_or(p.account_id IS NULL AND p.status = 'reversed') AND sum(p.allocated) = 0
-        FROM payments p WHERE p.tenant_id = NEW.tenant_id AND p.order_id = NEW.id
+    ELSIF OLD.status IN ('paid', 'processing', 'shipped', 'delivered') AND NEW.status = 'confirmed'
+    AND NEW.paid < NEW.total AND EXISTS (
+        SELECT FROM payments p
+        WHERE p.tenant_id = NEW.tenant_id AND p.status = 'reversed'
+          AND (p.account_id IS NULL OR NEW.paid > 0)
+          AND p.id IN (SELECT id FROM payments WHERE tenant_id = NEW.tenant_id AND order_id = NEW.id
+                       UNION ALL SELECT payment_id FROM ledger_entries
+                       WHERE tenant_id = NEW.tenant_id AND order_id = NEW.id)
     ) THEN
         RETURN NEW;
     ELSE
@@ -44,7 +49,7 @@ LANGUAGE plpgsql AS $$
 BEGIN
     IF NEW.status IN ('processing', 'shipped', 'delivered') THEN
         NEW.fulfilment_status := NEW.status;
-    ELSIF NEW.status = 'confirmed' AND NEW.payment_method IS NULL THEN
+    ELSIF NEW.status = 'confirmed' AND NEW.payment_method IS NULL AND NEW.due_at IS NULL THEN
         NEW.fulfilment_status := 'unfulfilled';
     END IF;
     RETURN NEW;

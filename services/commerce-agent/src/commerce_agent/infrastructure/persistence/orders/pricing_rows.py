@@ -20,6 +20,7 @@ from commerce_agent.domain.value_objects.pricing import (
     StaffShippingFee,
 )
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 from shared.kernel.money import Money
 
 
@@ -71,6 +72,10 @@ def adjustments_row(adjustments: Adjustments) -> Row:
         row["shipping_fee"] = asdict(fee)
     if adjustments.lapsed_code:
         row["lapsed_code"] = adjustments.lapsed_code
+    if adjustments.deposit:
+        row["deposit"] = deposit_row(adjustments.deposit)
+    if adjustments.carried:
+        row["carried"] = adjustments.carried
     return row
 
 
@@ -87,6 +92,8 @@ def to_adjustments(row: Mapping[str, Any]) -> Adjustments:
         ),
         shipping_fee=fee and StaffShippingFee(**fee),
         lapsed_code=row.get("lapsed_code", ""),
+        deposit=to_deposit(row.get("deposit")),
+        carried=row.get("carried", 0),
     )
 
 
@@ -95,7 +102,9 @@ def refunds_row(refunds: Refunds) -> Row:
         {"at": each.at.isoformat(), "shares": [asdict(share) for share in each.shares]}
         for each in refunds.done
     ]
-    return {name: value for name, value in (("done", done), ("asked", refunds.asked)) if value}
+    row = {"done": done, "asked": refunds.asked, "owed": [asdict(each) for each in refunds.owed]}
+    wish: Row = {} if refunds.restock is None else {"restock": refunds.restock}
+    return {name: value for name, value in row.items() if value} | wish
 
 
 def to_refunds(row: Mapping[str, Any]) -> Refunds:
@@ -105,4 +114,9 @@ def to_refunds(row: Mapping[str, Any]) -> Refunds:
         )
         for each in row.get("done", ())
     )
-    return Refunds(done=tuple(done), asked=row.get("asked", {}))
+    return Refunds(
+        done=tuple(done),
+        asked=row.get("asked", {}),
+        owed=tuple(Share(**share) for share in row.get("owed", ())),
+        restock=row.get("restock"),
+    )

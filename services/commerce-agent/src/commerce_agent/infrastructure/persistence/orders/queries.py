@@ -26,10 +26,12 @@ from commerce_agent.application.queries.page import (
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
-from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.phone import phone_search_digits
 from commerce_agent.infrastructure.persistence.orders.repository import (
+    IS_PREPAID,
+    ON_CREDIT,
+    PAID_AT_HAND_OVER,
     read_orders,
     select_replacement,
 )
@@ -45,9 +47,7 @@ from shared.persistence.unit_of_work import Transaction
 ORDER_NUMBER = re.compile(r"[A-Z0-9]*[A-Z][A-Z0-9]*-\d{4}-\d{4,}")
 ORDER_NUMBER_PART = re.compile(r"(?!.*\d{7})[A-Z0-9-]*[\d-][A-Z0-9-]*")
 """Looking for a part reads all of the shop's orders, so names and phone numbers skip it."""
-AWAITS_CASH = (orders.c.status == OrderStatus.CONFIRMED.value) & orders.c.payment_method.in_(
-    [each.value for each in PaymentMethod if each.is_paid_at_hand_over]
-)
+AWAITS_CASH = (orders.c.status == OrderStatus.CONFIRMED.value) & PAID_AT_HAND_OVER
 _MAX_LISTED_CUSTOMERS = 200
 _FIRST_DAY, _LAST_DAY = date(2000, 1, 1), date(9000, 1, 1)
 """Days are clamped to these, because the extremes overflow in a time zone conversion."""
@@ -61,7 +61,12 @@ async def order_conditions(
     if which.statuses:
         matches = [orders.c.status == each.value for each in which.statuses]
         if which.cash_in_statuses:
-            matches.append(AWAITS_CASH & orders.c.fulfilment_status.in_(which.statuses))
+            matches.append(
+                (AWAITS_CASH | ON_CREDIT) & orders.c.fulfilment_status.in_(which.statuses)
+            )
+            if OrderStatus.PAID in which.statuses:
+                is_new = orders.c.fulfilment_status == FulfilmentStatus.UNFULFILLED.value
+                matches.append(ON_CREDIT & IS_PREPAID & is_new)
         conditions.append(or_(*matches))
     if which.fulfilment_status is not None:
         conditions.append(orders.c.fulfilment_status == which.fulfilment_status.value)

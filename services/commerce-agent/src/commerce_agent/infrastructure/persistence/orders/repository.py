@@ -1,6 +1,7 @@
 """SQL storage for orders and their lines."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
@@ -9,7 +10,9 @@ from sqlalchemy import (
     Select,
     and_,
     bindparam,
+    case,
     delete,
+    exists,
     func,
     insert,
     or_,
@@ -27,6 +30,8 @@ from commerce_agent.domain.entities.order import (
     OrderLine,
     OrderNotFound,
 )
+from commerce_agent.domain.entities.order_line import PriceKind
+from commerce_agent.domain.entities.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     OrderId,
@@ -35,6 +40,7 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.ready_day import ReadyDay
 from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.infrastructure.persistence.base.identity_map import (
     IdentityMap,
@@ -46,6 +52,7 @@ from commerce_agent.infrastructure.persistence.catalogue.options import (
     to_chosen_options,
 )
 from commerce_agent.infrastructure.persistence.delivery import delivery_row, to_delivery
+from commerce_agent.infrastructure.persistence.orders.costs import record_costs
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
@@ -71,6 +78,25 @@ _LOCK_TOTALS = text(
     "SELECT pg_advisory_xact_lock(hashtextextended('order totals ' || :tenant, 0))"
 ).bindparams(bindparam("tenant", type_=Text))
 _NEEDS_PROOF = orders.c.payment_method.in_([m.value for m in PaymentMethod if m.needs_proof])
+PAID_AT_HAND_OVER = orders.c.payment_method.in_(
+    [each.value for each in PaymentMethod if each.is_paid_at_hand_over]
+)
+IS_PREPAID = PAID_AT_HAND_OVER.is_not(True)
+"""Also true for an order that names no method."""
+ON_CREDIT = and_(
+    orders.c.status == OrderStatus.CONFIRMED,
+    or_(
+        orders.c.paid > 0,
+        orders.c.collect_later,
+        IS_PREPAID & (orders.c.fulfilment_status == FulfilmentStatus.SHIPPED.value),
+    ),
+)
+_ASKED = case(
+    (orders.c.deposit > orders.c.paid, orders.c.deposit - orders.c.paid),
+    (orders.c.status == OrderStatus.CONFIRMED, orders.c.total - orders.c.paid),
+    else_=orders.c.total,
+)
+"""The amount of the transfer that an order waits for."""
 _HOLDS_FOR_LATE_PROOF = and_(
     orders.c.status == OrderStatus.EXPIRED,
     orders.c.proof_at.is_not(None),
@@ -110,12 +136,30 @@ class SqlOrderRepository:
             orders.c.customer_id == customer_id,
             or_(orders.c.status.in_(holding), _HOLDS_FOR_LATE_PROOF),
             orders.c.fulfilment_status != FulfilmentStatus.DELIVERED,
+            ~ON_CREDIT,
         )
         return int((await self._connection.execute(query)).scalar_one())
 
     async def is_replaced(self, order: Order) -> bool:
         query = select_replacement(order).with_only_columns(orders.c.id)
         return await self._connection.scalar(query) is not None
+
+    async def is_ordered_again(self, order: Order) -> bool:
+        has_same_product = exists().where(
+            order_lines.c.tenant_id == self._tenant_id,
+            order_lines.c.order_id == orders.c.id,
+            order_lines.c.product_id.in_([each.product_id for each in order.lines]),
+        )
+        query = select(orders.c.id).where(
+            orders.c.tenant_id == self._tenant_id,
+            orders.c.customer_id == order.customer_id,
+            orders.c.confirmed_at > order.confirmed_at,
+            or_(
+                orders.c.confirmed_at >= (order.expires_at or order.confirmed_at),
+                and_(has_same_product, orders.c.status.not_in(("cancelled", "expired"))),
+            ),
+        )
+        return await self._connection.scalar(query.limit(1)) is not None
 
     async def transfer_totals(
         self, amounts: range, *, for_order: Order, since: datetime | None = None
@@ -124,10 +168,10 @@ class SqlOrderRepository:
         is_taken = or_(orders.c.status == OrderStatus.CONFIRMED, orders.c.proof_at.is_not(None))
         if since is not None:
             is_taken = or_(is_taken, _may_still_be_paid(for_order.customer_id, since))
-        query = select(orders.c.total).where(
+        query = select(_ASKED).where(
             orders.c.tenant_id == self._tenant_id,
             orders.c.id.not_in([each for each in (for_order.id, for_order.replaces) if each]),
-            orders.c.total.between(amounts[0], amounts[-1]),
+            _ASKED.between(amounts[0], amounts[-1]),
             _NEEDS_PROOF,
             is_taken,
         )
@@ -186,6 +230,8 @@ class SqlOrderRepository:
                 )
             )
             await self._write_lines(order, lines, before=())
+            if order.confirmed_at is not None:
+                await record_costs(self._connection, order)
         for order, changes, before in self._identity_map.changed():
             own = {name: value for name, value in changes.items() if name != "lines"}
             await write_changes(
@@ -197,6 +243,8 @@ class SqlOrderRepository:
             )
             if "lines" in changes:
                 await self._write_lines(order, changes["lines"], before=before["lines"])
+            if "confirmed_at" in changes and before["confirmed_at"] is None:
+                await record_costs(self._connection, order)
         return self._identity_map.settle()
 
     async def _first(self, which: Any) -> Order | None:
@@ -231,6 +279,8 @@ class SqlOrderRepository:
                         "quantity": line.quantity,
                         "options": option_rows(line.options),
                         "note": line.note,
+                        "price_kind": line.price_kind.value,
+                        "saving": line.saving,
                     }
                     for position, line in enumerate(lines)
                 ],
@@ -288,7 +338,7 @@ def _to_row(order: Order) -> Row:
     return to_row(
         order,
         orders,
-        but=("customer_id", "currency", "created_at", "updated_at"),
+        but=("customer_id", "currency", "paid", "created_at", "updated_at"),
         status=order.status.value,
         subtotal=order.subtotal.amount,
         charges=charge_rows(order.charges),
@@ -296,6 +346,7 @@ def _to_row(order: Order) -> Row:
         adjustments=adjustments_row(order.adjustments),
         voucher_id=order.used_voucher.id if order.number and order.used_voucher else None,
         refunds=refunds_row(order.refunds),
+        write_offs=[asdict(each) | {"at": each.at.isoformat()} for each in order.write_offs],
         charged=order.total.amount - order.subtotal.amount,
         total=order.total.amount,
         delivery=delivery_row(order.delivery),
@@ -303,6 +354,8 @@ def _to_row(order: Order) -> Row:
         called_off=_called_off_row(order.called_off),
         payment_method=order.payment_method.value if order.payment_method else None,
         fulfilment_status=order.fulfilment_status.value,
+        ready_on=order.ready and order.ready.day,
+        ready_at=order.ready and order.ready.starts_at,
         lines=order.lines,
     )
 
@@ -310,14 +363,19 @@ def _to_row(order: Order) -> Row:
 def _called_off_row(request: CancellationRequest | None) -> Row | None:
     if request is None:
         return None
-    return {"actor": request.actor, "reason": request.reason, "at": request.at.isoformat()}
+    row = asdict(request) | {"at": request.at.isoformat()}
+    return {name: value for name, value in row.items() if value is not False}
 
 
 def _to_called_off(row: Mapping[str, Any] | None) -> CancellationRequest | None:
     if row is None:
         return None
-    return CancellationRequest(
-        actor=row["actor"], reason=row["reason"], at=datetime.fromisoformat(row["at"])
+    return CancellationRequest(**{**row, "at": datetime.fromisoformat(row["at"])})
+
+
+def _to_write_off(row: Mapping[str, Any]) -> WriteOff:
+    return from_row(
+        WriteOff, row, kind=WriteOffKind(row["kind"]), at=datetime.fromisoformat(row["at"])
     )
 
 
@@ -328,10 +386,12 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
         row,
         status=OrderStatus(row["status"]),
         lines=tuple(_to_line(line, currency) for line in lines),
+        ready=ReadyDay(row["ready_on"], row["ready_at"]) if row["ready_on"] else None,
         delivery=to_delivery(row["delivery"]),
         charges=to_charges(row["charges"], currency),
         included_charges=to_charges(row["included_charges"], currency),
         refunds=to_refunds(row["refunds"]),
+        write_offs=tuple(map(_to_write_off, row["write_offs"])),
         adjustments=to_adjustments(row["adjustments"]),
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
         called_off=_to_called_off(row["called_off"]),
@@ -350,4 +410,6 @@ def _to_line(row: Mapping[Any, Any], currency: str) -> OrderLine:
         quantity=row["quantity"],
         options=to_chosen_options(row["options"]),
         note=row["note"],
+        price_kind=PriceKind(row["price_kind"]),
+        saving=row["saving"],
     )

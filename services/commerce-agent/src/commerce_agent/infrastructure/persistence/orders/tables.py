@@ -5,6 +5,7 @@ from sqlalchemy import (
     Boolean,
     CheckConstraint,
     Column,
+    Date,
     ForeignKeyConstraint,
     Index,
     Integer,
@@ -52,6 +53,15 @@ orders = Table(
     Column("payment_method", Text),
     Column("fulfilment_status", Text, nullable=False, server_default="unfulfilled"),
     timestamp_column("proof_at"),
+    Column("paid", BigInteger, nullable=False, server_default="0"),
+    Column("write_offs", JSONB, nullable=False, server_default=text("'[]'")),
+    Column("deposit", BigInteger, nullable=False, server_default="0"),
+    timestamp_column("due_at"),
+    timestamp_column("rest_asked_at"),
+    Column("ready_on", Date),
+    timestamp_column("ready_at"),
+    Column("collect_later", Boolean, nullable=False, server_default="false"),
+    Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
@@ -70,7 +80,7 @@ orders = Table(
     ),
     CheckConstraint(
         "status <> 'confirmed' or expires_at is not null or proof_at is not null"
-        " or fulfilment_status <> 'unfulfilled'",
+        " or due_at is not null or fulfilment_status <> 'unfulfilled'",
         name="hold_ends",
     ),
     CheckConstraint(
@@ -118,7 +128,8 @@ orders = Table(
 ``orders_add_up`` checks ``subtotal`` against the lines at commit. ``orders_follow_status`` keeps
 ``fulfilment_status`` in step for writers that set only ``status``.
 
-``asked_in`` is the reply that asks the customer to confirm the recap.
+``asked_in`` is the reply that asks the customer to confirm the recap. Only the ledger's trigger
+writes ``paid``.
 """
 
 order_lines = Table(
@@ -135,6 +146,10 @@ order_lines = Table(
     Column("quantity", Integer, nullable=False),
     Column("options", JSONB, nullable=False, server_default=text("'[]'")),
     Column("note", Text, nullable=False, server_default=""),
+    Column("price_kind", Text, nullable=False, server_default="regular"),
+    Column("saving", BigInteger, nullable=False, server_default=text("0")),
+    Column("cost", BigInteger),
+    Column("net", BigInteger),
     PrimaryKeyConstraint("tenant_id", "order_id", "position"),
     ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
     ForeignKeyConstraint(["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"]),
@@ -142,7 +157,11 @@ order_lines = Table(
     CheckConstraint("quantity between 1 and 100000", name="quantity"),
     Index("ix_order_lines_variant", "tenant_id", "variant_id"),
 )
-"""Order lines, with the name and price at the time they were added."""
+"""Order lines, with the name and price at the time they were added.
+
+Only the reports read ``cost``, the variant's unit cost when the order was placed, and ``net``, its
+`Share.net`. Orders of earlier releases have neither.
+"""
 
 order_numbers = Table(
     "order_numbers",
@@ -166,12 +185,20 @@ stock_movements = Table(
     Column("on_hand", Integer, nullable=False),
     Column("reserved", Integer, nullable=False),
     Column("order_id", UUID),
+    Column("actor", Text, nullable=False, server_default=""),
+    Column("via", Text, nullable=False, server_default=""),
+    Column("note", Text, nullable=False, server_default=""),
+    Column("receipt_id", UUID),
+    Column("cost", BigInteger),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
-    ForeignKeyConstraint(["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"]),
+    ForeignKeyConstraint(
+        ["tenant_id", "variant_id"], ["variants.tenant_id", "variants.id"], ondelete="CASCADE"
+    ),
     ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
     CheckConstraint(
-        "(kind = 'counted' and reserved = 0 and order_id is null)"
+        "(kind in ('counted', 'imported', 'received') and reserved = 0 and order_id is null)"
+        " or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)"
         " or (kind = 'reserved' and on_hand = 0 and reserved > 0 and order_id is not null)"
         " or (kind = 'released' and on_hand = 0 and reserved < 0 and order_id is not null)"
         " or (kind = 'consumed' and on_hand = reserved and reserved < 0"
@@ -181,5 +208,13 @@ stock_movements = Table(
     ),
     Index("ix_stock_movements_variant", "tenant_id", "variant_id"),
     Index("ix_stock_movements_order", "tenant_id", "order_id"),
+    Index(
+        "uq_stock_movements_receipt",
+        "tenant_id",
+        "receipt_id",
+        "variant_id",
+        unique=True,
+        postgresql_where=text("receipt_id is not null"),
+    ),
 )
 """The append-only stock ledger. Its ``on_hand`` and ``reserved`` sum to the variant's columns."""

@@ -84,3 +84,17 @@ DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION ledger_adds_up();
 CREATE CONSTRAINT TRIGGER payments_add_up
 AFTER UPDATE OF captured, refunded, allocated, unapplied ON payments
 DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION ledger_adds_up();
+
+-- Keep each order's sum of applied money, also for an earlier release that runs during an upgrade.
+CREATE FUNCTION ledger_pays_orders() RETURNS trigger
+LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE orders SET paid = paid - NEW.amount
+    WHERE tenant_id = NEW.tenant_id AND id = coalesce(NEW.order_id, (
+        SELECT order_id FROM payments WHERE tenant_id = NEW.tenant_id AND id = NEW.payment_id));
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER ledger_pays_orders AFTER INSERT ON ledger_entries
+FOR EACH ROW WHEN (NEW.account = 'allocated') EXECUTE FUNCTION ledger_pays_orders();

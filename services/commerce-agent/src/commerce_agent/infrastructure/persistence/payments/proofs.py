@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Select, func, insert, select, text, update
+from sqlalchemy import Select, func, insert, select, text, tuple_, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.page import (
@@ -18,9 +18,10 @@ from commerce_agent.application.queries.page import (
 )
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnpaidCounts
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofNotFound, ProofStatus
-from commerce_agent.domain.value_objects.ids import MessageId, OrderId
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH
+from commerce_agent.infrastructure.persistence.orders.repository import IS_PREPAID, ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.tables import payment_proofs as proofs
 from shared.kernel.ids import TenantId
@@ -28,6 +29,8 @@ from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 _IS_WAITING = text("payment_proofs.status = 'waiting'")
+_MAX_ORDERS = 20
+_ORDER = (proofs.c.id, proofs.c.order_id)
 
 
 class SqlPaymentProofStore:
@@ -44,6 +47,26 @@ class SqlPaymentProofStore:
     async def of_order(self, order_id: OrderId) -> Sequence[PaymentProof]:
         query = _select(self._tenant_id).where(proofs.c.order_id == order_id)
         return await _read(self._connection, query)
+
+    async def of_messages(self, ids: Sequence[MessageId]) -> Sequence[PaymentProof]:
+        return await _read(self._connection, _select(self._tenant_id).where(proofs.c.id.in_(ids)))
+
+    async def latest_orders(self, customer_id: CustomerId) -> Sequence[OrderId]:
+        query = (
+            select(orders.c.id)
+            .where(orders.c.tenant_id == self._tenant_id, orders.c.customer_id == customer_id)
+            .where(orders.c.number.is_not(None))
+            .order_by(orders.c.status != OrderStatus.CONFIRMED, orders.c.confirmed_at.desc())
+            .limit(_MAX_ORDERS)
+        )
+        return list(await self._connection.scalars(query))
+
+    async def move(self, source: OrderId, target: OrderId) -> None:
+        await self._connection.execute(
+            update(proofs)
+            .where(proofs.c.tenant_id == self._tenant_id, proofs.c.order_id == source, _IS_WAITING)
+            .values(order_id=target)
+        )
 
     async def decide(
         self,
@@ -74,9 +97,12 @@ class SqlPaymentCheckQueries:
         """List the proofs that wait for staff, oldest first. Raises `BadCursor`, `BadLimit`."""
         query = _select(tenant_id).where(_IS_WAITING).limit(validate_limit(limit) + 1)
         if cursor is not None:
-            query = query.where(proofs.c.id > decode_cursor(cursor, id=UUID)["id"])
+            after = decode_cursor(cursor, id=UUID, order=UUID)
+            query = query.where(tuple_(*_ORDER) > tuple_(after["id"], after["order"]))
         rows = await self._overviews(tenant_id, query)
-        return page_of(rows, limit, lambda row: encode_cursor(id=row.proof.id))
+        return page_of(
+            rows, limit, lambda row: encode_cursor(id=row.proof.id, order=row.proof.order_id)
+        )
 
     async def of_order(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[ProofOverview]:
         """List an order's proofs, oldest first."""
@@ -95,12 +121,17 @@ class SqlPaymentCheckQueries:
         own = orders.c.tenant_id == tenant_id
         to_check = select(func.count()).where(own, orders.c.proof_at.is_not(None))
         stage = orders.c.fulfilment_status
-        cash = select(stage, func.count()).where(own, AWAITS_CASH).group_by(stage)
+        unpaid = (
+            select(IS_PREPAID, stage, func.count())
+            .where(own, AWAITS_CASH | ON_CREDIT)
+            .group_by(text("1, 2"))
+        )
         async with Transaction(self._database, tenant_id) as tx:
-            found = {row[0]: row[1] for row in await tx.connection.execute(cash)}
+            found = {(row[0], row[1]): row[2] for row in await tx.connection.execute(unpaid)}
             return UnpaidCounts(
                 to_check=(await tx.connection.execute(to_check)).scalar_one(),
-                cash={each: found.get(each, 0) for each in FulfilmentStatus},
+                cash={each: found.get((False, each), 0) for each in FulfilmentStatus},
+                credit={each: found.get((True, each), 0) for each in FulfilmentStatus},
             )
 
     async def _overviews(self, tenant_id: TenantId, query: Select[Any]) -> list[ProofOverview]:
@@ -114,14 +145,25 @@ class SqlPaymentCheckQueries:
                 )
             )
             uses = (await tx.connection.execute(same_file)).all() if found else []
+            other = orders.alias("other")
+            same_customer = (
+                select(orders.c.id.label("beside"), other.c.id, other.c.number)
+                .join_from(orders, other, other.c.customer_id == orders.c.customer_id)
+                .where(orders.c.tenant_id == tenant_id, other.c.tenant_id == tenant_id)
+                .where(orders.c.id.in_({p.order_id for p in found}), other.c.id != orders.c.id)
+                .where(other.c.status == OrderStatus.CONFIRMED)
+                .order_by(other.c.number)
+            )
+            unpaid = (await tx.connection.execute(same_customer)).all() if found else []
         return [
             ProofOverview(
                 proof=proof,
                 also_sent_for={
                     use.id: use.number
                     for use in uses
-                    if use.digest == proof.digest and use.id != proof.order_id
+                    if proof.digest and use.digest == proof.digest and use.id != proof.order_id
                 },
+                other_unpaid={row.id: row.number for row in unpaid if row.beside == proof.order_id},
             )
             for proof in found
         ]
@@ -129,7 +171,7 @@ class SqlPaymentCheckQueries:
 
 def _select(tenant_id: TenantId) -> Select[Any]:
     columns = (proofs.c[each.name] for each in fields(PaymentProof))
-    return select(*columns).where(proofs.c.tenant_id == tenant_id).order_by(proofs.c.id)
+    return select(*columns).where(proofs.c.tenant_id == tenant_id).order_by(*_ORDER)
 
 
 async def _read(connection: AsyncConnection, query: Select[Any]) -> list[PaymentProof]:

@@ -15,10 +15,11 @@ from commerce_agent.application.queries.page import (
     validate_limit,
 )
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.reconciliations import to_reconciliation
-from commerce_agent.infrastructure.persistence.payments.repository import to_payment
+from commerce_agent.infrastructure.persistence.payments.repository import concerns_order, to_payment
 from commerce_agent.infrastructure.persistence.payments.tables import payments, reconciliations
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -48,8 +49,11 @@ class SqlPaymentQueries:
         status: PaymentStatus | None = None,
         reference: str | None = None,
         unapplied: bool = False,
+        customer_id: CustomerId | None = None,
     ) -> Page[Payment]:
         """List payments, newest first. ``unapplied`` selects those with money that pays no order.
+
+        An order's payments include those of other orders that paid it.
 
         Raises `BadCursor`, `BadLimit`.
         """
@@ -58,7 +62,10 @@ class SqlPaymentQueries:
         if cursor is not None:
             which.append(payments.c.id < decode_cursor(cursor, id=UUID)["id"])
         if order_id is not None:
-            which.append(payments.c.order_id == order_id)
+            which.append(concerns_order(tenant_id, order_id))
+        if customer_id is not None:
+            theirs = select(orders.c.id).filter_by(tenant_id=tenant_id, customer_id=customer_id)
+            which.append(payments.c.order_id.in_(theirs))
         if status is not None:
             which.append(payments.c.status == status.value)
         if reference is not None:

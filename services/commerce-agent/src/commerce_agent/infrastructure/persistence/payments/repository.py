@@ -4,8 +4,9 @@ import json
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
+from uuid import UUID
 
-from sqlalchemy import Select, func, insert, select, text
+from sqlalchemy import ColumnElement, Select, func, insert, select, text, union
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.payments.gateway import TransactionStatus
@@ -14,6 +15,7 @@ from commerce_agent.domain.entities.payment import Payment, PaymentNotFound, Rep
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import (
     Balance,
+    LedgerAccount,
     PaymentCode,
     PaymentMethod,
     PaymentStatus,
@@ -71,6 +73,9 @@ class SqlPaymentRepository:
     async def of_order(self, order_id: OrderId) -> Sequence[Payment]:
         return await self._select(payments.c.order_id == order_id)
 
+    async def receipts_of(self, order_id: OrderId) -> Sequence[Payment]:
+        return await self._select(concerns_order(self._tenant_id, order_id))
+
     def add(self, payment: Payment) -> None:
         self._identity_map.add(payment)
 
@@ -120,6 +125,9 @@ class SqlPaymentRepository:
                 "account": account.value,
                 "amount": amount,
                 "currency": posting.amount.currency,
+                "order_id": posting.order_id if account is LedgerAccount.ALLOCATED else None,
+                "actor": posting.actor,
+                "method": payment.method,
             }
             for posting_id, posting in ((new_id(), posting) for posting in postings)
             for account, amount in (
@@ -129,6 +137,19 @@ class SqlPaymentRepository:
         ]
         if entries:
             await self._connection.execute(insert(ledger_entries), entries)
+
+
+def concerns_order(tenant_id: TenantId, order_id: OrderId) -> ColumnElement[bool]:
+    """Match an order's own payments, and those of other orders that ever paid it."""
+    own, entries = payments.alias("own"), ledger_entries.c
+    return payments.c.id.in_(
+        union(
+            select(own.c.id).where(own.c.tenant_id == tenant_id, own.c.order_id == order_id),
+            select(entries.payment_id).where(
+                entries.tenant_id == tenant_id, entries.order_id == order_id
+            ),
+        )
+    )
 
 
 class SqlPaymentAuditLog:
@@ -210,6 +231,7 @@ def _to_row(payment: Payment) -> Row:
         unconfirmed_id=payment.unconfirmed.provider_id if payment.unconfirmed else "",
         unconfirmed_at=payment.unconfirmed.at if payment.unconfirmed else None,
         paid_ids=list(payment.paid_ids),
+        moved={str(order_id): amount for order_id, amount in payment.moved.items()},
         paid_currency=balance.currency,
         captured=balance.captured,
         refunded=balance.refunded,
@@ -230,5 +252,6 @@ def to_payment(row: Mapping[Any, Any]) -> Payment:
         unconfirmed=row["unconfirmed_at"]
         and ReportedSettlement(row["unconfirmed_id"], row["unconfirmed_at"]),
         paid_ids=tuple(row["paid_ids"]),
+        moved={OrderId(UUID(order_id)): amount for order_id, amount in row["moved"].items()},
         balance=from_row(Balance, row, currency=row["paid_currency"]),
     )

@@ -6,6 +6,7 @@ from sqlalchemy import (
     CheckConstraint,
     Column,
     Date,
+    DateTime,
     ForeignKeyConstraint,
     Index,
     Integer,
@@ -95,6 +96,11 @@ payments = Table(
     Column("note", Text, nullable=False, server_default=""),
     Column("reversed_by", Text, nullable=False, server_default=""),
     Column("reversal_reason", Text, nullable=False, server_default=""),
+    timestamp_column("paid_at"),
+    Column("paid_into", Text, nullable=False, server_default=""),
+    Column("moved", JSONB, nullable=False, server_default=text("'{}'")),
+    Column("refund_order_id", UUID),
+    Column("corrects", UUID),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     timestamp_column("updated_at", now=True),
@@ -174,20 +180,37 @@ ledger_entries = Table(
     Column("account", Text, nullable=False),
     Column("amount", BigInteger, nullable=False),
     Column("currency", Text, nullable=False),
+    Column("order_id", UUID),
+    Column("actor", Text, nullable=False, server_default=""),
+    Column("method", Text),
+    Column("transaction_at", DateTime(timezone=True), server_default=text("now()")),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(
+        ["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"], name="fk_ledger_entries_order"
+    ),
     ForeignKeyConstraint(["tenant_id", "payment_id"], ["payments.tenant_id", "payments.id"]),
     CheckConstraint(
         "account in ('captured', 'refunded', 'allocated', 'unapplied')", name="account"
     ),
     CheckConstraint("amount <> 0", name="amount"),
     Index("ix_ledger_entries_payment", "tenant_id", "payment_id"),
+    Index("ix_ledger_entries_created", "tenant_id", "created_at"),
     Index("ix_ledger_entries_posting", "tenant_id", "posting_id"),
+    Index(
+        "ix_ledger_entries_order",
+        "tenant_id",
+        "order_id",
+        postgresql_where=text("order_id is not null"),
+    ),
 )
 """The append-only double-entry ledger.
 
 Debits are positive and credits negative. At commit, ``ledger_adds_up`` checks that each posting
-sums to zero and that each payment's balance matches its entries.
+sums to zero and that each payment's balance matches its entries. An ``allocated`` entry belongs to
+``order_id``, or without one to its payment's order; ``ledger_pays_orders`` adds it to that order's
+``paid``. ``method`` is the payment's at the time, since a page can be paid twice in different ways.
+Entries of one transaction share ``transaction_at``. Older entries have neither.
 """
 
 reconciliations = Table(
@@ -220,7 +243,7 @@ payment_proofs = Table(
     timestamp_column("decided_at"),
     Column("reason", Text, nullable=False, server_default=""),
     timestamp_column("created_at", now=True),
-    PrimaryKeyConstraint("tenant_id", "id"),
+    PrimaryKeyConstraint("tenant_id", "id", "order_id"),
     ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
     CheckConstraint("status in ('waiting', 'approved', 'rejected', 'closed')", name="status"),
     Index("ix_payment_proofs_order", "tenant_id", "order_id"),
@@ -229,7 +252,7 @@ payment_proofs = Table(
         "ix_payment_proofs_waiting", "tenant_id", "id", postgresql_where=text("status = 'waiting'")
     ),
 )
-"""Proofs of transfers and QRIS payments. ``id`` and ``path`` are those of the chat message."""
+"""A file's proof for each order. ``id`` and ``path`` are those of the chat message."""
 
 
 sandbox_payments = Table(

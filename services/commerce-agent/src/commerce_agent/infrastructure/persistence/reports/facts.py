@@ -9,6 +9,7 @@ from typing import Final
 from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
+from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import ACTIVITY
 
@@ -21,75 +22,6 @@ CHANGED: Final = """
 """The batch. A reply changes the facts of the day it answers, up to a week earlier."""
 
 _IS_PAID = f"o.status IN ({sql_list(EVER_PAID_STATUSES)})"
-_BILLS = """
-    SELECT o.id, o.paid_at, f.* FROM sold o, LATERAL (
-        SELECT 'charges', 'subtotal', o.subtotal
-        UNION ALL
-        SELECT 'charges', kind, amount FROM jsonb_to_recordset(o.charges) c (kind text, amount int8)
-        UNION ALL
-        SELECT 'charges', 'included ' || kind, amount
-        FROM jsonb_to_recordset(o.included_charges) c (kind text, amount int8)
-        UNION ALL
-        SELECT v.metric, c.label, v.value
-        FROM jsonb_to_recordset(o.charges) c (label text, amount int8),
-            LATERAL (VALUES ('voucher_orders', 1), ('voucher_discounts', -c.amount),
-                            ('voucher_sales', o.total)) v (metric, value)
-        WHERE c.amount < 0 AND c.label <> ''
-        UNION ALL
-        SELECT m.metric, coalesce((
-            SELECT CASE WHEN p.method = 'cash' AND o.payment_method = 'cod' THEN 'cod'
-                        ELSE coalesce(nullif(lower(p.method), ''), 'link') END
-            FROM payments p
-            WHERE p.tenant_id = :tenant AND p.order_id = o.id AND p.status <> 'reversed'
-              AND p.captured > 0 ORDER BY p.allocated DESC, p.id LIMIT 1), 'none'), m.value
-        FROM (VALUES ('method_orders', 1), ('method_sales', o.total)) m (metric, value)
-    ) f WHERE o.paid_at IS NOT NULL
-    UNION ALL
-    SELECT o.id, r.at, 'refunded_tax', '', s.tax FROM sold o,
-        jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb),
-        jsonb_to_recordset(r.shares) s (tax int8)
-    WHERE o.paid_at IS NOT NULL
-"""
-"""The parts of paid orders and their payment methods. Only a voucher's discount has a label."""
-_ORDERS = f"""
-    sold AS MATERIALIZED (
-        SELECT o.*, CASE WHEN {_IS_PAID} AND NOT o.is_reversed THEN coalesce(
-                   (SELECT max(e.created_at) FROM payments p, LATERAL (
-                        SELECT created_at FROM ledger_entries
-                        WHERE tenant_id = p.tenant_id AND payment_id = p.id
-                          AND account = 'allocated' AND amount < 0 OFFSET 0) e
-                    WHERE p.tenant_id = :tenant AND p.order_id = o.id),
-                   o.confirmed_at, o.created_at) END AS paid_at
-        FROM changed, LATERAL (
-            SELECT id, status, currency, total, is_reversed, confirmed_at, created_at, subtotal,
-                   charges, included_charges, refunds, payment_method FROM orders
-            WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
-    ), order_figures AS (
-        SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
-        FROM sold WHERE confirmed_at IS NOT NULL
-        UNION ALL
-        SELECT id, paid_at, f.* FROM sold,
-            LATERAL (VALUES ('orders_paid', '', 1), ('sales', currency, total)) f
-        WHERE paid_at IS NOT NULL
-        UNION ALL
-        SELECT o.id, e.created_at, 'refunds', o.currency, e.amount FROM sold o,
-            LATERAL (SELECT id FROM payments
-                     WHERE tenant_id = :tenant AND order_id = o.id AND refunded > 0 OFFSET 0) p,
-            LATERAL (SELECT amount, created_at, account,
-                            bool_or(account = 'refunded') OVER (PARTITION BY posting_id) AS refund
-                     FROM ledger_entries WHERE tenant_id = :tenant AND payment_id = p.id) e
-        WHERE o.paid_at IS NOT NULL AND e.account = 'allocated' AND e.refund
-        UNION ALL
-        SELECT o.id, o.paid_at, f.metric, l.product_id::text, f.value FROM sold o,
-            LATERAL (SELECT product_id, quantity, unit_price FROM order_lines
-                     WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0) l,
-            LATERAL (VALUES ('product_units', l.quantity),
-                            ('product_sales', l.quantity * l.unit_price)) f (metric, value)
-        WHERE o.paid_at IS NOT NULL AND o.status <> 'refunded'
-        UNION ALL {_BILLS}
-    )
-"""  # noqa: S608 - constants
-
 _ACTIVITY = f"""
     chats AS MATERIALIZED (
         SELECT c.*, CAST(first_day AS timestamp) AT TIME ZONE :zone AS since
@@ -180,7 +112,7 @@ _CHATS = f"""
 """  # noqa: S608 - constants
 
 FACTS: Final = f"""
-    {_ORDERS}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, facts AS (
+    {ORDER_FIGURES}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, facts AS (
         SELECT id, day, jsonb_agg(jsonb_build_array(metric, key, value)) AS figures FROM (
             SELECT id, CAST(at AT TIME ZONE :zone AS date) AS day, metric, key, sum(value) AS value
             FROM (TABLE order_figures UNION ALL TABLE chat_figures

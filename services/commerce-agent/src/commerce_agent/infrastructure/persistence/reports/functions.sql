@@ -112,14 +112,14 @@ CREATE FUNCTION report_ledger() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO report_changes (tenant_id, subject_id, since)
-    SELECT tenant_id, order_id, timestamptz 'epoch'
+    SELECT tenant_id, coalesce(NEW.order_id, order_id), timestamptz 'epoch'
     FROM payments WHERE tenant_id = NEW.tenant_id AND id = NEW.payment_id;
     RETURN NULL;
 END
 $$;
 
 CREATE TRIGGER report_ledger AFTER INSERT ON ledger_entries
-FOR EACH ROW WHEN (NEW.account = 'allocated') EXECUTE FUNCTION report_ledger();
+FOR EACH ROW WHEN (NEW.account IN ('allocated', 'unapplied')) EXECUTE FUNCTION report_ledger();
 
 CREATE FUNCTION report_timezone() RETURNS trigger
 LANGUAGE plpgsql AS $$
@@ -134,3 +134,58 @@ $$;
 
 CREATE TRIGGER report_timezone AFTER UPDATE OF timezone ON tenants
 FOR EACH ROW WHEN (OLD.timezone <> NEW.timezone) EXECUTE FUNCTION report_timezone();
+
+-- Record that an order was paid in full, or is no longer. It runs at commit and takes the time of
+-- the entry that caused the change, so that the sale and its money fall on the same day.
+CREATE FUNCTION record_sale() RETURNS trigger
+LANGUAGE plpgsql AS $$
+DECLARE
+    is_paid boolean := NEW.status IN ('paid', 'processing', 'shipped', 'delivered');
+    moment timestamptz;
+    previous timestamptz;
+BEGIN
+    SELECT max(e.created_at) INTO moment FROM (
+        SELECT own.* FROM payments p, LATERAL (
+            SELECT created_at, amount FROM ledger_entries WHERE tenant_id = p.tenant_id
+              AND payment_id = p.id AND account = 'allocated' AND order_id IS NULL OFFSET 0) own
+        WHERE p.tenant_id = NEW.tenant_id AND p.order_id = NEW.id
+        UNION ALL
+        SELECT created_at, amount FROM ledger_entries
+        WHERE tenant_id = NEW.tenant_id AND order_id = NEW.id
+    ) e WHERE (e.amount < 0) = is_paid;
+    IF is_paid THEN
+        SELECT greatest(moment, max(w.at), NEW.confirmed_at) INTO moment
+        FROM jsonb_to_recordset(NEW.write_offs) w (at timestamptz);
+    END IF;
+    SELECT max(at) INTO previous FROM sale_entries
+    WHERE tenant_id = NEW.tenant_id AND order_id = NEW.id;
+    IF moment IS NULL OR moment <= previous THEN
+        moment := greatest(platform_now(), previous + interval '1 microsecond');
+    END IF;
+    INSERT INTO sale_entries (tenant_id, order_id, kind, at) VALUES (NEW.tenant_id, NEW.id,
+        CASE WHEN is_paid THEN 'completed'
+             WHEN NEW.status = 'refunded' AND NOT NEW.is_reversed THEN 'refunded'
+             ELSE 'reversed' END, moment);
+    RETURN NULL;
+END
+$$;
+
+CREATE CONSTRAINT TRIGGER record_sale AFTER UPDATE OF status ON orders
+DEFERRABLE INITIALLY DEFERRED FOR EACH ROW
+WHEN ((OLD.status IN ('paid', 'processing', 'shipped', 'delivered'))
+      <> (NEW.status IN ('paid', 'processing', 'shipped', 'delivered')))
+EXECUTE FUNCTION record_sale();
+
+-- Record that an order was cancelled while it held money. What stays on it is a kept deposit.
+CREATE FUNCTION record_cancellation() RETURNS trigger
+LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO sale_entries (tenant_id, order_id, kind, at)
+    VALUES (NEW.tenant_id, NEW.id, 'cancelled', platform_now());
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER record_cancellation AFTER UPDATE OF status ON orders
+FOR EACH ROW WHEN (OLD.status <> 'cancelled' AND NEW.status = 'cancelled' AND NEW.paid > 0)
+EXECUTE FUNCTION record_cancellation();

@@ -1,10 +1,11 @@
-"""Tables behind the reports. Everything in them can be derived from other tables."""
+"""Tables behind the reports. All but `sale_entries` can be derived from other tables."""
 
 from sqlalchemy import (
     BigInteger,
     CheckConstraint,
     Column,
     Date,
+    ForeignKeyConstraint,
     Index,
     PrimaryKeyConstraint,
     Table,
@@ -14,6 +15,32 @@ from sqlalchemy import (
 from sqlalchemy.dialects.postgresql import JSONB, UUID
 
 from shared.persistence.metadata import metadata, tenant_id, timestamp_column
+
+sale_entries = Table(
+    "sale_entries",
+    metadata,
+    tenant_id(),
+    Column("order_id", UUID, nullable=False),
+    Column("id", UUID, nullable=False, server_default=text("gen_random_uuid()")),
+    Column("kind", Text, nullable=False),
+    Column("payment_id", UUID),
+    timestamp_column("at", required=True),
+    PrimaryKeyConstraint("tenant_id", "order_id", "id"),
+    ForeignKeyConstraint(
+        ["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"], name="fk_sale_entries_order"
+    ),
+    CheckConstraint(
+        "kind in ('completed', 'reversed', 'refunded', 'voided', 'cancelled')", name="kind"
+    ),
+    CheckConstraint("(kind = 'voided') = (payment_id is not null)", name="payment"),
+    Index("ix_sale_entries_at", "tenant_id", "at"),
+)
+"""The append-only record of when orders were paid in full, and when that was taken back.
+
+The triggers ``record_sale`` and ``record_cancellation`` write it. A ``voided`` entry names a
+payment that release 0.1 or 0.2 reversed. Their reports left such a payment out, so its money until
+``at`` counts as unapplied.
+"""
 
 report_changes = Table(
     "report_changes",

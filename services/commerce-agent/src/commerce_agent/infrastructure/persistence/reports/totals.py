@@ -2,7 +2,7 @@
 
 import asyncio
 import time
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, date, datetime, timedelta
 from typing import Final
 from uuid import UUID
@@ -10,9 +10,15 @@ from uuid import UUID
 from sqlalchemy import select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.ports.reports import DayTotal, Metric
+from commerce_agent.application.ports.reports import AxisTotal, DayTotal, Metric, OrderFigure
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.period import Period, next_month
 from commerce_agent.infrastructure.persistence.reports.facts import CHANGED, FACTS
+from commerce_agent.infrastructure.persistence.reports.order_facts import (
+    ORDER_FIGURES,
+    booked_orders,
+    bounds,
+)
 from commerce_agent.infrastructure.persistence.reports.tables import report_totals
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
@@ -27,13 +33,12 @@ _HAS_CHANGES = text("SELECT EXISTS (SELECT FROM report_changes WHERE tenant_id =
 # cached while the shop was empty would scan all of it.
 _LOCK: Final = "hashtextextended('reports ' || CAST(:tenant AS uuid), 0)"
 _AWAIT_LOCK = text(f"SELECT pg_advisory_xact_lock({_LOCK})")
-_BEGIN = text(
-    f"""
-    SELECT pg_try_advisory_xact_lock({_LOCK}),
-           set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true),
-           set_config('plan_cache_mode', 'force_custom_plan', true)
-    """
-)
+_SETTINGS: Final = """
+    set_config('jit', 'off', true), set_config('enable_seqscan', 'off', true),
+    set_config('plan_cache_mode', 'force_custom_plan', true)
+"""
+_BEGIN = text(f"SELECT pg_try_advisory_xact_lock({_LOCK}), {_SETTINGS}")
+PLAN_ANEW: Final = text(f"SELECT {_SETTINGS}")
 _TAKE_CHANGES = text(
     """
     WITH taken AS (
@@ -78,24 +83,59 @@ _ADD_NEW_FACTS = text(
     """  # noqa: S608 - constants
 )
 _DELETE_EMPTY_TOTALS = text("DELETE FROM report_totals WHERE tenant_id = :tenant AND value = 0")
+_TOTALS_OF_PERIOD: Final = """
+    (VALUES ('day', CAST(:first AS date), CAST(:months_from AS date)),
+            ('month', :months_from, :months_until),
+            ('day', :months_until, :until)) part (span, first_day, until), LATERAL (
+        SELECT metric, key, value FROM report_totals
+        WHERE tenant_id = :tenant AND metric = {metric} AND span = part.span
+          AND day >= part.first_day AND day < part.until OFFSET 0) t
+"""
 # The keys are a subquery, which is hashed. A cached plan would search an array anew for each row.
 _BY_KEY = text(
-    """
-    SELECT key, sum(value)::bigint AS value
-    FROM (VALUES ('day', CAST(:first AS date), CAST(:months_from AS date)),
-                 ('month', :months_from, :months_until),
-                 ('day', :months_until, :until)) part (span, first_day, until), LATERAL (
-        SELECT key, value FROM report_totals
-        WHERE tenant_id = :tenant AND metric = :metric AND span = part.span
-          AND day >= part.first_day AND day < part.until OFFSET 0) t
+    f"""
+    SELECT key, sum(value)::bigint AS value FROM {_TOTALS_OF_PERIOD.format(metric=":metric")}
     WHERE CAST(:keys AS text[]) IS NULL OR key IN (SELECT unnest(CAST(:keys AS text[])))
-    GROUP BY key ORDER BY value DESC, key LIMIT :limit
-    """
+    GROUP BY key HAVING sum(value) <> 0 ORDER BY value DESC, key LIMIT :limit
+    """  # noqa: S608 - constants
+)
+_BY_AXIS = text(
+    f"""
+    WITH sold AS (
+        SELECT key::uuid AS id, sum(value) FILTER (WHERE metric = 'variant_units') AS units,
+               coalesce(sum(value) FILTER (WHERE metric = 'variant_sales'), 0) AS sales
+        FROM (VALUES ('variant_units'), ('variant_sales')) wanted (name),
+             {_TOTALS_OF_PERIOD.format(metric="wanted.name")}
+        GROUP BY key
+    ), summed AS (
+        SELECT min(min(a.key)) OVER axis AS axis, min(a.value) AS value,
+               sum(units)::bigint AS units, sum(sales)::bigint AS sales,
+               sum(sum(units)) OVER axis AS of_axis,
+               row_number() OVER (axis ORDER BY sum(units) DESC, lower(a.value)) AS place
+        FROM sold, LATERAL (
+            SELECT v.attributes, p.axes FROM variants v
+            JOIN products p ON p.tenant_id = v.tenant_id AND p.id = v.product_id
+            WHERE v.tenant_id = :tenant AND v.id = sold.id OFFSET 0
+        ) v, jsonb_each_text(v.attributes) a
+        WHERE a.value <> '' AND (v.axes = '[]' OR
+              v.axes @> jsonb_build_array(jsonb_build_object('name', a.key)))
+        GROUP BY lower(a.key), lower(a.value) HAVING sum(units) <> 0
+        WINDOW axis AS (PARTITION BY lower(a.key))
+    )
+    SELECT axis, value, units, sales FROM summed WHERE place <= :limit
+    ORDER BY of_axis DESC, axis, place
+    """  # noqa: S608 - constants
+)
+_OF_ORDERS = text(
+    f"""
+    WITH changed AS (SELECT unnest(CAST(:ids AS uuid[])) AS id), {ORDER_FIGURES}
+    SELECT id, at, metric, key, value FROM order_figures WHERE value <> 0 ORDER BY at
+    """  # noqa: S608 - constants
 )
 
 
 class SqlReportTotals:
-    """SQL implementation of `ReportTotals`."""
+    """SQL implementation of `ReportTotals` and `OrderBooks`."""
 
     def __init__(self, database: Database) -> None:
         self._database = database
@@ -135,20 +175,38 @@ class SqlReportTotals:
         limit: int,
         keys: Sequence[str] | None = None,
     ) -> dict[str, int]:
-        until = period.last + timedelta(days=1)
-        months_from, months_until = _whole_months(period.first, until)
-        values = {
+        values = _parts(period) | {
             "tenant": tenant_id,
             "metric": metric,
-            "first": period.first,
-            "months_from": months_from,
-            "months_until": months_until,
-            "until": until,
             "keys": keys,
             "limit": limit,
         }
         async with Transaction(self._database, tenant_id) as tx:
             return {row.key: row.value for row in await tx.connection.execute(_BY_KEY, values)}
+
+    async def by_axis(
+        self, tenant_id: TenantId, period: Period, *, limit: int
+    ) -> Sequence[AxisTotal]:
+        values = _parts(period) | {"tenant": tenant_id, "limit": limit}
+        async with Transaction(self._database, tenant_id) as tx:
+            return [AxisTotal(*row) for row in await tx.connection.execute(_BY_AXIS, values)]
+
+    async def booked(self, tenant_id: TenantId, period: Period, zone: str) -> Sequence[OrderId]:
+        query = booked_orders(tenant_id, *bounds(period, zone))
+        async with Transaction(self._database, tenant_id) as tx:
+            await tx.connection.execute(PLAN_ANEW)
+            return sorted(await tx.connection.scalars(query), reverse=True)
+
+    async def figures(
+        self, tenant_id: TenantId, order_ids: Sequence[OrderId]
+    ) -> Mapping[OrderId, Sequence[OrderFigure]]:
+        found: dict[OrderId, list[OrderFigure]] = {each: [] for each in order_ids}
+        async with Transaction(self._database, tenant_id) as tx:
+            await tx.connection.execute(PLAN_ANEW)
+            rows = await tx.connection.execute(_OF_ORDERS, {"tenant": tenant_id, "ids": order_ids})
+        for order_id, *figure in rows:
+            found[order_id].append(OrderFigure(*figure))
+        return found
 
 
 async def remove_facts(
@@ -178,6 +236,13 @@ async def _refresh_batch(connection: AsyncConnection, tenant_id: TenantId) -> in
         await connection.execute(_ADD_NEW_FACTS, values)
         await connection.execute(_DELETE_EMPTY_TOTALS, tenant)
     return int(batch.taken)
+
+
+def _parts(period: Period) -> dict[str, object]:
+    """Return the parameters of `_TOTALS_OF_PERIOD`."""
+    until = period.last + timedelta(days=1)
+    start, end = _whole_months(period.first, until)
+    return {"first": period.first, "months_from": start, "months_until": end, "until": until}
 
 
 def _whole_months(first: date, until: date) -> tuple[date, date]:

@@ -147,6 +147,7 @@ def _to_row(tenant: Tenant) -> Row:
         "delivery": delivery_rules_row(tenant.delivery),
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
+        "storefront_enabled": tenant.storefront_enabled,
         "custom_tools": custom_tools_row(tenant.custom_tools),
         "wrapped_key": tenant.wrapped_key,
         "ai_paused_at": tenant.ai_paused_at,
@@ -174,7 +175,7 @@ def _selling_row(rules: SellingRules) -> Row:
         "remind_minutes": rules.remind_before / timedelta(minutes=1),
         "quiet_hours": [rules.quiet_hours.begins.isoformat(), rules.quiet_hours.ends.isoformat()],
         "vip": {"orders": rules.vip.orders, "spent": rules.vip.spent},
-    }
+    } | ({} if rules.low_stock_at is None else {"low_stock_at": rules.low_stock_at})
 
 
 def to_selling(stored: Mapping[str, Any]) -> SellingRules:
@@ -187,6 +188,7 @@ def to_selling(stored: Mapping[str, Any]) -> SellingRules:
         hold=timedelta(minutes=stored["hold_minutes"]),
         most_per_line=stored["most_per_line"],
         most_holds=stored["most_holds"],
+        low_stock_at=stored.get("low_stock_at"),
         shipping=ShippingRule(
             flat_fee=shipping["flat_fee"],
             tiers=tuple(DistanceTier(*tier) for tier in shipping["tiers"]),
@@ -255,6 +257,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         service=to_service(row["service"]),
         delivery=to_delivery_rules(row["delivery"]),
         follow_ups=to_follow_up_rules(row["follow_up_rules"]),
+        storefront_enabled=row["storefront_enabled"],
         custom_tools=to_custom_tools(row["custom_tools"]),
         ai_paused_at=row["ai_paused_at"],
         ai_paused_by=row["ai_paused_by"],

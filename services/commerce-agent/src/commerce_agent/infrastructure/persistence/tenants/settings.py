@@ -8,15 +8,18 @@ from uuid import UUID
 
 from commerce_agent.domain.services.delivery.rules import Area
 from commerce_agent.domain.value_objects.custom_tool import CustomTool, ToolDefinition
+from commerce_agent.domain.value_objects.deposits import DepositSettings
 from commerce_agent.domain.value_objects.payments import (
     BankAccount,
     CodRule,
     PaymentMethod,
     PaymentSettings,
 )
+from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.service_rules import ServiceRules, Shift, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.catalogue.deposits import deposit_row, to_deposit
 
 _MINUTE: Final = timedelta(minutes=1)
 _DEFAULT_RULES: Final = ServiceRules()
@@ -71,21 +74,37 @@ def payment_settings_row(settings: PaymentSettings) -> Row:
         "bank_accounts": [asdict(each) for each in settings.bank_accounts],
         "qris_image": settings.qris_image,
         "unique_amount": settings.unique_amount,
-        "cod": asdict(settings.cod),
+        "unique_amount_qris": settings.unique_amount_qris,
+        "cash_rounding": settings.cash_rounding,
+        "deposits": asdict(settings.deposits) | {"rule": deposit_row(settings.deposits.rule)},
+        "cod": {
+            "fee": settings.cod.fee,
+            "basis_points": settings.cod.rate.basis_points,
+            "limit": settings.cod.limit,
+            "area": asdict(settings.cod.area),
+        },
     }
 
 
 def to_payment_settings(stored: Mapping[str, Any]) -> PaymentSettings:
     if not stored:
         return _DEFAULT_PAYMENT_SETTINGS
-    cod = stored["cod"]
+    cod, deposits = stored["cod"], stored.get("deposits", {})
     return PaymentSettings(
         methods=tuple(map(PaymentMethod, stored["methods"])),
         holds={PaymentMethod(name): n * _MINUTE for name, n in stored["hold_minutes"].items()},
         bank_accounts=tuple(BankAccount(**each) for each in stored["bank_accounts"]),
         qris_image=stored["qris_image"],
         unique_amount=stored["unique_amount"],
-        cod=CodRule(fee=cod["fee"], limit=cod["limit"], area=Area(**cod["area"])),
+        unique_amount_qris=stored.get("unique_amount_qris", True),
+        cash_rounding=stored.get("cash_rounding", 0),
+        deposits=DepositSettings(**deposits | {"rule": to_deposit(deposits.get("rule"))}),
+        cod=CodRule(
+            fee=cod["fee"],
+            rate=Percent(cod.get("basis_points", 0)),
+            limit=cod["limit"],
+            area=Area(**cod["area"]),
+        ),
     )
 
 

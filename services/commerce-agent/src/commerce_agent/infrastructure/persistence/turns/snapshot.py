@@ -161,6 +161,8 @@ _SNAPSHOT = Prepared(
            customer.name AS customer_name, customer.language AS customer_language,
            coalesce(customer.address, '') <> '' AS has_address, customer.note,
            ({_LAST_DELIVERY}) AS last_delivery,
+           EXISTS (SELECT FROM price_list_customers l WHERE l.tenant_id = c.tenant_id
+                   AND l.customer_id = c.customer_id) AS has_price_list,
            ({_WAITING}) AS waiting, ({_PENDING_RECAP}) AS asked,
            CASE WHEN stamp.value IS DISTINCT FROM CAST(:known AS text) THEN ({_HISTORY}) END
                AS history,
@@ -212,6 +214,7 @@ class SqlTurnSnapshotReader:
                 language=row["customer_language"],
                 has_address=row["has_address"],
                 last_delivery=to_delivery(row["last_delivery"]),
+                has_price_list=row["has_price_list"],
                 note=row["note"],
             ),
             open_turn=_open_turn(row),

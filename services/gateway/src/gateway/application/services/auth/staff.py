@@ -143,13 +143,16 @@ class StaffService:
         """Grant or withdraw the named rights, and return all that agents now have.
 
         Raises:
-            GrantExceedsCaller: the caller grants a right but lacks the scopes of an agent.
+            GrantExceedsCaller: the caller grants a right but lacks the scopes of an agent, or a
+                right to collect money without ``payments:record``.
         """
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
             rights = frozenset(r for r in Right if changes.get(r, r in tenant.agent_rights))
-            if rights - tenant.agent_rights:
+            if granted := rights - tenant.agent_rights:
                 check_may_grant(by, Role.AGENT)
+            if by is not None and any(right.collects_money for right in granted):
+                by.require_may_grant([Scope.PAYMENTS_RECORD])
             tenant.set_agent_rights(rights, at=await uow.now())
             await uow.commit()
         self.on_change()

@@ -10,7 +10,7 @@ from commerce_agent.application.queries.conversation_queries import (
 )
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderQueries
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.conversations.conversation_service import (
     ConversationService,
@@ -18,8 +18,9 @@ from commerce_agent.application.services.conversations.conversation_service impo
 from commerce_agent.application.services.notifications.send import how_to_pay, split_into_parts
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
 from commerce_agent.application.services.payments.payment_service import PaymentService
+from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.conversation import ConversationNotFound
-from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.customer_texts.orders import order_text
 from commerce_agent.domain.services.customer_texts.payments import payment_instructions
 from commerce_agent.domain.services.customer_texts.products import product_text
 from commerce_agent.domain.services.customer_texts.system import language_of
@@ -62,6 +63,7 @@ class Outreach:
     payments: PaymentService
     now: Clock
     payment_settings: PaymentSettingsService | None = None
+    price_lists: PriceListService | None = None
 
     async def start_chat(
         self,
@@ -96,15 +98,18 @@ class Outreach:
         *,
         sender: Caller,
     ) -> Sequence[SendId]:
-        """Send a product's main photo, description and current prices.
+        """Send a product's main photo and description, with this customer's prices.
 
         Raises `ConversationNotFound`, `ProductNotFound`, `ProductNotForSale`.
         """
         chat = await self.conversation_queries.get(tenant_id, conversation_id)
-        product = await self.products.get(tenant_id, product_id)
-        variants = [(v.name, v.price, v.stock > 0) for v in product.variants if v.active]
-        if not product.active or not variants:
+        offered = for_sale([await self.products.get(tenant_id, product_id)])
+        if not offered:
             raise ProductNotForSale
+        if self.price_lists is not None:
+            offered = await self.price_lists.priced_for(tenant_id, chat.customer_id, offered)
+        [product] = offered
+        variants = [(v.name, v.price, v.in_stock) for v in product.variants]
         language, _ = await self._language_and_timezone(tenant_id, chat)
         text = product_text(product.name, product.description, variants, language)
         image = first_image(tenant_id, product.images)
@@ -120,7 +125,8 @@ class Outreach:
     ) -> Sequence[SendId]:
         """Send the payment link of an unpaid order, creating it if none is open.
 
-        An order with another method gets its account, QRIS code or cash amount instead.
+        An order with another method gets its account, QRIS code or cash amount instead. The
+        summary goes first if staff made the order, as the customer has seen no recap of it.
 
         Raises `ConversationNotFound`, `OrderOfOtherCustomer` and the errors of
         `PaymentService.start`.
@@ -129,27 +135,18 @@ class Outreach:
         order = await self.orders.get(tenant_id, order_id)
         if order.customer_id != chat.customer_id:
             raise OrderOfOtherCustomer
-        if sent := await self._send_instructions(chat, order, sender):
-            return sent
-        payment = await self.payments.start(tenant_id, order_id)
         language, timezone = await self._language_and_timezone(tenant_id, chat)
-        instructions = how_to_pay(order, payment, language, timezone=timezone, now=self.now())
-        return await self._send(
-            tenant_id, chat.id, instructions.text, sender, image=instructions.image
-        )
-
-    async def _send_instructions(
-        self, chat: ConversationRow, order: Order, sender: Caller
-    ) -> Sequence[SendId]:
-        """Send how to pay an order that needs no link. Nothing is sent for any other."""
-        if order.payment_method is None or self.payment_settings is None:
-            return ()
-        settings = await self.payment_settings.get(order.tenant_id)
-        language, timezone = await self._language_and_timezone(order.tenant_id, chat)
-        found = payment_instructions(order, settings, language, timezone=timezone, now=self.now())
+        found, now = None, self.now()
+        if self.payment_settings is not None:
+            settings = await self.payment_settings.get(tenant_id)
+            found = payment_instructions(order, settings, language, timezone=timezone, now=now)
         if found is None:
-            return ()
-        return await self._send(order.tenant_id, chat.id, found.text, sender, image=found.image)
+            payment = await self.payments.start(tenant_id, order_id)
+            found = how_to_pay(order, payment, language, timezone=timezone, now=now)
+        text = found.text
+        if order.asked_in is None:
+            text = f"{order_text(order, language)}\n\n{text}"
+        return await self._send(tenant_id, chat.id, text, sender, image=found.image)
 
     async def _language_and_timezone(
         self, tenant_id: TenantId, chat: ConversationRow

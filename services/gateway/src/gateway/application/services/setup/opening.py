@@ -45,8 +45,8 @@ class SetupLinks:
         await self.store.replace_link(digest_of(token), LINK_LIFETIME)
         return f"{self.base_url.rstrip('/')}{SETUP_PATH}?token={token}"
 
-    async def issue_first(self, *, demo_slug: str | None = None) -> str | None:
-        """Return a new link if the installation has no shop other than the demo."""
+    async def issue_first(self, *, demo_slug: str | tuple[str, ...] | None = None) -> str | None:
+        """Return a new link if the installation has no shop other than the demo's."""
         return None if await self.store.has_shop(besides=demo_slug) else await self.issue()
 
 

@@ -35,6 +35,8 @@ ACTIONS: Final = {
     "products.exported": N_("%(actor)s exported the products."),
     "report.exported": N_("%(actor)s exported the report “%(name)s”."),
     "shop_data.exported": N_("%(actor)s exported all of the shop's data."),
+    "price_list.assigned": N_("%(actor)s gave a customer the price list %(name)s."),
+    "price_list.unassigned": N_("%(actor)s took a customer off the price list %(name)s."),
     "customer.erased": N_("%(actor)s erased a customer."),
     "customer.consent_given": N_("%(actor)s recorded that a customer wants offers."),
     "customer.consent_withdrawn": N_("%(actor)s recorded that a customer wants no more offers."),
@@ -70,7 +72,9 @@ THINGS: Final = {
     "custom_tool": N_("the AI tool “%(name)s”"),
     "alert_phone": N_("the alert number of %(name)s"),
     "price": N_("the price of %(name)s"),
+    "product": N_("the product %(name)s"),
     "product_options": N_("the options of %(name)s"),
+    "price_list": N_("the price list %(name)s"),
     "voucher": N_("the voucher %(name)s"),
     "order_discount": N_("the discount or shipping fee of order %(name)s"),
 }

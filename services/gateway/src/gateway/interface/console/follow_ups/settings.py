@@ -8,7 +8,7 @@ from pydantic import Field
 
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
 from commerce_agent.domain.services.customer_texts import follow_ups as texts
-from commerce_agent.domain.services.customer_texts.order_notifications import PLACEHOLDERS
+from commerce_agent.domain.services.customer_texts.order_notifications import examples_for
 from commerce_agent.domain.value_objects.contact import QuietHours
 from commerce_agent.domain.value_objects.follow_up_rules import (
     BadFollowUpDelay,
@@ -154,7 +154,7 @@ async def save_rule(
 
 
 def _preview(view: View, kind: FollowUpKind, text: str, language: Language) -> str:
-    examples = {**PLACEHOLDERS, "shop": view.shop.name}
+    examples = examples_for(view.shop.name)
     if kind is FollowUpKind.BACK_IN_STOCK:
         examples["items"] = examples["items"].partition("× ")[2]
     text = texts.validate_follow_up_text(kind, text) or texts.DEFAULT_TEXTS[kind][language]

@@ -1,11 +1,23 @@
 """The console's pages for orders and payments."""
 
-from gateway.interface.console.orders import actions, collection, new_order, pages, payments
+from gateway.interface.console.orders import (
+    actions,
+    collection,
+    deposits,
+    new_order,
+    pages,
+    payments,
+    receipts,
+    recording,
+)
 
 routers = (
     pages.router,
     new_order.router,
     actions.router,
+    deposits.router,
+    recording.router,
+    receipts.router,
     payments.router,
     collection.router,
     collection.files_router,

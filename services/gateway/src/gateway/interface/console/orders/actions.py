@@ -1,4 +1,4 @@
-"""What staff do with an order: fulfil it, cancel it, ask for its money or record it."""
+"""What staff do with an order: fulfil it, cancel it or ask for its money."""
 
 from typing import Annotated
 
@@ -6,18 +6,13 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import Response
 
-from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.services.payments.manual_payments import AmountTooHigh, AmountTooLow
-from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
-from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import get_outreach
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.formatting.values import money
 from gateway.interface.i18n.translations import _
 from shared.kernel.ids import ConversationId
 
@@ -30,17 +25,8 @@ class ShipForm(FormModel):
 
 class CancelForm(FormModel):
     reason: str = Field(default="", max_length=500)
-
-
-class RecordForm(FormModel):
-    method: ManualMethod
-    amount: str = Field(max_length=30)
-    note: str = Field(default="", max_length=200)
-    allow_overpayment: bool = False
-
-
-class ReverseForm(FormModel):
-    reason: str = Field(max_length=200)
+    notify: bool = False
+    keep_deposit: bool = False
 
 
 @router.post("/prepare")
@@ -58,7 +44,7 @@ async def ship_dialog(view: CurrentView, order_id: OrderId) -> Response:
 async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, Form()]) -> Response:
     with errors_on("tracking", BadText):
         order = await view.container.orders.ship(view.tenant_id, order_id, tracking=form.tracking)
-    if order.delivery is not None and order.delivery.method is DeliveryMethod.PICK_UP:
+    if order.is_pick_up:
         return done(_("The order is ready for pick-up."))
     return done(_("The order is shipped."))
 
@@ -78,9 +64,16 @@ async def cancel_dialog(view: CurrentView, order_id: OrderId) -> Response:
 async def cancel(
     view: CurrentView, order_id: OrderId, form: Annotated[CancelForm, Form()]
 ) -> Response:
+    if form.keep_deposit:
+        view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
         order = await view.container.orders.cancel(
-            view.tenant_id, order_id, actor=view.caller.name, reason=form.reason
+            view.tenant_id,
+            order_id,
+            actor=view.caller.name,
+            reason=form.reason,
+            notify=form.notify,
+            keep_deposit=form.keep_deposit,
         )
     if order.status.is_final:
         return done(_("The order is cancelled."))
@@ -97,62 +90,6 @@ async def create_link(view: CurrentView, order_id: OrderId) -> Response:
 async def send_link(view: CurrentView, order_id: OrderId, conversation: ConversationId) -> Response:
     await send_payment_link(view, conversation, order_id)
     return done(_("The customer is told how to pay."))
-
-
-@router.get("/record-payment")
-async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
-    return await order_dialog(view, "record_payment", order_id)
-
-
-@router.post("/record-payment")
-async def record_payment(
-    view: CurrentView, order_id: OrderId, form: Annotated[RecordForm, Form()]
-) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
-    total = money(order.total)
-    try:
-        await view.container.manual_payments.record(
-            view.tenant_id,
-            order_id,
-            method=form.method,
-            amount=parse_money("amount", form.amount, order.currency),
-            actor=view.caller.name,
-            note=form.note,
-            allow_overpayment=form.allow_overpayment,
-        )
-    except AmountTooLow as error:
-        message = _("The total is %(total)s. Record it once all of it has arrived.", total=total)
-        raise FieldError("amount", message) from error
-    except AmountTooHigh as error:
-        message = _(
-            "The total is %(total)s. Enter that if you gave change, or tick the box below.",
-            total=total,
-        )
-        raise FieldError("amount", message) from error
-    except OutOfStock as error:
-        message = _("This order expired and its items have sold out. Add stock, then try again.")
-        raise FieldError("", message) from error
-    return done(_("The payment is recorded."))
-
-
-@router.get("/reverse-payment")
-async def reverse_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
-    return await order_dialog(view, "reverse_payment", order_id)
-
-
-@router.post("/reverse-payment")
-async def reverse_payment(
-    view: CurrentView, order_id: OrderId, form: Annotated[ReverseForm, Form()]
-) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
-    with errors_on("reason", BadText):
-        await view.container.manual_payments.reverse(
-            view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
-        )
-    return done(_("The payment is reversed."))
 
 
 async def send_payment_link(view: View, conversation_id: ConversationId, order_id: OrderId) -> None:

@@ -1,24 +1,56 @@
 """Money that staff collect themselves: checking proofs, and completing cash and COD orders."""
 
-from typing import Annotated
+from typing import Annotated, Final
 
 from fastapi import Form
-from pydantic import Field
+from pydantic import Field, NaiveDatetime
 from starlette.responses import Response
 
 from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.services.payments.booking import AlreadyPaid
+from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.application.services.payments.receipts import BadReceipt
+from commerce_agent.domain.entities.payment_proof import ProofStatus
+from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.domain.entities.api_key import Scope
+from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import CancelForm, order_dialog
+from gateway.interface.console.orders.recording import account_names
+from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.controllers.crm.payments.collection_controller import proof_file
+from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel.errors import DomainError
+from shared.kernel.money import Money
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
-files_router = console_router("/console/payments/proofs", Scope.PAYMENTS_RECORD)
+files_router = console_router("/console/payments/proofs")
+
+
+_REFUSALS: Final = (
+    AlreadyPaid,
+    AmountTooHigh,
+    AmountTooLow,
+    BadReceipt,
+    NothingToPay,
+    OutOfStock,
+    VoucherRefused,
+)
+
+
+class ApproveForm(FormModel):
+    amount: str | None = Field(default=None, max_length=30)
+    paid_at: NaiveDatetime | None = None
+    paid_into: str = Field(default="", max_length=200)
+    allow_partial: bool = False
+    allow_overpayment: bool = False
+    as_unapplied: bool = False
+    honour_voucher: bool = False
 
 
 class RejectForm(FormModel):
@@ -27,31 +59,90 @@ class RejectForm(FormModel):
 
 @files_router.get("/{proof_id:uuid}/file")
 async def download_proof(view: CurrentView, proof_id: MessageId) -> Response:
+    view.caller.require_may_collect(Right.CHECK_PROOFS)
     return await proof_file(view.container, view.tenant_id, proof_id)
 
 
 @router.get("/approve-proof")
 async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
-    return await order_dialog(view, "approve_proof", order_id)
+    view.caller.require_may_collect(Right.CHECK_PROOFS)
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    proofs = await view.container.payment_checks.of_order(view.tenant_id, order_id)
+    waiting = [each for each in proofs if each.proof.status is ProofStatus.WAITING]
+    sent_at = waiting[-1].proof.created_at.astimezone(view.zone) if waiting else None
+    return view.fragment(
+        "console/orders/dialogs/approve_proof.html",
+        order=order,
+        accounts=await account_names(view),
+        row=waiting[-1] if waiting else None,
+        sent_at=sent_at and f"{sent_at:%Y-%m-%dT%H:%M}",
+    )
 
 
 @router.post("/approve-proof")
-async def approve(view: CurrentView, order_id: OrderId) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
+async def approve(
+    view: CurrentView, order_id: OrderId, form: Annotated[ApproveForm | None, Form()] = None
+) -> Response:
+    view.caller.require_may_collect(Right.CHECK_PROOFS)
+    form = form or ApproveForm()
+    if form.honour_voucher:
+        view.require(Scope.PAYMENTS_RECORD)
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    amount = None
+    if form.amount is not None:
+        amount = Money(parse_positive("amount", form.amount, order.currency), order.currency)
     try:
         await view.container.payment_proofs.approve(
-            view.tenant_id, order_id, actor=view.caller.name
+            view.tenant_id,
+            order_id,
+            actor=view.caller.name,
+            amount=amount,
+            allow_partial=form.allow_partial,
+            allow_overpayment=form.allow_overpayment,
+            as_unapplied=form.as_unapplied,
+            honour_voucher=form.honour_voucher,
+            paid_at=form.paid_at and form.paid_at.replace(tzinfo=view.zone),
+            paid_into=form.paid_into or None,
         )
-    except OutOfStock as error:
-        message = _("This order expired and its items have sold out. Add stock, then try again.")
-        raise FieldError("", message) from error
+    except _REFUSALS as error:
+        raise _way_out(error) from error
     return done(_("The payment is recorded."))
+
+
+def _way_out(error: DomainError) -> FieldError:
+    """Explain a refused approval, and name the choice that books the money anyway."""
+    keep = _("Tick “Keep it as the customer's money” to refund it or use it for another order.")
+    match error:
+        case AmountTooLow():
+            message = _("This is less than is due. Correct it, or tick “It is a part payment”.")
+            return FieldError("amount", message)
+        case AmountTooHigh():
+            message = _("This is more than is due. Correct it, or tick “They paid too much”.")
+            return FieldError("amount", message)
+        case BadReceipt():
+            return FieldError(str(error.data["field"]), error_message(error))
+        case OutOfStock():
+            cause = _("This order expired and its items have sold out. Add stock, then try again.")
+            return FieldError("", f"{cause} {keep}")
+    return FieldError("", f"{error_message(error)} {keep}")
+
+
+@router.get("/dismiss-proof")
+async def dismiss_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    view.caller.require_may_collect(Right.CHECK_PROOFS)
+    return await order_dialog(view, "dismiss_proof", order_id)
+
+
+@router.post("/dismiss-proof")
+async def dismiss(view: CurrentView, order_id: OrderId) -> Response:
+    view.caller.require_may_collect(Right.CHECK_PROOFS)
+    await view.container.payment_proofs.dismiss(view.tenant_id, order_id, actor=view.caller.name)
+    return done(_("The file is no longer waiting to be checked."))
 
 
 @router.get("/reject-proof")
 async def reject_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
+    view.caller.require_may_collect(Right.CHECK_PROOFS)
     return await order_dialog(view, "reject_proof", order_id)
 
 
@@ -59,7 +150,7 @@ async def reject_dialog(view: CurrentView, order_id: OrderId) -> Response:
 async def reject(
     view: CurrentView, order_id: OrderId, form: Annotated[RejectForm, Form()]
 ) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
+    view.caller.require_may_collect(Right.CHECK_PROOFS)
     with errors_on("reason", BadText):
         await view.container.payment_proofs.reject(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
@@ -69,13 +160,13 @@ async def reject(
 
 @router.get("/hand-over")
 async def hand_over_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
+    view.caller.require_may_collect(Right.TAKE_CASH)
     return await order_dialog(view, "hand_over", order_id)
 
 
 @router.post("/hand-over")
 async def hand_over(view: CurrentView, order_id: OrderId) -> Response:
-    view.require(Scope.PAYMENTS_RECORD)
+    view.caller.require_may_collect(Right.TAKE_CASH)
     await view.container.cash_orders.hand_over(view.tenant_id, order_id, actor=view.caller.name)
     return done(_("The order is completed."))
 
@@ -89,8 +180,15 @@ async def return_dialog(view: CurrentView, order_id: OrderId) -> Response:
 async def take_back(
     view: CurrentView, order_id: OrderId, form: Annotated[CancelForm, Form()]
 ) -> Response:
+    if form.keep_deposit:
+        view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
         await view.container.cash_orders.take_back(
-            view.tenant_id, order_id, actor=view.caller.name, reason=form.reason
+            view.tenant_id,
+            order_id,
+            actor=view.caller.name,
+            reason=form.reason,
+            notify=form.notify,
+            keep_deposit=form.keep_deposit,
         )
     return done(_("The items are back in stock."))

@@ -25,6 +25,7 @@ from commerce_agent.domain.value_objects.delivery import (
     DeliveryMethod,
     Location,
 )
+from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -33,6 +34,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm, details_of
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import send_payment_link
+from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
 from gateway.interface.console.pricing.fields import AdjustmentForm
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
@@ -73,6 +75,8 @@ class OrderForm(AdjustmentForm, DeliveryDetailsForm):
     note: str = Field(default="", max_length=500)
     total: int | None = None
     send_link: bool = False
+    notify: bool = False
+    deposit: str = Field(default="", max_length=30)
     payment_method: PaymentMethod | None = None
 
     def items(self) -> list[OrderItem]:
@@ -89,6 +93,12 @@ class OrderForm(AdjustmentForm, DeliveryDetailsForm):
             for row, (product_id, variant_id, quantity) in enumerate(rows)
             if quantity
         ]
+
+    def deposit_rule(self, currency: str) -> DepositRule | None:
+        """Read the deposit; zero asks for the whole total. Raises `FieldError`."""
+        if self.deposit.rstrip("% ") == "0":
+            return DepositRule(percent=100)
+        return parse_deposit("deposit", self.deposit, currency)
 
     def delivery(self) -> Delivery:
         """Raises `FieldError`."""
@@ -215,6 +225,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         note=form.note,
         replaces=form.replaces,
         payment_method=form.payment_method,
+        deposit=form.deposit_rule(view.shop.currency),
     )
     new, _offer = await form.with_details(view, form.adjust(view, new))
     if form.replaces is not None:
@@ -227,6 +238,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
                 actor=view.caller.name,
                 order_id=form.order_id,
                 expected_total=form.total,
+                notify=form.notify,
             )
     except OutOfStock as error:
         message = _("Not enough stock of %(sku)s: %(available)s left.", **error.data)
@@ -289,6 +301,7 @@ def _starting_form(
         address=(delivery.address if delivery else "") or address or "",
         location=f"{point.latitude:.6f}, {point.longitude:.6f}" if point else "",
         note=basket.note if basket else "",
+        deposit=deposit_input(basket.adjustments.deposit, basket.currency) if basket else "",
         **details_of(delivery),
         voucher=voucher.code if (voucher := basket and basket.adjustments.voucher) else "",
     )
@@ -312,6 +325,7 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
             payment_method=form.payment_method,
         )
         try:
+            new = replace(new, deposit=form.deposit_rule(view.shop.currency))
             new = addressed.adjust(view, replace(new, delivery=addressed.delivery()))
             new, offer = await addressed.with_details(view, new)
             quote = await view.container.staff_orders.quote(view.tenant_id, new)

@@ -1,5 +1,7 @@
 """The order list, its export, an order's page and its printouts."""
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Annotated, Final, Literal
 
@@ -7,8 +9,12 @@ from fastapi import Depends, Query
 from starlette.responses import Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.queries.order_queries import OrderFilter
-from commerce_agent.application.services.payments.manual_payments import can_reverse
+from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverview
+from commerce_agent.application.services.payments.corrections import can_reverse
+from commerce_agent.domain.entities.conversation import ConversationNotFound
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.services.deposits import is_rest_overdue
 from commerce_agent.domain.services.order_changes import is_changeable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -16,7 +22,7 @@ from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.view import CurrentView
+from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from shared.kernel.clock import utc_now
@@ -24,6 +30,7 @@ from shared.kernel.clock import utc_now
 router = console_router("/console/orders", Scope.ORDERS_READ)
 
 _PAGE_SIZE: Final = 25
+_MAX_PAYMENTS: Final = 100
 _COUNTED: Final = (OrderStatus.CONFIRMED, OrderStatus.PAID, OrderStatus.PROCESSING)
 """The statuses in which an order waits for somebody."""
 
@@ -71,6 +78,8 @@ async def order_list(view: CurrentView, which: Filter, cursor: str | None = None
     return await view.page(
         "console/orders/list.html",
         which=which,
+        owed=await view.container.receivables.list(view.tenant_id, limit=1),
+        is_rest_overdue=is_rest_overdue,
         orders=await overviews.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor),
         counts=await overviews.count(view.tenant_id, _COUNTED),
         unpaid=await view.container.payment_checks.counts(view.tenant_id),
@@ -91,12 +100,28 @@ async def export(
 @router.get("/{order_id:uuid}")
 async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     overviews = view.container.order_overviews
-    overview = await overviews.get(view.tenant_id, order_id)
+    overview = await without_hidden_chat(view, await overviews.get(view.tenant_id, order_id))
+    order, payments = overview.order, await receipts_of(view, order_id)
+    replacement = await overviews.find_replacement(order)
+    is_payable = awaits_money(order) and replacement is None
+    credit = await _unapplied_money(view, order) if is_payable else []
+    linked = {key for each in (*payments, *credit) for key in (each.order_id, *each.applied)}
+    others = await overviews.get_many(view.tenant_id, list(linked - {order_id}))
+    settings = await view.container.payment_settings.get(view.tenant_id)
+    theirs = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
+    unpaid = (await overviews.list(view.tenant_id, theirs, limit=2)).data if is_payable else ()
     return await view.page(
         "console/orders/detail.html",
         overview=overview,
+        payments=payments,
+        credit=credit,
+        numbers={str(each.order.id): each.order.number for each in (overview, *others.values())},
+        is_payable=is_payable,
+        has_provider=any(each.needs_provider for each in settings.methods),
+        is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now()),
+        has_other_unpaid=len(unpaid) > 1,
         is_changeable=is_changeable(overview.order),
-        replacement=await overviews.find_replacement(overview.order),
+        replacement=replacement,
         timeline=await overviews.timeline(view.tenant_id, order_id),
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,
@@ -107,10 +132,44 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
 @router.get("/{order_id:uuid}/receipt")
 async def receipt(view: CurrentView, order_id: OrderId) -> Response:
     overview = await view.container.order_overviews.get(view.tenant_id, order_id)
-    return view.fragment("console/orders/receipt.html", overview=overview)
+    payments = await receipts_of(view, order_id)
+    return view.fragment("console/orders/receipt.html", overview=overview, payments=payments)
 
 
 @router.get("/{order_id:uuid}/packing-slip")
 async def packing_slip(view: CurrentView, order_id: OrderId) -> Response:
     overview = await view.container.order_overviews.get(view.tenant_id, order_id)
     return view.fragment("console/orders/packing_slip.html", overview=overview)
+
+
+def awaits_money(order: Order) -> bool:
+    """Check whether money would pay the order, provided that no change has replaced it."""
+    return order.status.can_transition_to(OrderStatus.PAID) and order.called_off is None
+
+
+async def receipts_of(view: View, order_id: OrderId) -> Sequence[Payment]:
+    """Return an order's payments, newest first, with those of other orders that paid it."""
+    payments = view.container.payment_queries
+    return (await payments.list(view.tenant_id, order_id=order_id, limit=_MAX_PAYMENTS)).data
+
+
+async def _unapplied_money(view: View, order: Order) -> list[Payment]:
+    """Return the customer's payments whose money could pay this order."""
+    found = await view.container.payment_queries.list(
+        view.tenant_id, customer_id=order.customer_id, unapplied=True
+    )
+    return [
+        each for each in found.data if each.is_production != order.is_test and not each.refund_due
+    ]
+
+
+async def without_hidden_chat(view: View, overview: OrderOverview) -> OrderOverview:
+    """Leave out the customer's chat if the member may not open it."""
+    if view.caller.viewer is None or overview.conversation_id is None:
+        return overview
+    chats = view.container.desk_for(view.caller.viewer).conversation_queries
+    try:
+        await chats.get(view.tenant_id, overview.conversation_id)
+    except ConversationNotFound:
+        return replace(overview, conversation_id=None)
+    return overview

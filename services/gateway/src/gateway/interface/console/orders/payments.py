@@ -11,10 +11,12 @@ from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter
 from commerce_agent.application.services.payments.escalations import OPENED_BY, issue_of
 from commerce_agent.domain.entities.payment import BadRefund, Payment
-from commerce_agent.domain.value_objects.ids import PaymentId, TicketId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId, TicketId
 from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.cash_book import cash_book_values
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.orders.pages import without_hidden_chat
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import money
@@ -30,6 +32,8 @@ class RefundForm(FormModel):
     amount: str = Field(max_length=30)
     reason: str = Field(default="", max_length=200)
     by_hand: bool = False
+    restock: bool | None = None
+    order: OrderId | None = None
     refunded: int | None = None
     """The refunded total when the form was drawn, so that a double tap refunds once."""
 
@@ -37,8 +41,9 @@ class RefundForm(FormModel):
 @router.get("")
 async def payments_page(
     view: CurrentView,
-    tab: Literal["open", "check", "received", "reconciliation"] = "open",
+    tab: Literal["open", "check", "owed", "received", "reconciliation"] = "open",
     cursor: str | None = None,
+    overdue: bool = False,
 ) -> Response:
     container, tenant_id = view.container, view.tenant_id
     values: dict[str, Any]
@@ -52,16 +57,21 @@ async def payments_page(
         order_ids = [each.proof.order_id for each in proofs.data]
         orders = await container.order_overviews.get_many(tenant_id, order_ids)
         values = {"proofs": proofs, "orders": orders}
+    elif tab == "owed":
+        owed = await container.receivables.list(
+            tenant_id, overdue_only=overdue, limit=_PAGE_SIZE, cursor=cursor
+        )
+        values = {"owed": owed, "overdue_only": overdue}
     elif tab == "received":
-        latest = container.order_overviews.latest_payments
-        values = await _with_orders(view, await latest(tenant_id, limit=_PAGE_SIZE, cursor=cursor))
+        values = await cash_book_values(view, cursor)
     else:
         unsettled = container.order_overviews.unsettled_payments
         page = await unsettled(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
         tickets = await container.desk_for(view.caller.viewer).ticket_queries.list(
             tenant_id, TicketFilter(unsolved=True, opened_by=OPENED_BY), limit=_PAGE_SIZE
         )
-        values = await _with_orders(view, page) | {"tickets": tickets}
+        owed = await container.receivables.list(tenant_id, limit=1)
+        values = await _with_orders(view, page) | {"tickets": tickets, "owed": owed}
     values["to_check"] = (await container.payment_checks.counts(tenant_id)).to_check
     may_refund = view.caller.has_right(Right.REFUND)
     return await view.page(f"console/payments/{tab}.html", tab=tab, may_refund=may_refund, **values)
@@ -77,6 +87,7 @@ async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
     overview = payment = None
     if ticket.links.order_id is not None:
         overview = await view.container.order_overviews.get(view.tenant_id, ticket.links.order_id)
+        overview = await without_hidden_chat(view, overview)
         payment = next((p for p in overview.payments if p.id == ticket.links.payment_id), None)
     return view.fragment(
         "console/payments/ticket_actions.html",
@@ -97,16 +108,18 @@ async def payment_page(view: CurrentView, payment_id: PaymentId) -> Response:
 
 @router.get("/{payment_id:uuid}/refund")
 async def refund_dialog(
-    view: CurrentView, payment_id: PaymentId, by_hand: bool = False
+    view: CurrentView, payment_id: PaymentId, by_hand: bool = False, order: OrderId | None = None
 ) -> Response:
     _require_refund(view)
     payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
-    balance = payment.balance
+    balance, order_id = payment.balance, order or next(iter(payment.applied), payment.order_id)
+    left = balance.unapplied + payment.applied.get(order_id, 0)
     return view.fragment(
         "console/payments/refund.html",
         payment=payment,
-        order=await view.container.order_queries.get(view.tenant_id, payment.order_id),
-        amount=payment.refund_due or Money(balance.unapplied or balance.left, balance.currency),
+        order=await view.container.order_queries.get(view.tenant_id, order_id),
+        amount=payment.refund_due or Money(balance.unapplied or left, balance.currency),
+        left=left,
         by_hand=by_hand,
     )
 
@@ -127,9 +140,11 @@ async def refund(
             actor=view.caller.name,
             by_hand=form.by_hand,
             expected_refunded=form.refunded,
+            restock=form.restock,
+            order_id=form.order,
         )
     except BadRefund as error:
-        left = money(Money(balance.left, balance.currency))
+        left = money(Money(int(str(error.data["left"])), balance.currency))
         message = _("Enter more than zero and at most %(amount)s.", amount=left)
         raise FieldError("amount", message) from error
     except (ProviderRefused, AccountRefused) as error:
@@ -155,4 +170,5 @@ def _require_refund(view: View) -> None:
 async def _with_orders(view: View, payments: Page[Payment]) -> dict[str, Any]:
     order_ids = [each.order_id for each in payments.data]
     orders = await view.container.order_overviews.get_many(view.tenant_id, order_ids)
-    return {"payments": payments, "orders": orders}
+    shown = {key: await without_hidden_chat(view, each) for key, each in orders.items()}
+    return {"payments": payments, "orders": shown}

@@ -3,14 +3,15 @@
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import Form, Response
+from fastapi import Form, Query, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.payments.gateway import AccountRefused, ProviderRefused
+from commerce_agent.application.services.payments.refunds import split_refund
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.refund_shares import quote_refund, refundable
-from commerce_agent.domain.value_objects.ids import PaymentId
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
@@ -23,12 +24,14 @@ router = console_router("/console/payments/{payment_id:uuid}/refund-items", Scop
 
 
 class RefundItemsForm(FormModel):
+    order: OrderId | None = None
     line: list[UUID] = Field(default=[], max_length=MAX_LINES)
     units: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
     shipping: bool = False
     fees: bool = False
     reason: str = Field(default="", max_length=200)
     by_hand: bool = False
+    restock: bool | None = None
     refunded: int | None = None
     """The refunded total when the form was drawn, so that a double tap refunds once."""
 
@@ -38,14 +41,20 @@ class RefundItemsForm(FormModel):
 
 
 @router.get("")
-async def refund_items_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
-    payment, order = await _load(view, payment_id)
+async def refund_items_dialog(
+    view: CurrentView,
+    payment_id: PaymentId,
+    order_id: Annotated[OrderId | None, Query(alias="order")] = None,
+) -> Response:
+    payment, order = await _load(view, payment_id, order_id)
     return view.fragment(
         "console/pricing/refund_items.html",
         payment=payment,
         order=order,
-        left=refundable(order, payment.balance.allocated),
+        left=refundable(order, order.paid),
         shares=[],
+        parts={},
+        left_over=0,
     )
 
 
@@ -53,9 +62,20 @@ async def refund_items_dialog(view: CurrentView, payment_id: PaymentId) -> Respo
 async def preview(
     view: CurrentView, payment_id: PaymentId, form: Annotated[RefundItemsForm, Form()]
 ) -> Response:
-    payment, order = await _load(view, payment_id)
-    shares = quote_refund(order, form.items(), left=payment.balance.allocated)
-    return view.fragment("console/pricing/_refund_total.html", order=order, shares=shares)
+    payment, order = await _load(view, payment_id, form.order)
+    shares = quote_refund(order, form.items(), left=order.paid)
+    amount = sum(each.amount for each in shares)
+    receipts = await view.container.payment_queries.list(view.tenant_id, order_id=order.id)
+    paying = [each for each in receipts.data if order.id in each.applied]
+    units_left = sum(each.quantity for each in order.refunds.remaining(order.lines))
+    ends = sum(each.units for each in shares) == units_left
+    return view.fragment(
+        "console/pricing/_refund_total.html",
+        order=order,
+        shares=shares,
+        parts=split_refund(order, paying, amount, first=payment),
+        left_over=order.paid - amount if ends and not order.fulfilment_status.is_dispatched else 0,
+    )
 
 
 @router.post("")
@@ -72,6 +92,8 @@ async def refund_items(
             actor=view.caller.name,
             by_hand=form.by_hand,
             expected_refunded=form.refunded,
+            restock=form.restock,
+            order_id=form.order,
         )
     except (ProviderRefused, AccountRefused) as error:
         message = _("The payment provider cannot refund this. Send the money yourself instead.")
@@ -81,7 +103,11 @@ async def refund_items(
     return done(_("The items are refunded."))
 
 
-async def _load(view: View, payment_id: PaymentId) -> tuple[Payment, Order]:
+async def _load(
+    view: View, payment_id: PaymentId, order_id: OrderId | None
+) -> tuple[Payment, Order]:
+    """Load the receipt with one of the orders that it pays: the given one, or else its first."""
     view.caller.require_right(Right.REFUND)
     payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
-    return payment, await view.container.order_queries.get(view.tenant_id, payment.order_id)
+    order_id = order_id or next(iter(payment.applied), payment.order_id)
+    return payment, await view.container.order_queries.get(view.tenant_id, order_id)

@@ -22,7 +22,10 @@ KINDS: Final = {
     AlertKind.MENTIONED: N_("Somebody mentions me in a note"),
     AlertKind.ORDER_PAID: N_("An order is paid"),
     AlertKind.PAYMENT_PROOF: N_("A customer sends a payment proof"),
+    AlertKind.PART_PAID: N_("A deposit or another part of an order is paid"),
+    AlertKind.REST_OVERDUE: N_("The rest of an order is overdue"),
     AlertKind.CASH_ORDER: N_("A cash or COD order is placed"),
+    AlertKind.LOW_STOCK: N_("A product is running low"),
     AlertKind.DISCONNECTED: N_("The WhatsApp number is disconnected"),
     AlertKind.BROADCAST_STOPPED: N_("A broadcast stops automatically"),
 }

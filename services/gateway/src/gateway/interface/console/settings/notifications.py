@@ -8,6 +8,7 @@ from pydantic import Field
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
+    examples_for,
 )
 from commerce_agent.domain.value_objects.locale import Language
 from gateway.domain.entities.api_key import Scope
@@ -32,6 +33,12 @@ OCCASIONS: Final = {
     NotificationKind.PROOF_REJECTED: N_("When you reject a payment proof"),
     NotificationKind.HANDED_OVER: N_("When cash is received at hand-over"),
     NotificationKind.LAPSED: N_("When a cash or COD order was not prepared in time"),
+    NotificationKind.PART_PAID: N_("When a part is paid"),
+    NotificationKind.REST_DUE: N_("When the rest is asked for"),
+    NotificationKind.CHANGED: N_("When you change an order"),
+    NotificationKind.CANCELLED_BY_SHOP: N_("When you cancel an order"),
+    NotificationKind.RETURNED: N_("When an unpaid parcel comes back"),
+    NotificationKind.PAYMENT_REVERSED: N_("When you reverse a payment"),
 }
 PLACEHOLDERS: Final = {
     "name": N_("Customer's name"),
@@ -41,16 +48,32 @@ PLACEHOLDERS: Final = {
     "items": N_("Ordered items"),
     "address": N_("Customer's address"),
 }
+_AMOUNT: Final = {"amount": N_("Amount")}
+_DUE: Final = {"amount_due?": N_("Amount still to pay"), "how_to_pay?": N_("Payment instructions")}
+_DUE_DATE: Final = {"due_date?": N_("Date for the rest")}
+_MONEY_NOTE: Final = {"money_note?": N_("What happens to the money")}
 OWN_PLACEHOLDERS: Final = {
-    NotificationKind.PAID: {"receipt": N_("Receipt")},
-    NotificationKind.HANDED_OVER: {"receipt": N_("Receipt")},
+    NotificationKind.PAID: _AMOUNT | {"receipt": N_("Receipt")},
+    NotificationKind.HANDED_OVER: _AMOUNT | {"receipt": N_("Receipt")},
+    NotificationKind.PART_PAID: _AMOUNT | _DUE | _DUE_DATE,
+    NotificationKind.REST_DUE: _DUE | _DUE_DATE,
+    NotificationKind.CHANGED: {
+        "replaces": N_("Earlier order number"),
+        "summary": N_("The whole bill"),
+    }
+    | _DUE,
+    NotificationKind.CANCELLED_BY_SHOP: _MONEY_NOTE,
+    NotificationKind.RETURNED: _MONEY_NOTE,
+    NotificationKind.PAYMENT_REVERSED: _AMOUNT | _DUE,
     NotificationKind.SHIPPED: {"tracking?": N_("Tracking number"), "cash_due?": N_("Cash to pay")},
     NotificationKind.READY: {"cash_due?": N_("Cash to pay")},
     NotificationKind.PROOF_REJECTED: {"reason": N_("Reason"), "held_until?": N_("Time limit")},
-    NotificationKind.REFUNDED: {"amount": N_("Amount")},
-    NotificationKind.UNMATCHED: {"amount": N_("Amount")},
+    NotificationKind.REFUNDED: _AMOUNT,
+    NotificationKind.UNMATCHED: _AMOUNT,
     NotificationKind.REMINDER: {
         "held_until": N_("Time limit"),
+        "due_now": N_("Amount to pay now"),
+        "how_to_pay?": N_("Payment instructions"),
         "payment_link?": N_("Payment link"),
     },
 }
@@ -134,4 +157,4 @@ async def reset_notification(
 
 
 def _preview(view: CurrentView, text: str, language: Language) -> str:
-    return view.container.notices.preview(text, language, {"shop": view.shop.name})
+    return view.container.notices.preview(text, language, examples_for(view.shop.name))

@@ -45,6 +45,8 @@ class RightsForm(FormModel):
     refund: bool = False
     export: bool = False
     discount: bool = False
+    take_cash: bool = False
+    check_proofs: bool = False
 
 
 @router.get("")

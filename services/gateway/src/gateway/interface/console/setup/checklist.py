@@ -31,6 +31,7 @@ from gateway.interface.pages import page
 from gateway.interface.simulator.access import console_session, has_simulator
 from shared.kernel.audit_actor import ActorKind
 from shared.kernel.clock import utc_now
+from shared.kernel.demo import DEMO_SLUGS
 
 public = APIRouter(include_in_schema=False)
 router = console_router(SETUP_PATH, Scope.TENANT_WRITE)
@@ -100,7 +101,7 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
 async def leave_demo(view: CurrentView) -> Response:
     """Lead the demo's owner to the form for the installation's first real shop."""
     links = view.container.setup.links
-    link = await links.issue_first(demo_slug=view.shop.slug) if view.is_demo else None
+    link = await links.issue_first(demo_slug=DEMO_SLUGS) if view.is_demo else None
     if link is None:
         return done(_("There is a shop already. Sign out, then sign in to it."))
     return done(go_to=f"{SETUP_PATH}?{urlsplit(link).query}")

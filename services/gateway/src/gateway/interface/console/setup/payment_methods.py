@@ -9,6 +9,7 @@ from pydantic import Field
 
 from commerce_agent.domain.services.delivery.rules import AmbiguousPlace, Area, UnknownPlace
 from commerce_agent.domain.services.pricing import MAX_FEE
+from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, BadDeposit, DepositSettings
 from commerce_agent.domain.value_objects.payments import (
     MAX_BANK_ACCOUNTS,
     VIRTUAL_ACCOUNTS,
@@ -23,6 +24,8 @@ from commerce_agent.domain.value_objects.text import BadText
 from gateway.application.services.product_images import InvalidProductImage
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
+from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
+from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import step_done
 from gateway.interface.console.view import CurrentView, View
@@ -48,9 +51,16 @@ class MethodsForm(FormModel):
     holder: list[str] = Field(default=[], max_length=MAX_BANK_ACCOUNTS)
     qris_image: UploadFile | str | None = None
     unique_amount: bool = False
+    unique_amount_qris: bool = False
+    cash_rounding: int = 0
+    cod_percent: str = Field(default="", max_length=30)
     cod_fee: str = Field(default="", max_length=30)
     cod_limit: str = Field(default="", max_length=30)
     cod_area: str = Field(default="", max_length=10_000)
+    deposit: str = Field(default="", max_length=30)
+    deposit_from: str = Field(default="", max_length=30)
+    due_days: int | None = Field(default=None, ge=1, le=MAX_DUE_DAYS)
+    """Without it, the deposit terms stay as they are."""
 
 
 @router.get("")
@@ -63,6 +73,7 @@ async def methods_page(view: CurrentView) -> Response:
     return await view.page(
         "console/setup/payment_methods.html",
         settings=settings,
+        deposit=deposit_input(settings.deposits.rule, view.shop.currency),
         provider=provider,
         all_methods=list(PaymentMethod),
         virtual_accounts=VIRTUAL_ACCOUNTS,
@@ -81,6 +92,7 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
     accounts = _bank_accounts(form)
     if PaymentMethod.BANK_TRANSFER in form.methods and not accounts:
         raise FieldError("number", _("Enter the account that customers transfer to."))
+    deposits = _deposit_terms(form, view.shop.currency)
     image = await _qris_image(view, form)
     if PaymentMethod.QRIS in form.methods and not image:
         raise FieldError("qris_image", _("Add a photo of your QRIS code."))
@@ -93,11 +105,15 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
         bank_accounts=accounts,
         qris_image=image,
         unique_amount=form.unique_amount,
+        unique_amount_qris=form.unique_amount_qris,
+        cash_rounding=form.cash_rounding,
         cod=_cod_rule(form, view.shop.currency),
     )
     if accounts != (await view.container.payment_settings.get(view.tenant_id)).bank_accounts:
         view.caller.require_confirmation()
     await view.container.payment_settings.save(view.tenant_id, settings)
+    if deposits is not None:
+        await view.container.deposits.save_settings(view.tenant_id, deposits)
     return step_done(view, _("Payment methods saved"))
 
 
@@ -132,10 +148,21 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
         return await view.container.pictures.save(view.tenant_id, await upload.read())
 
 
+def _deposit_terms(form: MethodsForm, currency: str) -> DepositSettings | None:
+    if form.due_days is None:
+        return None
+    rule = parse_deposit("deposit", form.deposit, currency)
+    min_total = parse_money("deposit_from", form.deposit_from or "0", currency).amount
+    with errors_on("deposit_from", BadDeposit):
+        return DepositSettings(rule=rule, min_total=min_total, due_days=form.due_days)
+
+
 def _cod_rule(form: MethodsForm, currency: str) -> CodRule:
     fee = parse_money("cod_fee", form.cod_fee or "0", currency).amount
     if fee > MAX_FEE:
         raise FieldError("cod_fee", _("This fee is too high."))
     limit = parse_money("cod_limit", form.cod_limit or "0", currency).amount
+    rate = parse_percent("cod_percent", form.cod_percent)
     with errors_on("cod_area", UnknownPlace, AmbiguousPlace, BadText):
-        return CodRule(fee=fee, limit=limit or None, area=Area.parse(form.cod_area.splitlines()))
+        area = Area.parse(form.cod_area.splitlines())
+    return CodRule(fee=fee, rate=rate, limit=limit or None, area=area)

@@ -12,6 +12,8 @@ from commerce_agent.application.services.imports.catalogue_service import Catalo
 from commerce_agent.application.services.imports.customer_service import CustomerSheets
 from commerce_agent.application.services.imports.options import ImportOptions, parse_mapping
 from commerce_agent.application.services.imports.runner import ImportReport
+from commerce_agent.application.services.imports.undo import UndoReport
+from commerce_agent.domain.services.imports.changes import SkipReason
 from commerce_agent.domain.services.imports.number_format import NumberFormat
 from gateway.crm.dependencies import CurrentCaller, PathTenant, provider
 from gateway.domain.entities.api_key import Right, Scope
@@ -76,6 +78,25 @@ class ImportResponse(ResponseBody):
     columns_read: list[ColumnReadResponse] = []
     columns_not_read: list[SkippedResponse] = []
     sheets_not_read: list[SkippedResponse] = []
+
+
+class UndoSkippedResponse(ResponseBody):
+    product: str = Field(description="The product's name.")
+    sku: str = Field(description="Empty if it concerns the product.")
+    field: str = Field(description="Empty if it concerns the whole product or variant.")
+    reason: SkipReason = Field(
+        description="`edited` since the import; `in_use` by an order, basket, voucher or "
+        "broadcast, so archived; `stock_sold`, so that none is left available; `deleted` since; "
+        "or the old value is `not_valid` now."
+    )
+
+
+class ImportUndoResponse(ResponseBody):
+    deleted: int = Field(description="Variants that the import had created.")
+    archived: int = Field(description="Variants that the import had created and that are in use.")
+    restored: int = Field(description="Variants that got earlier values back.")
+    skipped_count: int
+    skipped: list[UndoSkippedResponse] = Field(description="The first 1000.")
 
 
 Sheets: TypeAlias = CatalogueSheets | CustomerSheets
@@ -171,7 +192,29 @@ def _add_routes(
     ) -> StreamingResponse:
         caller.require_right(Right.EXPORT)
         await audit_export(request, caller, tenant, ExportKind(name))
-        return sheet_download(files.export_file(tenant, format), name, format)
+        content = (
+            files.export_file(tenant, format, with_cost=caller.may(write))
+            if isinstance(files, CatalogueSheets)
+            else files.export_file(tenant, format)
+        )
+        return sheet_download(content, name, format)
+
+
+@router.post(
+    "/products/import/undo",
+    tags=["products"],
+    response_model=ImportUndoResponse,
+    responses=errors(409),
+)
+async def undo_product_import(
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.PRODUCTS_WRITE))],
+    sheets: Annotated[CatalogueSheets, Depends(provider(CatalogueSheets))],
+) -> UndoReport:
+    """Take back the last import that changed the catalogue, keeping later sales and edits.
+
+    Returns 409 `nothing_to_undo` if there is none or it has been undone.
+    """
+    return await sheets.undo_import(tenant)
 
 
 _add_routes(

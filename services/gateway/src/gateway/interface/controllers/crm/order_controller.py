@@ -35,6 +35,7 @@ from gateway.interface.schemas.orders import (
     DeliveryBody,
     ItemAdd,
     ItemQuantity,
+    OrderChange,
     OrderCreate,
     OrderFilterQuery,
     OrderPlacement,
@@ -215,18 +216,24 @@ async def confirm_order(
     `not_for_sale` if an item is unavailable, `too_many_holds` if the customer has too many unpaid
     orders, and `illegal_order_transition` if the order's status does not allow it.
     """
-    return await orders.confirm(tenant, order_id, body.agreed())
+    return await orders.confirm(tenant, order_id, body.agreed(), notify=body.notify)
 
 
 @router.post("/{order_id}/change", response_model=OrderResponse, responses=errors(409))
-async def change_order(order_id: OrderId, tenant: Writer, orders: Service[OrderService]) -> Order:
+async def change_order(
+    order_id: OrderId,
+    tenant: Writer,
+    orders: Service[OrderService],
+    body: OrderChange | None = None,
+) -> Order:
     """Start changing a placed, unpaid order: close its payment link and return a draft copy.
 
     Edit, `show` and `confirm` the draft as usual. Confirming it cancels the original, which keeps
-    its stock until then. Returns 409 `order_not_changeable` if the order is paid, being prepared
-    or has a proof under review, and `payment_still_open` if the link could not be closed yet.
+    its stock until then. Returns 409 `order_not_changeable` if the order is paid or being
+    prepared, and `payment_still_open` if the link could not be closed yet. Its part payments and
+    waiting proofs move to the new order.
     """
-    return await orders.changes.start(tenant, order_id)
+    return await orders.changes.start(tenant, order_id, notify=body is None or body.notify)
 
 
 @router.post("/{order_id}/cancel", response_model=OrderResponse, responses=errors(409, 412))
@@ -238,15 +245,23 @@ async def cancel_order(
     caller: CurrentCaller,
     expected: ExpectedVersion,
 ) -> Order:
-    """Cancel an unpaid order and release its reserved stock.
+    """Cancel an unpaid or part-paid order and release its reserved stock.
 
     If a payment may be in progress, the provider is asked first. If the provider does not respond,
     the order stays `confirmed` with `called_off` set, and is cancelled once the payment is known to
     have ended unpaid. An unshipped order that had nothing to pay ends as `refunded`. Returns 409
     `illegal_order_transition` if the order's status does not allow it.
     """
+    if body.keep_deposit:
+        caller.require(Scope.PAYMENTS_RECORD)
     return await orders.cancel(
-        tenant, order_id, actor=caller.name, reason=body.reason, expected_version=expected
+        tenant,
+        order_id,
+        actor=caller.name,
+        reason=body.reason,
+        expected_version=expected,
+        keep_deposit=body.keep_deposit,
+        notify=body.notify,
     )
 
 

@@ -1,16 +1,14 @@
 """Routes for the catalogue: products, variants, prices and stock."""
 
-from collections.abc import Mapping
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query, Request, Response
-from pydantic import AliasChoices, Field
 
 from commerce_agent.application.ports.catalogue import CatalogueSearch, SearchResult
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
 from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.domain.entities.product import Product, ProductDraft, VariantDraft
-from commerce_agent.domain.services.search.preferences import ProductOrder
+from commerce_agent.application.services.variants import VariantChange, VariantService
+from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
 from gateway.crm.dependencies import AddedCaller, PathTenant, Service
@@ -18,140 +16,28 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_body
+from gateway.interface.schemas.catalogue import (
+    ProductCreate,
+    ProductDeletionResponse,
+    ProductDuplicate,
+    ProductResponse,
+    ProductSearchResponse,
+    ProductUpdate,
+    VariantBulkResponse,
+    VariantBulkUpdate,
+    VariantCreate,
+    VariantUpdate,
+)
 from gateway.interface.schemas.common import (
     Cursor,
     Limit,
-    MoneyAmount,
     PageOf,
-    RequestBody,
-    ResponseBody,
     expected_version,
     page_of,
     set_etag,
 )
-from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-
-Name = Annotated[str, Field(max_length=200)]
-OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
-Weight = Annotated[
-    int,
-    Field(strict=True, ge=0, le=10**6, description="Packed, per unit. 0 uses the shop's default."),
-]
-
-
-class VariantCreate(RequestBody):
-    sku: str = Field(max_length=64)
-    name: str = Field(default="", max_length=100)
-    price: MoneyAmount
-    on_hand: OnHand = Field(default=0, validation_alias=AliasChoices("on_hand", "stock"))
-    attributes: dict[str, str] = Field(default={}, max_length=20)
-    active: bool = True
-    weight_grams: Weight = 0
-
-    def draft(self) -> VariantDraft:
-        return VariantDraft(
-            sku=self.sku,
-            name=self.name,
-            price=self.price.money(),
-            on_hand=self.on_hand,
-            attributes=self.attributes,
-            weight_grams=self.weight_grams,
-            active=self.active,
-        )
-
-
-class ProductCreate(RequestBody):
-    name: Name
-    category: str = Field(default="", max_length=100)
-    description: str = Field(default="", max_length=4000)
-    images: list[str] = Field(default=[], max_length=10)
-    active: bool = True
-    variants: list[VariantCreate] = Field(min_length=1, max_length=100)
-    option_groups: OptionGroups = []
-
-    def draft(self) -> ProductDraft:
-        currency = self.variants[0].price.currency
-        return ProductDraft(
-            name=self.name,
-            category=self.category,
-            description=self.description,
-            images=self.images,
-            active=self.active,
-            variants=[variant.draft() for variant in self.variants],
-            option_groups=[each.group(currency) for each in self.option_groups],
-        )
-
-
-class ProductUpdate(RequestBody):
-    """Changes to a product. Omitted fields keep their values."""
-
-    name: Name | None = None
-    category: str | None = Field(default=None, max_length=100)
-    description: str | None = Field(default=None, max_length=4000)
-    images: list[str] | None = Field(default=None, max_length=10)
-    active: bool | None = None
-    option_groups: OptionGroups | None = Field(default=None, description="Replaces all groups.")
-
-
-class PriceUpdate(RequestBody):
-    """A new price. The currency is optional."""
-
-    amount: int = Field(strict=True, ge=0, le=10**12)
-    currency: str | None = Field(default=None, pattern=r"^[A-Z]{3}$", examples=["IDR"])
-
-
-class VariantUpdate(RequestBody):
-    """Changes to a variant. Omitted fields keep their values; `on_hand` includes reserved stock."""
-
-    name: str | None = Field(default=None, max_length=100)
-    price: PriceUpdate | None = None
-    on_hand: OnHand | None = None
-    attributes: dict[str, str | None] | None = Field(
-        default=None,
-        max_length=20,
-        description="Omitted attributes are kept. A null value removes one; `{}` removes all.",
-    )
-    active: bool | None = None
-    weight_grams: Weight | None = None
-
-
-class VariantResponse(ResponseBody):
-    id: VariantId
-    sku: str
-    name: str
-    price: MoneyAmount
-    stock: int = Field(description="The quantity available for sale: on hand minus reserved.")
-    on_hand: int
-    reserved: int
-    attributes: Mapping[str, str]
-    active: bool
-    weight_grams: int = 0
-
-
-class ProductResponse(ResponseBody):
-    id: ProductId
-    name: str
-    category: str
-    description: str
-    active: bool
-    images: list[str]
-    variants: list[VariantResponse]
-    version: int
-    option_groups: list[OptionGroupResponse] = []
-
-
-class ProductSearchResponse(ResponseBody):
-    products: list[ProductResponse] = Field(description="The best matches first.")
-    total: int = Field(description="The number of matches, including those not returned.")
-    near: bool = Field(description="No product matches all the words; these are the closest.")
-    sorted_by: ProductOrder | None = Field(
-        default=None,
-        description="The order that the query asked for, if it asked for one.",
-        exclude_if=lambda order: order is None,
-    )
-
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/products", tags=["products"], route_class=ApiRoute
@@ -216,6 +102,29 @@ async def search_products(
     return await catalogue.search(tenant, query, category=category, limit=limit)
 
 
+@router.post("/bulk-update", responses=errors(409))
+async def update_many_variants(
+    body: VariantBulkUpdate,
+    tenant: StockWriter,
+    variants: Service[VariantService],
+    caller: AddedCaller = None,
+) -> VariantBulkResponse:
+    """Set the price or stock of up to 500 variants, by SKU. If one is refused, none changes.
+
+    A price needs the scope `products:write`. Returns 404 `variant_not_found` for an unknown SKU.
+    """
+    if caller is not None and any(each.price for each in body.variants):
+        caller.require(Scope.PRODUCTS_WRITE)
+    changes = [
+        VariantChange(
+            sku=each.sku, price=each.price.money() if each.price else None, on_hand=each.on_hand
+        )
+        for each in body.variants
+    ]
+    changed = await variants.change_many(tenant, changes)
+    return VariantBulkResponse.model_validate({"variants": changed})
+
+
 @router.get("/{product_id}", response_model=ProductResponse)
 async def get_product(
     product_id: ProductId, tenant: Reader, catalogue: Service[ProductQueries], response: Response
@@ -240,7 +149,43 @@ async def update_product(
     if body.option_groups is not None:
         currency = (await products.get(tenant, product_id)).variants[0].price.currency
         changes["option_groups"] = [each.group(currency) for each in body.option_groups]
+    if body.deposit is not None:
+        changes["deposit"] = body.deposit.rule()
+    if body.axes is not None:
+        changes["axes"] = [each.axis() for each in body.axes]
     product = await products.update(tenant, product_id, **changes, expected_version=expected)
+    set_etag(response, product.version)
+    return product
+
+
+@router.delete("/{product_id}", responses=errors(409, 412))
+async def delete_product(
+    product_id: ProductId,
+    tenant: Writer,
+    products: Service[ProductService],
+    expected: ExpectedVersion,
+) -> ProductDeletionResponse:
+    """Delete a product, or archive it if an order, a basket, a voucher or a broadcast names it."""
+    deleted = await products.delete(tenant, product_id, expected_version=expected)
+    return ProductDeletionResponse(deleted=deleted)
+
+
+@router.post(
+    "/{product_id}/duplicate",
+    status_code=201,
+    response_model=ProductResponse,
+    responses=errors(409),
+)
+async def duplicate_product(
+    product_id: ProductId,
+    body: ProductDuplicate,
+    tenant: Writer,
+    variants: Service[VariantService],
+    response: Response,
+) -> Product:
+    """Copy a product under a new name, with new SKUs and no stock."""
+    product = await variants.duplicate(tenant, product_id, name=body.name, active=body.active)
+    response.headers["location"] = f"/v1/crm/tenants/{tenant}/products/{product.id}"
     set_etag(response, product.version)
     return product
 
@@ -332,6 +277,10 @@ async def update_variant(
     if body.price is not None:
         current = (await products.get(tenant, product_id)).variant(variant_id).price
         changes["price"] = Money(body.price.amount, body.price.currency or current.currency)
+    if body.cost is not None:
+        changes["cost"] = body.cost.money()
+    if body.quantity_prices is not None:
+        changes["quantity_prices"] = [each.step() for each in body.quantity_prices]
     if body.attributes:
         changes["attribute_changes"] = changes.pop("attributes")
     product = await products.update_variant(

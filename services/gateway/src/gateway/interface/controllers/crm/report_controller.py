@@ -49,6 +49,8 @@ class ReportKind:
     row: type[Any]
     description: str
     is_series: bool = True
+    scope: Scope = Scope.REPORTS_READ
+    """Needed in addition to ``reports:read``."""
 
 
 REPORTS: Final = {
@@ -89,6 +91,18 @@ REPORTS: Final = {
     "ratings": ReportKind(Reports.ratings, figures.RatingRow, "Get customers' ratings."),
     "top-products": ReportKind(
         Reports.top_products, figures.TopProductRow, "List products by units sold.", is_series=False
+    ),
+    "top-axis-values": ReportKind(
+        Reports.top_axis_values,
+        figures.AxisValueRow,
+        "List the values of each axis, such as size or colour, by units sold.",
+        is_series=False,
+    ),
+    "gross-profit": ReportKind(
+        Reports.gross_profit,
+        figures.GrossProfitRow,
+        "Get the gross profit of paid orders over time. Also needs the scope `products:write`.",
+        scope=Scope.PRODUCTS_WRITE,
     ),
     "hand-overs": ReportKind(
         Reports.hand_overs,
@@ -141,6 +155,7 @@ def _add_route(name: str, kind: ReportKind) -> None:
         limit: Annotated[int, Query(ge=1, le=200, description="For rankings.")] = 10,
         format: Annotated[SheetFormat | None, Query(description="Download the rows.")] = None,
     ) -> Any:
+        caller.require(kind.scope)
         service = get_container(request).reports
         reports = await service.open(tenant, first, last, interval=interval, limit=limit)
         if format is not None:

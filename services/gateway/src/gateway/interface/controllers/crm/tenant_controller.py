@@ -75,7 +75,7 @@ class ProfileUpdate(RequestBody):
 
 
 class TenantCreate(RequestBody):
-    slug: str = Field(max_length=63, examples=["kopi-senja"])
+    slug: str = Field(max_length=63, examples=["toko-senja"])
     name: Line
     currency: str = Field(default="IDR", max_length=3)
     timezone: str = Field(default="Asia/Jakarta", max_length=64)

@@ -94,7 +94,7 @@ class VoucherUpdate(RequestBody):
 class VoucherCreate(VoucherUpdate):
     """A code, and exactly one of `percent_off`, `amount_off` and `free_shipping`."""
 
-    code: str = Field(max_length=MAX_CODE, description="Stored in capitals.", examples=["KOPI10"])
+    code: str = Field(max_length=MAX_CODE, description="Stored in capitals.", examples=["HEMAT10"])
 
     def terms(self, currency: str) -> VoucherTerms:
         discount = Discount(**self._discount_fields(currency))

@@ -11,20 +11,6 @@ import { base64, encoded } from "./photo.js";
 import { listen } from "./stream.js";
 
 const SUGGESTIONS = {
-  id: [
-    "halo, ada kopi apa?",
-    "brp harga croissant?",
-    "ada yg manis ga?",
-    "mau bicara dengan orang",
-  ],
-  en: [
-    "hi, what coffee do you have?",
-    "how much is a croissant?",
-    "anything sweet?",
-    "I want to talk to a person",
-  ],
-};
-const SUGGESTIONS_FOR_ANY_SHOP = {
   id: ["halo, jual apa saja?", "buka jam berapa?", "ongkirnya berapa?", "mau bicara dengan orang"],
   en: [
     "hi, what do you sell?",
@@ -65,6 +51,8 @@ const ready = start();
 ready.catch((error) => toast(error.message));
 
 async function start() {
+  // As on wa.me, ?text= fills in a message that is still to be sent.
+  $("text").value ||= new URLSearchParams(location.search).get("text") ?? "";
   decorate();
   const info = await withKey(() => api.info());
   const wanted = document.body.dataset.tenant;
@@ -103,7 +91,7 @@ async function withKey(act) {
 async function open(next) {
   stopListening();
   address = next;
-  history.replaceState(null, "", `#${encodeURIComponent(address)}`);
+  history.replaceState(null, "", `${location.pathname}#${encodeURIComponent(address)}`);
   document.body.classList.remove("browsing");
   chat.clear();
   await refresh();
@@ -212,8 +200,7 @@ function showShop(shops) {
   $("shop-select").addEventListener("change", (event) => {
     location.assign(`/simulator/${encodeURIComponent(event.target.value)}`);
   });
-  const known = "test" in document.body.dataset ? SUGGESTIONS_FOR_ANY_SHOP : SUGGESTIONS;
-  const tries = known[shop.language] || known.id;
+  const tries = SUGGESTIONS[shop.language] || SUGGESTIONS.id;
   for (const [box, texts] of [
     [$("tries"), tries],
     [$("suggestions"), tries.slice(0, 2)],

@@ -11,8 +11,8 @@ from commerce_agent.application.queries.payment_checks import ProofOverview
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment_proof import ProofNotFound, ProofStatus
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
-from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
-from gateway.domain.entities.api_key import Scope
+from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, Service, get_container
+from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
@@ -25,6 +25,7 @@ from gateway.interface.schemas.common import (
     page_of,
 )
 from gateway.interface.schemas.orders import Cancellation, OrderResponse
+from gateway.interface.schemas.receipts import ProofApproval
 from gateway.wiring.container import Container
 from shared.kernel.ids import TenantId
 from shared.media.shop import ShopMedia
@@ -57,7 +58,8 @@ router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], rout
 
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
-Recorder = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENTS_RECORD))]
+Checker = Annotated[TenantId, Depends(Collector(Right.CHECK_PROOFS))]
+Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 
 
 @router.get("/payment-proofs")
@@ -75,7 +77,7 @@ async def list_waiting_payment_proofs(
     responses={200: {"content": {"*/*": {}}}},
 )
 async def get_payment_proof_file(
-    message_id: MessageId, tenant: Recorder, request: Request
+    message_id: MessageId, tenant: Checker, request: Request
 ) -> Response:
     """Download a proof's photo or PDF."""
     return await proof_file(get_container(request), tenant, message_id)
@@ -95,21 +97,44 @@ async def list_order_payment_proofs(
     "/orders/{order_id}/approve-proof", response_model=OrderResponse, responses=errors(409)
 )
 async def approve_payment_proof(
-    order_id: OrderId, tenant: Recorder, caller: CurrentCaller, request: Request
+    order_id: OrderId,
+    tenant: Checker,
+    caller: CurrentCaller,
+    request: Request,
+    body: ProofApproval | None = None,
 ) -> Order:
-    """Accept an order's waiting proofs: record its total as received, which pays it.
+    """Accept an order's waiting proofs, and record the money that arrived.
 
-    Returns 409 `no_proof_waiting` for a repeated request, and 409 `out_of_stock` if the order
-    expired and its items are gone.
+    Returns 409 `no_proof_waiting` for a repeated request, and otherwise the errors of recording a
+    payment. Use `as_unapplied` for an order that is paid, cancelled or sold out.
     """
-    return await get_container(request).payment_proofs.approve(tenant, order_id, actor=caller.name)
+    body = body or ProofApproval()
+    if body.honour_voucher:
+        caller.require(Scope.PAYMENTS_RECORD)
+    amount = body.amount.money() if body.amount else None
+    return await get_container(request).payment_proofs.approve(
+        tenant, order_id, actor=caller.name, amount=amount, **body.options()
+    )
+
+
+@router.post(
+    "/orders/{order_id}/dismiss-proof", response_model=OrderResponse, responses=errors(409)
+)
+async def dismiss_payment_proof(
+    order_id: OrderId, tenant: Checker, caller: CurrentCaller, request: Request
+) -> Order:
+    """Close an order's waiting files that are no receipt, or whose money is already booked.
+
+    The customer is not told. Returns 409 `no_proof_waiting` if there is none.
+    """
+    return await get_container(request).payment_proofs.dismiss(tenant, order_id, actor=caller.name)
 
 
 @router.post("/orders/{order_id}/reject-proof", response_model=OrderResponse, responses=errors(409))
 async def reject_payment_proof(
     order_id: OrderId,
     body: ProofRejection,
-    tenant: Recorder,
+    tenant: Checker,
     caller: CurrentCaller,
     request: Request,
 ) -> Order:
@@ -124,9 +149,9 @@ async def reject_payment_proof(
 
 @router.post("/orders/{order_id}/hand-over", response_model=OrderResponse, responses=errors(409))
 async def hand_over_order(
-    order_id: OrderId, tenant: Recorder, caller: CurrentCaller, request: Request
+    order_id: OrderId, tenant: Cashier, caller: CurrentCaller, request: Request
 ) -> Order:
-    """Complete a cash or COD order: mark it delivered and record its total as cash received.
+    """Complete a cash, COD or part-paid order: mark it delivered and record what is due as cash.
 
     Returns 409 `already_paid` for a repeated request, and 409 `illegal_order_transition` for any
     other kind of order.
@@ -138,12 +163,19 @@ async def hand_over_order(
 async def return_order(
     order_id: OrderId, body: Cancellation, tenant: Writer, caller: CurrentCaller, request: Request
 ) -> Order:
-    """Restock a cash or COD order that was refused or not collected, and cancel it.
+    """Restock an unpaid order that was refused or not collected, and cancel it.
 
     Returns 409 `illegal_order_transition` unless it is unpaid and has left the shop.
     """
+    if body.keep_deposit:
+        caller.require(Scope.PAYMENTS_RECORD)
     return await get_container(request).cash_orders.take_back(
-        tenant, order_id, actor=caller.name, reason=body.reason
+        tenant,
+        order_id,
+        actor=caller.name,
+        reason=body.reason,
+        notify=body.notify,
+        keep_deposit=body.keep_deposit,
     )
 
 

@@ -4,48 +4,59 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Request
 
-from commerce_agent.domain.value_objects.ids import OrderId
-from gateway.crm.dependencies import CurrentCaller, PathTenant, get_container
-from gateway.domain.entities.api_key import Scope
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from gateway.crm.dependencies import Collector, CurrentCaller, PathTenant, get_container
+from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.payments import PaymentRecord, PaymentResponse, PaymentReversal
+from gateway.interface.schemas.common import PageOf
+from gateway.interface.schemas.orders import OrderResponse
+from gateway.interface.schemas.payments import PaymentResponse, PaymentReversal
+from gateway.interface.schemas.receipts import (
+    PaymentApplication,
+    PaymentCorrection,
+    PaymentRecord,
+    SharedPaymentRecord,
+    Waiver,
+)
 from shared.kernel.ids import TenantId
 
-router = APIRouter(
-    prefix="/v1/crm/tenants/{tenant_id}/orders", tags=["payments"], route_class=ApiRoute
-)
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["payments"], route_class=ApiRoute)
 
 Recorder = Annotated[TenantId, Depends(PathTenant(Scope.PAYMENTS_RECORD))]
+Cashier = Annotated[TenantId, Depends(Collector(Right.TAKE_CASH))]
 
 
-@router.post("/{order_id}/record-payment", responses=errors(409))
+@router.post("/orders/{order_id}/record-payment", responses=errors(409))
 async def record_payment(
     order_id: OrderId,
     body: PaymentRecord,
-    tenant: Recorder,
+    tenant: Cashier,
     caller: CurrentCaller,
     request: Request,
 ) -> PaymentResponse:
     """Record a payment taken outside a provider. It pays the order and closes its payment link.
 
-    Returns 409 `already_paid` for a repeated request, 409 `nothing_to_pay` for a draft, cancelled
-    or refunded order, 409 `out_of_stock` if the order expired and its items are gone, and 422
-    `amount_too_low` or `amount_too_high` if the amount is not the order's total.
+    Returns 409 `already_paid` for a paid order, 409 `nothing_to_pay` for a draft, cancelled or
+    refunded order, 409 `out_of_stock` if the order expired and its items are gone, and 422
+    `amount_too_low` or `amount_too_high` if the amount is not what is due. Send an
+    `Idempotency-Key` with `allow_partial` or `as_unapplied`, or a retry books the money again.
     """
+    if body.method is not ManualMethod.CASH or body.fee or body.honour_voucher:
+        caller.require(Scope.PAYMENTS_RECORD)
     payment = await get_container(request).manual_payments.record(
         tenant,
         order_id,
         method=body.method,
         amount=body.amount.money(),
         actor=caller.name,
-        note=body.note,
-        allow_overpayment=body.allow_overpayment,
+        **body.options(),
     )
     return PaymentResponse.of(payment)
 
 
-@router.post("/{order_id}/reverse-payment", responses=errors(409))
+@router.post("/orders/{order_id}/reverse-payment", responses=errors(409))
 async def reverse_recorded_payment(
     order_id: OrderId,
     body: PaymentReversal,
@@ -55,10 +66,93 @@ async def reverse_recorded_payment(
 ) -> PaymentResponse:
     """Reverse a payment that was recorded by mistake.
 
-    An order that has not been shipped waits for payment again. Returns 409 `nothing_to_reverse` if
-    the order has no recorded payment, or some of it has been refunded.
+    Every order that it paid waits for payment again. Returns 409 `nothing_to_reverse` if the order
+    has no recorded payment or some of it has been refunded, and 409 `several_payments` if it has
+    more than one and `payment_id` is missing.
     """
     payment = await get_container(request).manual_payments.reverse(
+        tenant,
+        order_id,
+        reason=body.reason,
+        actor=caller.name,
+        payment_id=body.payment_id,
+        notify=body.notify,
+    )
+    return PaymentResponse.of(payment)
+
+
+@router.post("/orders/{order_id}/waive", responses=errors(409))
+async def waive_rest(
+    order_id: OrderId, body: Waiver, tenant: Recorder, caller: CurrentCaller, request: Request
+) -> OrderResponse:
+    """Give up the rest of a part-paid order, which makes it paid.
+
+    Returns 409 `cannot_waive` if nothing has been paid, or a payment proof is waiting.
+    """
+    order = await get_container(request).manual_payments.waive(
         tenant, order_id, reason=body.reason, actor=caller.name
+    )
+    return OrderResponse.model_validate(order)
+
+
+@router.post("/payments/record", responses=errors(409))
+async def record_shared_payment(
+    body: SharedPaymentRecord, tenant: Recorder, caller: CurrentCaller, request: Request
+) -> PageOf[PaymentResponse]:
+    """Record one transfer or courier's remittance for several orders.
+
+    Returns one payment for each customer. If any order cannot be paid, nothing is booked, and the
+    error is that of recording a payment on it.
+    """
+    payments = await get_container(request).manual_payments.record_many(
+        tenant,
+        body.claims(),
+        method=body.method,
+        amount=body.amount.money(),
+        actor=caller.name,
+        **body.options(),
+    )
+    return PageOf(data=[PaymentResponse.of(each) for each in payments], next_cursor=None)
+
+
+@router.post("/payments/{payment_id}/apply", responses=errors(409))
+async def apply_payment(
+    payment_id: PaymentId,
+    body: PaymentApplication,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    request: Request,
+) -> PaymentResponse:
+    """Pay an order, in full or in part, with a payment's unapplied money.
+
+    Returns 409 `cannot_apply` if it has none or the order is another customer's, and 422
+    `bad_application` or `amount_too_high` if the amount is more than is unapplied or due.
+    """
+    payment = await get_container(request).manual_payments.apply(
+        tenant,
+        payment_id,
+        body.order_id,
+        amount=body.amount.money() if body.amount else None,
+        honour_voucher=body.honour_voucher,
+        actor=caller.name,
+    )
+    return PaymentResponse.of(payment)
+
+
+@router.post("/payments/{payment_id}/correct", responses=errors(409))
+async def correct_payment(
+    payment_id: PaymentId,
+    body: PaymentCorrection,
+    tenant: Recorder,
+    caller: CurrentCaller,
+    request: Request,
+) -> PaymentResponse:
+    """Correct a recorded payment's method, bank account or date, and return its replacement.
+
+    The payment is reversed and entered again today. Its orders stay as they are, and the customer
+    is not told. Returns 409 `cannot_correct` for a provider's, reversed or refunded payment.
+    """
+    payment = await get_container(request).manual_payments.correct(
+        tenant, payment_id, actor=caller.name, **body.model_dump()
     )
     return PaymentResponse.of(payment)

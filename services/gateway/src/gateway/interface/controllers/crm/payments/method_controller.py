@@ -19,6 +19,7 @@ from commerce_agent.domain.value_objects.payments import (
     PaymentMethod,
     PaymentSettings,
 )
+from commerce_agent.domain.value_objects.pricing import Percent
 from gateway.application.services.product_images import IMAGE_TYPES, ProductImageService
 from gateway.crm.dependencies import PathTenant, Service, current_caller, get_container
 from gateway.domain.entities.api_key import Scope
@@ -44,6 +45,13 @@ class CodBody(RequestBody):
     """The terms of cash on delivery. Amounts are in minor units."""
 
     fee: int = Field(default=0, strict=True, ge=0, le=MAX_FEE)
+    percent: float | None = Field(
+        default=None,
+        strict=True,
+        ge=0,
+        le=100,
+        description="A share of the total that is added to `fee`. Unchanged if left out.",
+    )
     limit: int | None = Field(
         default=None, strict=True, ge=1, le=10**14, description="The highest total, before the fee."
     )
@@ -69,16 +77,38 @@ class PaymentMethodsBody(RequestBody):
     unique_amount: bool = Field(
         default=False, description="Make each open transfer or QRIS order's total unique."
     )
+    unique_amount_qris: bool | None = Field(
+        default=None,
+        description="`false` leaves QRIS totals without the unique amount. If left out, it is"
+        " unchanged while `unique_amount` stays on, and otherwise `true`.",
+    )
+    cash_rounding: int | None = Field(
+        default=None,
+        strict=True,
+        description="Round cash and COD totals to the nearest `100` or `500` rupiah, or `0` for"
+        " not at all. Unchanged if left out.",
+    )
     cod: CodBody = CodBody()
 
-    def settings(self, *, qris_image: str) -> PaymentSettings:
-        return PaymentSettings(
+    def settings(
+        self, *, qris_image: str, current: PaymentSettings | None = None
+    ) -> PaymentSettings:
+        """Return the new settings. What the body leaves out stays as it is in ``current``."""
+        current = current or PaymentSettings()
+        cod, on_qris, rounding = self.cod, self.unique_amount_qris, self.cash_rounding
+        if on_qris is None:
+            on_qris = current.unique_amount_qris or not current.unique_amount
+        rate = current.cod.rate if cod.percent is None else Percent.parse(cod.percent)
+        return replace(
+            current,
             methods=tuple(self.methods),
             holds={method: timedelta(minutes=n) for method, n in self.hold_minutes.items()},
             bank_accounts=tuple(BankAccount(**each.model_dump()) for each in self.bank_accounts),
             qris_image=qris_image,
             unique_amount=self.unique_amount,
-            cod=CodRule(fee=self.cod.fee, limit=self.cod.limit, area=Area.parse(self.cod.area)),
+            unique_amount_qris=on_qris,
+            cash_rounding=current.cash_rounding if rounding is None else rounding,
+            cod=CodRule(fee=cod.fee, rate=rate, limit=cod.limit, area=Area.parse(cod.area)),
         )
 
 
@@ -96,7 +126,11 @@ class PaymentMethodsResponse(PaymentMethodsBody):
                 for each in settings.bank_accounts
             ],
             unique_amount=settings.unique_amount,
-            cod=CodBody(fee=cod.fee, limit=cod.limit, area=list(cod.area.entries)),
+            unique_amount_qris=settings.unique_amount_qris if settings.unique_amount else None,
+            cash_rounding=settings.cash_rounding,
+            cod=CodBody(
+                fee=cod.fee, percent=cod.rate.number, limit=cod.limit, area=list(cod.area.entries)
+            ),
             qris_image_url=product_image_url(base_url, image) if image else None,
         )
 
@@ -135,7 +169,7 @@ async def set_payment_methods(
     """
     service = get_container(request).payment_settings
     current = await service.get(tenant)
-    settings = body.settings(qris_image=current.qris_image)
+    settings = body.settings(qris_image=current.qris_image, current=current)
     if settings.bank_accounts != current.bank_accounts:
         (await current_caller(request)).require_confirmation()
     return _response(request, await service.save(tenant, settings))

@@ -5,7 +5,8 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query
 
 from commerce_agent.application.services.payments.payment_service import PaymentService
-from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.application.services.payments.refunds import RefundRequest
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from gateway.crm.dependencies import CallerTenant, CurrentCaller, Service
@@ -43,14 +44,22 @@ async def refund_order(
     payments: Service[PaymentService],
     caller: CurrentCaller,
 ) -> PaymentResponse:
-    """Refund a paid order in full or in part.
+    """Refund an order's money in full or in part, from as many of its payments as it takes.
 
-    The order becomes `refunded` once the whole amount is refunded. Returns 409 `not_paid` for an
-    unpaid order, and otherwise the same errors as refunding a payment.
+    Returns the first of those payments. A paid order becomes `refunded` once none of its money is
+    left, or nothing is left to send. Returns 409 `not_paid` if no money came for the order, and
+    otherwise the same errors as refunding a payment.
     """
     caller.require_right(Right.REFUND)
-    payment_id = await payments.get_settled_payment(tenant, order_id)
-    return await refund_payment(payment_id, body, tenant, payments, caller)
+    request = RefundRequest(
+        actor=caller.name,
+        amount=body.amount,
+        items=body.chosen_items(),
+        reason=body.reason,
+        by_hand=body.by_hand,
+        restock=body.restock,
+    )
+    return PaymentResponse.of(await payments.refund_order(tenant, order_id, request))
 
 
 @router.get("/payments")
@@ -65,8 +74,9 @@ async def list_payments(
     unapplied: Annotated[
         bool, Query(description="Only payments with money that is not applied to an order.")
     ] = False,
+    customer_id: CustomerId | None = None,
 ) -> PageOf[PaymentResponse]:
-    """List payments, newest first."""
+    """List payments, newest first. An order's include those of other orders that paid it."""
     page = await payments.list(
         tenant,
         limit=limit,
@@ -75,6 +85,7 @@ async def list_payments(
         status=status,
         reference=reference,
         unapplied=unapplied,
+        customer_id=customer_id,
     )
     return page_of(page, PaymentResponse.of)
 
@@ -98,7 +109,8 @@ async def refund_payment(
     """Refund a payment in full, by an amount or by items.
 
     Items are refunded at what the customer paid for them, with their share of discounts and tax.
-    Returns 422 `bad_refund_items` for units that are not left to refund.
+    Returns 422 `bad_refund_items` for units that are not left to refund, and 422
+    `nothing_to_restock` for `restock` with only a part of the order's amount.
 
     Returns 409 `refund_under_way` while another refund is pending, 422 `bad_refund` if the amount
     cannot be refunded, 422 `payment_refused` if the provider rejects it and 503
@@ -114,6 +126,7 @@ async def refund_payment(
         actor=caller.name,
         by_hand=body.by_hand,
         items=body.chosen_items(),
+        restock=body.restock,
     )
     return PaymentResponse.of(refunded)
 

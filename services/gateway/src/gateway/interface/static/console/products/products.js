@@ -1,17 +1,48 @@
-// The catalogue's forms: more variants on a new product, and photos made small before they are sent.
+// The catalogue's forms: prices and stock in a grid, and photos made small before they are sent.
 
 const MAX_SIDE = 1600;
-let variantCount = 0;
+const MODES = { add: "+#", subtract: "−#", add_percent: "+#%", subtract_percent: "−#%" };
 
-document.addEventListener("click", ({ target }) => {
-  target.closest("[data-removes-variant]")?.closest("[data-variant]").remove();
-  if (!target.closest("[data-adds-variant]")) return;
-  const template = document.getElementById("new-variant");
-  const variant = template.content.firstElementChild.cloneNode(true);
-  variantCount += 1;
-  for (const input of variant.querySelectorAll("input")) input.name += variantCount;
-  template.before(variant);
-  variant.querySelector("input").focus();
+// An empty cell shows the value that it will get: its row's, the one for all, or its current one.
+function showInherited(form) {
+  for (const input of form.querySelectorAll("[data-sheet]")) {
+    const { sheet, current } = input.dataset;
+    const row = input.closest(".sheet-row");
+    let all = form.querySelector(`[data-all=${sheet}]`).value.trim();
+    if (all && sheet === "price") all = (MODES[form.elements.mode?.value] ?? "#").replace("#", all);
+    const isLeftOut = row.querySelector("[name=product]:not(:checked)");
+    const inherited = !isLeftOut && (row.querySelector(`[data-sheet=${sheet}]`).value || all);
+    input.placeholder = inherited || current;
+    input.classList.toggle("inherits", Boolean(inherited));
+  }
+}
+
+function showPhoto(input) {
+  const image = input.closest(".row-photo")?.querySelector("img");
+  if (!image || !input.files.length) return;
+  image.src = URL.createObjectURL(input.files[0]);
+  image.hidden = false;
+}
+
+document.addEventListener("input", ({ target }) => {
+  if (target.matches("[data-ticks-all]")) {
+    for (const box of target.form.querySelectorAll("[name=product]")) box.checked = target.checked;
+  }
+  if (target.form) showInherited(target.form);
+});
+
+for (const type of ["htmx:after:swap", "region:refreshed"]) {
+  document.addEventListener(type, () => {
+    document.querySelectorAll("form:has([data-sheet])").forEach(showInherited);
+    document.querySelectorAll(".row-photo input").forEach(showPhoto);
+  });
+}
+
+// The server reads at most 1,000 fields.
+document.addEventListener("htmx:config:request", ({ detail: { ctx } }) => {
+  for (const input of ctx.request.form?.querySelectorAll("[data-sheet]") ?? []) {
+    if (!input.value) ctx.request.body.delete(input.name);
+  }
 });
 
 // A phone's photo is too large for WhatsApp, and names the place where it was taken.
@@ -45,6 +76,7 @@ document.addEventListener("change", async ({ target: input }) => {
   const small = new DataTransfer();
   for (const file of [...input.files]) small.items.add(await shrink(file));
   input.files = small.files;
+  showPhoto(input);
   submit?.removeAttribute("disabled");
   input.form.dispatchEvent(new Event("photos-ready"));
 });

@@ -21,18 +21,24 @@ if (modal) {
   modal.addEventListener("close", () => modal.open || modal.replaceChildren());
 }
 
+export function ask(question, label) {
+  const dialog = document.getElementById("confirm");
+  dialog.querySelector("p").textContent = question;
+  dialog.querySelector("[value=yes]").textContent = label;
+  dialog.returnValue = "";
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.onclose = () => resolve(dialog.returnValue === "yes");
+  });
+}
+
 // The confirming button repeats the action's own label, or its data-confirm-label.
 document.addEventListener("htmx:confirm", (event) => {
-  const dialog = document.getElementById("confirm");
-  if (!dialog) return;
+  if (!document.getElementById("confirm")) return;
   event.preventDefault();
   const { ctx, issueRequest, dropRequest } = event.detail;
   const control = ctx.request.submitter ?? ctx.sourceElement;
   const ownLabel = control.matches("button") && (control.textContent.trim() || control.ariaLabel);
-  dialog.querySelector("p").textContent = ctx.confirm;
-  dialog.querySelector("[value=yes]").textContent =
-    control.dataset.confirmLabel || ownLabel || t("Continue");
-  dialog.returnValue = "";
-  dialog.onclose = () => (dialog.returnValue === "yes" ? issueRequest() : dropRequest());
-  dialog.showModal();
+  const label = control.dataset.confirmLabel || ownLabel || t("Continue");
+  ask(ctx.confirm, label).then((agreed) => (agreed ? issueRequest() : dropRequest()));
 });

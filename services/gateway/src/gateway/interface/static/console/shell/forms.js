@@ -1,6 +1,7 @@
 // What follows an action: errors beside their fields, or the confirmation and a refresh.
 
 import { confirmThenRepeat } from "./confirmation.js";
+import { ask } from "./dialogs.js";
 import { t } from "./i18n.js";
 import { refreshAll } from "./regions.js";
 import { toast, toastOnNextPage } from "./toast.js";
@@ -20,6 +21,7 @@ let errorCount = 0;
 function showFieldError(form, { pointer, detail }) {
   const name = CSS.escape(pointer?.split("/")[1] ?? "");
   const input = form.querySelector(`[name="${name}"]:not([type=hidden])`);
+  input?.closest("details")?.setAttribute("open", "");
   const field = input?.closest("fieldset.field") ?? input?.closest(".field");
   if (!field?.checkVisibility()) return false;
   errorCount += 1;
@@ -72,13 +74,25 @@ document.addEventListener("htmx:after:request", ({ detail: { ctx } }) => {
   if (status < 400) forgetEdits(form ?? ctx.sourceElement);
   if (!headers.has("x-done")) return;
   const message = decodeURIComponent(headers.get("x-done"));
-  if (headers.has("hx-redirect") || headers.has("hx-refresh")) return toastOnNextPage(message);
+  const undo = status === 200 && ctx.text?.startsWith("{") ? JSON.parse(ctx.text) : null;
+  if (headers.has("hx-redirect") || headers.has("hx-refresh")) {
+    return toastOnNextPage(message, { undo });
+  }
   const dialog = ctx.sourceElement.closest("dialog");
   dialog?.close();
   if (dialog || form?.hasAttribute("data-reset")) form?.reset();
-  if (message) toast(message);
+  if (message) toast(message, { undo });
   refreshAll();
 });
+
+// The same values are sent again, even if a refresh has changed the form meanwhile.
+async function askThenRepeat({ form, body }, question) {
+  if (!(await ask(question, t("Yes, save")))) return showError(form, { detail: t("Not saved.") });
+  body.set("agreed", question);
+  const useBody = ({ detail }) => Object.assign(detail.ctx.request, { body });
+  form.addEventListener("htmx:config:request", useBody, { once: true });
+  form.requestSubmit();
+}
 
 document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
   const { headers, status } = ctx.response;
@@ -87,6 +101,7 @@ document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
   const problem = isProblem
     ? JSON.parse(ctx.text)
     : { detail: t("The server is not answering. Try again in a moment.") };
+  if (problem.code === "question") return askThenRepeat(ctx.request, problem.detail);
   if (problem.code === "confirmation_required") {
     return confirmThenRepeat(ctx).catch(() =>
       showError(formOf(ctx), { detail: t("No connection. Check it and try again.") }),

@@ -1,4 +1,4 @@
-"""Conversion of images to 8-bit RGB, which WhatsApp expects. No provider converts them."""
+"""Conversion of images to 8-bit RGB, which WhatsApp expects, and to a smaller size."""
 
 from io import BytesIO
 from typing import Final
@@ -27,26 +27,26 @@ def needs_rgb(data: bytes) -> bool:
         return False
 
 
-def to_jpeg(data: bytes) -> bytes | None:
+def to_jpeg(data: bytes, *, side: int = MAX_SIDE, quality: int = _QUALITY) -> bytes | None:
     """Convert an image, on a white background. ``None`` if it is damaged or too large."""
-    return _convert(data, "JPEG", quality=_QUALITY)
+    return _convert(data, "JPEG", side, quality=quality)
 
 
 def to_png(data: bytes) -> bytes | None:
     """Convert an image as `to_jpeg` does, but without compression artefacts."""
-    return _convert(data, "PNG")
+    return _convert(data, "PNG", MAX_SIDE)
 
 
-def _convert(data: bytes, target: str, **options: int) -> bytes | None:
+def _convert(data: bytes, target: str, side: int, **options: int) -> bytes | None:
     try:
         with Image.open(BytesIO(data), formats=_FORMATS) as source:
-            source.draft(None, (MAX_SIDE, MAX_SIDE))  # a large JPEG is decoded at a smaller scale
+            source.draft(None, (side, side))  # a large JPEG is decoded at a smaller scale
             if source.width * source.height > MAX_PIXELS * _PIXELS_PER_WORD.get(source.mode, 1):
                 return None
             image = _as_rgba(source)
     except _UNREADABLE:
         return None
-    image.thumbnail((MAX_SIDE, MAX_SIDE))
+    image.thumbnail((side, side))
     flattened = Image.new("RGB", image.size, "white")
     flattened.paste(image, mask=image)
     output = BytesIO()

@@ -1,38 +1,58 @@
 """The catalogue's pages: the list with inline prices and stock, and each product's editor."""
 
-import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from enum import StrEnum
-from typing import Annotated, Final
+from typing import Annotated, Any, Final
 
 from fastapi import Form, Query, Response, UploadFile
+from pydantic import Field
 from starlette.datastructures import FormData
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.domain.entities.product import (
-    MAX_STOCK,
-    BadProduct,
-    ProductDraft,
-    SkuTaken,
-    VariantDraft,
-)
-from commerce_agent.domain.services.imports.cells import make_sku, read_grams
+from commerce_agent.application.services.variants import VariantChange
+from commerce_agent.domain.entities.product import ProductDraft
+from commerce_agent.domain.entities.product_errors import BadProduct, SkuTaken
+from commerce_agent.domain.entities.variant import VariantDraft
+from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.application.services.product_images import InvalidProductImage
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.catalogue.fields import (
+    count_in,
+    money_in,
+    parse_weight,
+    quantity_prices_in,
+    store_photos,
+    text_in,
+)
+from gateway.interface.console.catalogue.grid import GridForm, new_variant
+from gateway.interface.console.catalogue.price_changes import (
+    NewPrice,
+    doubts_about,
+    doubts_about_cost,
+    quantity_prices_as_new,
+    require_agreement,
+    undo_of,
+)
+from gateway.interface.console.forms import (
+    FieldError,
+    FormModel,
+    done,
+    errors_on,
+    parse_count,
+    parse_money,
+)
+from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
+from shared.kernel.money import Money
 
 router = console_router("/console/products", Scope.PRODUCTS_READ)
 
 _PAGE_SIZE: Final = 25
-_MAX_PHOTOS: Final = 10
-_WHOLE_NUMBER: Final = re.compile(r"[0-9]{1,10}|[0-9]{1,3}(?:[.,][0-9]{3}){1,3}")
 
 
 class Shown(StrEnum):
@@ -47,6 +67,7 @@ class ProductForm(FormModel):
     name: str
     category: str = ""
     description: str = ""
+    deposit: str = Field(default="", max_length=30)
 
 
 class NewProductForm(ProductForm):
@@ -58,6 +79,12 @@ class VariantForm(FormModel):
     name: str = ""
     active: bool = False
     weight: str = ""
+    for_all: bool = False
+
+
+class CopyForm(FormModel):
+    name: str
+    active: bool = False
 
 
 @router.get("")
@@ -93,7 +120,9 @@ async def products_page(
 async def export_products(view: CurrentView, format: SheetFormat = SheetFormat.XLSX) -> Response:
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.PRODUCTS)
-    content = view.container.catalogue_sheets.export_file(view.tenant_id, format)
+    content = view.container.catalogue_sheets.export_file(
+        view.tenant_id, format, with_cost=view.caller.may(Scope.PRODUCTS_WRITE)
+    )
     return sheet_download(content, "products", format)
 
 
@@ -105,32 +134,34 @@ async def new_product_page(view: CurrentView) -> Response:
 
 @router.post("/new/upload")
 async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form()]) -> Response:
-    """Create a product with its photos and variants, whose fields are numbered: ``price-0``."""
+    """Create a product with its photos, and with one variant or a grid of them."""
     view.require(Scope.PRODUCTS_WRITE)
     fields = await view.request.form()
-    suffixes = [name.removeprefix("price") for name in fields if name.startswith("price-")]
-    variants = {suffix: _variant_draft(view, form.name, fields, suffix) for suffix in suffixes}
-    if len(variants) > 1 and (unnamed := [key for key, v in variants.items() if not v.name]):
-        raise FieldError(f"variant{unnamed[0]}", _("Give each variant a name."))
-    draft = ProductDraft(
-        name=form.name,
-        category=form.category,
-        description=form.description,
-        variants=list(variants.values()),
-        images=await _store_photos(view, form.photos),
-    )
+    grid = GridForm.read(fields, view.shop.currency)
+    variants = _grid_drafts(grid, form.name) if grid.axes else [_draft(view, fields, form.name)]
+    terms = _product_terms(view, form, fields)
+    prices = [NewPrice(each.name or form.name, each.price) for each in variants]
+    prices += quantity_prices_as_new(variants[0].quantity_prices)
+    await require_agreement(view, doubts_about(prices) + doubts_about_cost(variants[0].cost))
+    images = await store_photos(view, form.photos)
+    axes, more_images = await grid.store_photos(view, len(images))
+    images = list(dict.fromkeys(images + more_images))
     try:
-        await view.container.products.create(view.tenant_id, draft)
+        await view.container.products.create(
+            view.tenant_id, ProductDraft(variants=variants, images=images, axes=axes, **terms)
+        )
     except SkuTaken as error:
-        raise _sku_error(variants, error) from error
+        raise _sku_error(error) from error
     return done(_("Product added"), go_to="/console/products")
 
 
 @router.get("/{product_id}")
 async def product_page(view: CurrentView, product_id: ProductId) -> Response:
+    product = await view.container.product_queries.get(view.tenant_id, product_id)
     return await view.page(
         "console/products/product.html",
-        product=await view.container.product_queries.get(view.tenant_id, product_id),
+        product=product,
+        deposit=deposit_input(product.deposit, view.shop.currency),
         categories=await _categories(view),
     )
 
@@ -140,7 +171,8 @@ async def save_product(
     view: CurrentView, product_id: ProductId, form: Annotated[ProductForm, Form()]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.products.update(view.tenant_id, product_id, **form.model_dump())
+    changes = _product_terms(view, form, await view.request.form())
+    await view.container.products.update(view.tenant_id, product_id, **changes)
     return done(_("Product saved"), reload=True)
 
 
@@ -149,6 +181,23 @@ async def archive_product(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     await view.container.products.retire(view.tenant_id, product_id)
     return done(_("Product archived"))
+
+
+@router.post("/{product_id}/delete")
+async def delete_product(view: CurrentView, product_id: ProductId) -> Response:
+    view.require(Scope.PRODUCTS_WRITE)
+    if await view.container.products.delete(view.tenant_id, product_id):
+        return done(_("Product deleted"), go_to="/console/products")
+    return done(_("Archived instead: an order, basket, voucher or broadcast has this product."))
+
+
+@router.post("/{product_id}/duplicate")
+async def duplicate_product(
+    view: CurrentView, product_id: ProductId, form: Annotated[CopyForm, Form()]
+) -> Response:
+    view.require(Scope.PRODUCTS_WRITE)
+    copy = await view.container.variants.duplicate(view.tenant_id, product_id, **form.model_dump())
+    return done(_("This is the copy"), go_to=f"/console/products/{copy.id}")
 
 
 @router.post("/{product_id}/restore")
@@ -165,7 +214,7 @@ async def add_photos(
     view.require(Scope.PRODUCTS_WRITE)
     products = view.container.products
     product = await products.get(view.tenant_id, product_id)
-    for path in await _store_photos(view, photos, existing=len(product.images)):
+    for path in await store_photos(view, photos, existing=len(product.images)):
         await products.add_image(view.tenant_id, product_id, path)
     return done(_("Photo added"))
 
@@ -192,14 +241,15 @@ async def remove_photo(view: CurrentView, product_id: ProductId, path: str) -> R
 async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     product = await view.container.products.get(view.tenant_id, product_id)
-    draft = _variant_draft(view, product.name, await view.request.form(), "")
+    draft = _draft(view, await view.request.form(), product.name)
     if not draft.name:
         raise FieldError("variant", _("Give each variant a name."))
+    await require_agreement(view, doubts_about([NewPrice(draft.name, draft.price)]))
     try:
         with errors_on("sku", BadProduct):
             await view.container.products.add_variant(view.tenant_id, product_id, draft)
     except SkuTaken as error:
-        raise _sku_error({"": draft}, error) from error
+        raise _sku_error(error) from error
     return done(_("Variant added"))
 
 
@@ -209,7 +259,9 @@ async def variant_dialog(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     product = await view.container.products.get(view.tenant_id, product_id)
-    return view.fragment("console/products/variant.html", variant=product.variant(variant_id))
+    return view.fragment(
+        "console/products/variant.html", product=product, variant=product.variant(variant_id)
+    )
 
 
 @router.post("/{product_id}/variants/{variant_id}")
@@ -219,15 +271,19 @@ async def save_variant(
     variant_id: VariantId,
     form: Annotated[VariantForm, Form()],
 ) -> Response:
+    """Save a variant. With ``for_all``, the others get the terms that were changed."""
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.products.update_variant(
-        view.tenant_id,
-        product_id,
-        variant_id,
-        name=form.name,
-        active=form.active,
-        weight_grams=_parse_weight("weight", form.weight),
-    )
+    product = await view.container.products.get(view.tenant_id, product_id)
+    variant = product.variant(variant_id)
+    terms = _variant_terms(await view.request.form(), variant.price)
+    changed = {name: value for name, value in terms.items() if value != getattr(variant, name)}
+    steps = quantity_prices_as_new(changed.get("quantity_prices", ()))
+    await require_agreement(view, doubts_about(steps) + doubts_about_cost(changed.get("cost")))
+    changes = [VariantChange(sku=variant.sku, name=form.name, active=form.active, **changed)]
+    if form.for_all:
+        others = [each for each in product.variants if each.id != variant_id]
+        changes += [VariantChange(sku=each.sku, **changed) for each in others]
+    await view.container.variants.change_many(view.tenant_id, changes)
     return done(_("Variant saved"))
 
 
@@ -240,9 +296,15 @@ async def set_price(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     amount = parse_money("price", price, view.shop.currency)
+    product = await view.container.products.get(view.tenant_id, product_id)
+    variant = product.variant(variant_id)
+    prices = [
+        NewPrice(f"{product.name} {variant.name}".strip(), amount, variant.price, variant.sku)
+    ]
+    await require_agreement(view, doubts_about(prices))
     with errors_on("price", BadProduct):
         await view.container.products.set_price(view.tenant_id, product_id, variant_id, amount)
-    return done(_("Price saved"))
+    return done(_("Price saved"), undo=undo_of(prices))
 
 
 @router.post("/{product_id}/variants/{variant_id}/stock")
@@ -253,7 +315,7 @@ async def set_stock(
     stock: Annotated[str, Form()] = "",
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    units = _parse_stock("stock", stock)
+    units = parse_count("stock", stock)
     await view.container.products.set_available(view.tenant_id, product_id, variant_id, units)
     return done(_("Stock saved") if units else _("Marked as sold out"))
 
@@ -271,50 +333,59 @@ async def _categories(view: View) -> Sequence[str]:
     return () if view.region else await view.container.catalogue_search.categories(view.tenant_id)
 
 
-def _variant_draft(view: View, product_name: str, fields: FormData, suffix: str) -> VariantDraft:
-    name, price, stock, sku, weight = (
-        str(fields.get(field + suffix, "")).strip()
-        for field in ("variant", "price", "stock", "sku", "weight")
-    )
+def _product_terms(view: View, form: ProductForm, fields: FormData) -> dict[str, Any]:
+    return {
+        "name": form.name,
+        "category": form.category,
+        "description": form.description,
+        "deposit": parse_deposit("deposit", form.deposit, view.shop.currency),
+        "lead_days": count_in(fields, "lead_days") or 0,
+        "min_quantity": count_in(fields, "min_quantity") or 1,
+    }
+
+
+def _variant_terms(fields: FormData, price: Money) -> dict[str, Any]:
+    return {
+        "weight_grams": parse_weight("weight", text_in(fields, "weight")),
+        "track_stock": "made_to_order" not in fields,
+        "low_stock_at": count_in(fields, "low_stock_at"),
+        "cost": money_in(fields, "cost", price.currency),
+        "quantity_prices": quantity_prices_in(fields, price),
+    }
+
+
+def _draft(view: View, fields: FormData, product_name: str) -> VariantDraft:
+    name = text_in(fields, "variant")
+    price = parse_money("price", text_in(fields, "price"), view.shop.currency)
+    terms = _variant_terms(fields, price)
     return VariantDraft(
         name=name,
-        sku=sku or make_sku(product_name, name),
-        price=parse_money(f"price{suffix}", price, view.shop.currency),
-        on_hand=_parse_stock(f"stock{suffix}", stock),
-        weight_grams=_parse_weight(f"weight{suffix}", weight),
+        sku=text_in(fields, "sku") or make_sku(product_name, name),
+        price=price,
+        on_hand=parse_count("stock", text_in(fields, "stock")) if terms["track_stock"] else 0,
+        **terms,
     )
 
 
-def _sku_error(variants: Mapping[str, VariantDraft], error: SkuTaken) -> FieldError:
-    """Place the error at the last variant with a taken SKU, which may have been generated."""
-    suffix, sku = [(key, v.sku) for key, v in variants.items() if v.sku in error.data["skus"]][-1]
+def _grid_drafts(grid: GridForm, product_name: str) -> list[VariantDraft]:
+    """Return a draft for each ticked cell. A code that was typed starts each SKU."""
+    code, drafts = text_in(grid.fields, "sku") or product_name, []
+    for cell in filter(grid.is_on_sale, grid.cells):
+        if (price := grid.price(cell)) is None:
+            raise FieldError("price", _("%(name)s has no price yet.", name=cell.name))
+        terms = _variant_terms(grid.fields, price)
+        if (stock := grid.stock(cell) if terms["track_stock"] else 0) is None:
+            raise FieldError("stock", _("%(name)s has no stock yet.", name=cell.name))
+        model = VariantDraft(sku=make_sku(code, cell.name), price=price, **terms)
+        drafts.append(new_variant(cell, model, price, stock))
+    if not drafts:
+        raise BadProduct("a product needs at least one variant")
+    return drafts
+
+
+def _sku_error(error: SkuTaken) -> FieldError:
     message = _(
-        "The code %(sku)s is already in use. Change the name, or enter another code.", sku=sku
+        "The code %(sku)s is already in use. Change the name, or enter another code.",
+        sku=error.data["skus"][0],
     )
-    return FieldError(f"sku{suffix}", message)
-
-
-def _parse_stock(field: str, text: str) -> int:
-    if _WHOLE_NUMBER.fullmatch(text.strip()):
-        units = int(re.sub(r"\D", "", text))
-        if units <= MAX_STOCK:
-            return units
-    raise FieldError(field, _("Enter a whole number, such as 20."))
-
-
-def _parse_weight(field: str, text: str) -> int:
-    grams = read_grams(text) if text else 0
-    if grams is None:
-        raise FieldError(field, _("Enter the weight in grams, such as 250."))
-    return grams
-
-
-async def _store_photos(
-    view: View, photos: Sequence[UploadFile | str], existing: int = 0
-) -> list[str]:
-    files = [photo for photo in photos if not isinstance(photo, str) and photo.filename]
-    if existing + len(files) > _MAX_PHOTOS:
-        raise FieldError("photos", _("A product can have %(count)s photos.", count=_MAX_PHOTOS))
-    with errors_on("photos", InvalidProductImage):
-        paths = [await view.container.pictures.save(view.tenant_id, await f.read()) for f in files]
-    return list(dict.fromkeys(paths))
+    return FieldError("sku", message)

@@ -1,0 +1,96 @@
+"""Audit rules for the books: the record of sales and the reports agree with the ledger."""
+
+from ai_platform.audit.rules import Rule
+from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
+from shared.persistence.metadata import sql_list
+
+RULES = (
+    Rule(
+        name="sale-entry-wrong",
+        promise="An order's sale entries alternate between completed and taken back, and the last"
+        " matches its status.",
+        query=f"""
+            WITH entries AS (
+                SELECT tenant_id, order_id AS id, kind, lead(kind) OVER w IS NULL AS is_last,
+                       (kind = 'completed') = (row_number() OVER w % 2 = 1) AS is_in_turn
+                FROM sale_entries
+                WHERE tenant_id = ANY(:tenants) AND kind IN ('completed', 'reversed', 'refunded')
+                WINDOW w AS (PARTITION BY tenant_id, order_id ORDER BY at, kind)
+            ), recorded AS (
+                SELECT tenant_id, id, min(kind) FILTER (WHERE is_last) AS kind,
+                       bool_and(is_in_turn) AS alternates
+                FROM entries GROUP BY 1, 2
+            )
+            SELECT tenant_id, ARRAY['order:' || id] AS ids,
+                   CASE WHEN NOT alternates THEN 'is sold or taken back twice in a row'
+                        ELSE 'is ' || status || '; its last entry is ' || coalesce(kind, 'missing')
+                   END AS detail
+            FROM orders LEFT JOIN recorded USING (tenant_id, id)
+            WHERE tenant_id = ANY(:tenants)
+              AND (NOT alternates OR coalesce(kind, 'reversed') <> CASE
+                       WHEN status IN ({sql_list(PAID_STATUSES)}) THEN 'completed'
+                       WHEN status = 'refunded' AND NOT is_reversed THEN 'refunded'
+                       ELSE 'reversed' END)
+            """,  # noqa: S608 - constants
+    ),
+    Rule(
+        name="sale-before-money",
+        promise="A sale is not dated before the money that completed it.",
+        query="""
+            WITH applied AS (
+                SELECT e.tenant_id, coalesce(e.order_id, p.order_id) AS order_id, e.created_at,
+                       -e.amount AS amount
+                FROM ledger_entries e
+                JOIN payments p ON p.tenant_id = e.tenant_id AND p.id = e.payment_id
+                WHERE e.tenant_id = ANY(:tenants) AND e.account = 'allocated' AND e.amount < 0
+            ), sales AS (
+                SELECT tenant_id, order_id, s.at,
+                       coalesce(sum(a.amount) FILTER (WHERE a.created_at <= s.at), 0) AS money
+                FROM sale_entries s JOIN applied a USING (tenant_id, order_id)
+                WHERE s.kind = 'completed' GROUP BY 1, 2, 3 HAVING max(a.created_at) > s.at
+            )
+            SELECT s.tenant_id, ARRAY['order:' || o.id] AS ids,
+                   'counts as sold at ' || s.at || ', with ' || s.money || ' of ' || o.total
+                   AS detail
+            FROM sales s JOIN orders o ON o.tenant_id = s.tenant_id AND o.id = s.order_id
+            WHERE o.total > s.money + (
+                SELECT coalesce(sum(w.amount), 0)
+                FROM jsonb_to_recordset(o.write_offs) AS w (amount bigint, at timestamptz)
+                WHERE w.at <= s.at)
+            """,
+    ),
+    Rule(
+        name="report-cash-wrong",
+        promise="Each day's revenue plus unapplied money in the reports equals the cash"
+        " book's net.",
+        # A shop's totals are compared only while no order waits for their refresh.
+        query="""
+            WITH refreshed AS (
+                SELECT id FROM tenants WHERE id = ANY(:tenants)
+                EXCEPT
+                SELECT c.tenant_id FROM report_changes c
+                JOIN orders o ON o.tenant_id = c.tenant_id AND o.id = c.subject_id
+                WHERE c.tenant_id = ANY(:tenants)
+            ), sides AS (
+                SELECT e.tenant_id, (e.created_at AT TIME ZONE t.timezone)::date AS day, e.currency,
+                       e.amount AS booked, 0 AS reported
+                FROM ledger_entries e
+                JOIN tenants t ON t.id = e.tenant_id
+                JOIN payments p ON p.tenant_id = e.tenant_id AND p.id = e.payment_id
+                JOIN orders o ON o.tenant_id = p.tenant_id AND o.id = p.order_id
+                WHERE t.id IN (TABLE refreshed) AND e.account IN ('captured', 'refunded')
+                  AND NOT o.is_test
+                UNION ALL
+                SELECT tenant_id, day, key, 0,
+                       CASE WHEN metric IN ('sales', 'unapplied') THEN value ELSE -value END
+                FROM report_totals
+                WHERE tenant_id IN (TABLE refreshed) AND span = 'day'
+                  AND metric IN ('sales', 'unapplied', 'refunds', 'reversals', 'taken_off')
+            )
+            SELECT tenant_id, ARRAY['day:' || day] AS ids,
+                   'the reports say ' || sum(reported) || ' ' || currency || ', the cash book '
+                   || sum(booked) AS detail
+            FROM sides GROUP BY tenant_id, day, currency HAVING sum(booked) <> sum(reported)
+            """,
+    ),
+)

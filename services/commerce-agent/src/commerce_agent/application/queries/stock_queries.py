@@ -1,0 +1,81 @@
+"""Read models of stock levels and their history."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Protocol
+from uuid import UUID
+
+from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.stock import MovementKind
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StockLevel:
+    product_id: ProductId
+    product_name: str
+    variant_id: VariantId
+    variant_name: str
+    sku: str
+    track_stock: bool
+    on_hand: int
+    reserved: int
+    available: int
+    low_stock_at: int | None
+    """The variant's own limit."""
+    is_low: bool
+    cost: Money | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StockMovement:
+    id: UUID
+    variant_id: VariantId
+    variant_name: str
+    sku: str
+    kind: MovementKind
+    on_hand: int
+    """The change, like ``reserved``."""
+    reserved: int
+    on_hand_after: int
+    available_after: int
+    order_id: OrderId | None
+    order_number: str | None
+    actor: str
+    """The name of a member or an API key; empty for a customer or the platform."""
+    via: str
+    note: str
+    cost: Money | None
+    created_at: datetime
+
+
+class StockQueries(Protocol):
+    """Read-only queries on stock. Costs are ``None`` without ``with_costs``."""
+
+    async def levels(
+        self,
+        tenant_id: TenantId,
+        *,
+        product_id: ProductId | None = None,
+        low: bool = False,
+        with_costs: bool = False,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[StockLevel]:
+        """List variants by SKU. Only those on sale can be low. Raises `BadCursor`, `BadLimit`."""
+        ...
+
+    async def history(
+        self,
+        tenant_id: TenantId,
+        product_id: ProductId,
+        *,
+        variant_id: VariantId | None = None,
+        with_costs: bool = False,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[StockMovement]:
+        """List a product's movements, newest first. Raises `BadCursor`, `BadLimit`."""
+        ...

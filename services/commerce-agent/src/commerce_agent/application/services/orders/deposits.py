@@ -1,0 +1,98 @@
+"""A shop's deposit terms, and what staff do about an order that is not paid in full."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from commerce_agent.application.services.payments.escalations import resolve_overdue
+from commerce_agent.application.services.payments.methods import has_provider
+from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.tasks import instructions_task
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.deposits import start_of_day
+from commerce_agent.domain.value_objects.deposits import MAX_DUE_DAYS, DepositSettings
+from commerce_agent.domain.value_objects.ids import OrderId
+from shared.kernel.errors import Conflict, Invalid
+from shared.kernel.ids import TenantId
+
+
+class CannotRequestRest(Conflict):
+    code = "cannot_request_rest"
+    message = "Only an order that is part-paid or collected later has a rest to ask for."
+
+
+class BadDueDate(Invalid):
+    code = "bad_due_date"
+    message = "The due date must be between today and a year from now."
+
+
+@dataclass(frozen=True, slots=True)
+class DepositService:
+    uow: UnitOfWorkFactory
+
+    async def settings(self, tenant_id: TenantId) -> DepositSettings:
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).payment_settings.deposits
+
+    async def save_settings(self, tenant_id: TenantId, terms: DepositSettings) -> DepositSettings:
+        """Replace the terms. Placed orders keep their deposits."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            settings = replace(tenant.payment_settings, deposits=terms)
+            tenant.set_payment_settings(settings, at=await uow.now())
+            await uow.commit()
+        return terms
+
+    async def request_rest(
+        self, tenant_id: TenantId, order_id: OrderId, *, actor: str, with_link: bool = False
+    ) -> Order:
+        """Send the customer what is still due and how to pay it, now.
+
+        ``with_link`` adds a provider's link for an order that has another payment method.
+
+        Raises `OrderNotFound`, and `CannotRequestRest` if nothing would be sent.
+        """
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.find_by_order(order_id)
+            order, at = await uow.orders.get(order_id), await uow.now()
+            if not order.is_on_credit or order.called_off is not None:
+                raise CannotRequestRest
+            if order.proof_at is not None:
+                raise CannotRequestRest("A payment proof is waiting. Approve or reject it first.")
+            customer = await uow.customers.get(order.customer_id)
+            if conversation is None or not customer.accepts_notifications:
+                raise CannotRequestRest("This customer has no chat or accepts no notifications.")
+            language = language_of(customer.language, (await uow.tenants.get(tenant_id)).language)
+            custom = await uow.notices.find(NotificationKind.REST_DUE, language)
+            if custom is not None and not custom.is_sent:
+                raise CannotRequestRest("This notification is switched off in the settings.")
+            if with_link and not await has_provider(uow, order):
+                raise CannotRequestRest("A payment link needs Midtrans or Xendit.")
+            order.request_rest(at=at, actor=actor)
+            if with_link and not order.needs_link:
+                await uow.tx.enqueue(instructions_task(order.id))
+            await uow.commit()
+        return order
+
+    async def collect_later(
+        self, tenant_id: TenantId, order_id: OrderId, *, actor: str, due_at: datetime | None = None
+    ) -> Order:
+        """Let the goods leave before they are paid. A further call moves the due date.
+
+        Raises `OrderNotFound`, `IllegalOrderTransition`, `BadDueDate`.
+        """
+        async with self.uow(tenant_id) as uow:
+            order, at = await uow.orders.get(order_id), await uow.now()
+            tenant = await uow.tenants.get(tenant_id)
+            if due_at is not None and due_at != order.due_at:
+                latest = at + timedelta(days=MAX_DUE_DAYS + 1)
+                if not start_of_day(at, tenant.timezone) <= due_at <= latest:
+                    raise BadDueDate(field="due_at")
+                await resolve_overdue(uow, order, at=at)
+            term = tenant.payment_settings.deposits.term
+            order.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
+            await follow_rest(uow, order, at=at)
+            await uow.commit()
+        return order

@@ -1,0 +1,122 @@
+"""Applying receipts to orders, and taking them off again.
+
+Each function runs in the caller's transaction, which holds the locks of all orders concerned.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import datetime
+
+from commerce_agent.application.services.payments.escalations import (
+    escalate_unapplied,
+    resolve_overdue,
+    resolve_sold_out_proof,
+)
+from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.tasks import check_task, expiry_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.payment_proof import ProofStatus
+from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.value_objects.ids import OrderId
+
+
+async def lock_orders(uow: UnitOfWork, order_ids: Iterable[OrderId]) -> dict[OrderId, Order]:
+    """Lock orders in the order of their ids, so that two callers cannot deadlock."""
+    return {each: await uow.orders.get(each) for each in sorted(set(order_ids))}
+
+
+async def book_applied(
+    uow: UnitOfWork,
+    order: Order,
+    amount: int,
+    *,
+    at: datetime,
+    is_carried: bool = False,
+    keeps_proof: bool = False,
+) -> None:
+    """Count money that a receipt applied, and complete the sale if nothing is outstanding.
+
+    An expired order must have its stock reserved again. Raises as `Order.receive` does.
+    """
+    tenant = await uow.tenants.get(order.tenant_id)
+    order.receive(amount, at=at, term=tenant.payment_settings.deposits.term, is_carried=is_carried)
+    if order.outstanding.amount:
+        await follow_rest(uow, order, at=at)
+    else:
+        await complete_sale(uow, order, at=at, keeps_proof=keeps_proof)
+
+
+async def complete_sale(
+    uow: UnitOfWork, order: Order, *, at: datetime, keeps_proof: bool = False
+) -> None:
+    """Mark the order paid, deduct its stock, and queue checks that close its open payment pages."""
+    had_proof = order.proof_at is not None
+    order.pay(at=at, keeps_proof=keeps_proof)
+    if had_proof and order.proof_at is None:
+        await uow.payment_proofs.decide(order.id, ProofStatus.CLOSED, at=at)
+        await resolve_sold_out_proof(uow, order, at=at)
+    await resolve_overdue(uow, order, at=at)
+    if not order.fulfilment_status.is_dispatched:  # a COD order's stock left with the parcel
+        await uow.stock.consume(order)
+    for other in await uow.payments.of_order(order.id):
+        if other.status.is_open:
+            await uow.tx.enqueue(check_task(other.id))
+
+
+async def release_receipts(
+    uow: UnitOfWork, order: Order, *, actor: str, at: datetime
+) -> list[Payment]:
+    """Make all of an order's money unapplied, and return the receipts that held it."""
+    receipts = [
+        each for each in await uow.payments.receipts_of(order.id) if order.id in each.applied
+    ]
+    for receipt in receipts:
+        amount = receipt.applied[order.id]
+        receipt.unapply(order.id, amount, actor=actor, at=at)
+        order.withdraw(amount)
+    return receipts
+
+
+async def carry_receipts(
+    uow: UnitOfWork,
+    shares: Sequence[tuple[Payment, int]],
+    order: Order,
+    *,
+    actor: str,
+    at: datetime,
+) -> None:
+    """Pay a replacement with what was taken off the original. A surplus gets a ticket."""
+    carried = 0
+    for receipt, amount in shares:
+        if part := min(amount, order.outstanding.amount - carried):
+            receipt.apply(order.id, part, actor=actor, at=at)
+            carried += part
+        if part < amount:
+            await escalate_unapplied(uow, order, receipt)
+    if carried:
+        await book_applied(uow, order, carried, at=at, is_carried=True)
+
+
+async def withdraw_from_orders(
+    uow: UnitOfWork, payment: Payment, before: Mapping[OrderId, int]
+) -> list[tuple[Order, int]]:
+    """Tell each order what it lost since `Payment.applied` was ``before``; return the losses."""
+    losses = {key: amount - payment.applied.get(key, 0) for key, amount in before.items()}
+    orders = await lock_orders(uow, (key for key, lost in losses.items() if lost))
+    for order in orders.values():
+        order.withdraw(losses[order.id])
+    return [(order, losses[order.id]) for order in orders.values()]
+
+
+async def reopen_order(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Make an order that lost money wait for it again. One that has ended stays as it is."""
+    if not order.can_reopen:
+        return
+    await uow.flush()  # the database reopens an order only after the reversal
+    was_paid, tenant = order.status.is_paid, await uow.tenants.get(order.tenant_id)
+    order.reopen(hold=hold_for(tenant, order, at), at=at)
+    if was_paid and order.holds_stock:
+        await uow.stock.put_back(order)
+        await uow.stock.reserve(order)
+    await uow.tx.enqueue(expiry_task(order))

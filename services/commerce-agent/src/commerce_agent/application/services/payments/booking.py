@@ -1,0 +1,224 @@
+"""Booking recorded money on orders, in the caller's transaction, which holds their locks."""
+
+import random
+from collections.abc import Sequence
+from datetime import datetime
+from typing import TypedDict
+
+from commerce_agent.application.services.payments.applications import (
+    book_applied,
+)
+from commerce_agent.application.services.payments.escalations import (
+    escalate_to_staff,
+    escalate_unapplied,
+    resolve_missing_account,
+)
+from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.application.services.payments.proof_filing import close_proofs
+from commerce_agent.application.services.payments.receipts import (
+    BadReceipt,
+    ReceiptDetails,
+    enter_receipt,
+)
+from commerce_agent.application.services.vouchers import retake_voucher_use
+from commerce_agent.application.tasks import check_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.payment_proof import ProofStatus
+from commerce_agent.domain.entities.write_off import WriteOffKind
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.payments import PaymentIssue
+from commerce_agent.domain.services.receipt_shares import (
+    BadFee,
+    ReceiptShare,
+    require_currency,
+    share_receipt,
+)
+from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from shared.kernel.errors import Conflict, Detail
+from shared.kernel.money import Money
+
+
+class AlreadyPaid(Conflict):
+    code = "already_paid"
+    message = "This order is already paid. Nothing was recorded."
+
+
+class ReceiptOptions(TypedDict, total=False):
+    """What staff can say about a receipt beside its method and amount."""
+
+    note: str
+    paid_at: datetime | None
+    paid_into: str | None
+    fee: Money | None
+    """What a courier or a bank kept. It pays the order like the amount, and is written off."""
+    allow_partial: bool
+    """Book less than is due. The deposit that was asked for does not need it."""
+    waive_rest: str
+    """The reason to waive what a part payment leaves due, in the same step."""
+    allow_overpayment: bool
+    """Book money above what is due as unapplied, with a ticket."""
+    as_unapplied: bool
+    """Book all of it as unapplied, with a ticket, whatever the placed order's status."""
+    honour_voucher: bool
+    """Pay an expired order although its voucher has been used up since."""
+    expected_receipts: int | None
+    """How many payments the caller saw on the first order, to stop a repeat."""
+
+
+async def book_receipts(
+    uow: UnitOfWork,
+    claims: Sequence[tuple[Order, Money | None]],
+    method: ManualMethod,
+    amount: Money,
+    actor: str,
+    options: ReceiptOptions,
+    rng: random.Random,
+) -> list[Payment]:
+    """Enter one receipt for each customer, and pay the orders with them.
+
+    Raises as `ManualPaymentService.record` does.
+    """
+    orders, at = [order for order, _ in claims], await uow.now()
+    if (expected := options.get("expected_receipts")) is not None:
+        expect_version(len(await uow.payments.receipts_of(orders[0].id)), expected)
+    details = await ReceiptDetails(
+        method=method,
+        actor=actor,
+        note=options.get("note", ""),
+        paid_at=options.get("paid_at"),
+        paid_into=options.get("paid_into"),
+    ).checked(uow)
+    shares = _shares(claims, amount, options)
+    unapplied = amount.amount - sum(each.money for each in shares)
+    firsts: dict[CustomerId, Order] = {}
+    for order in orders:
+        firsts.setdefault(order.customer_id, order)
+    if unapplied and len(firsts) > 1:
+        message = "Money that is left over needs one customer. Record it on their order."
+        raise BadReceipt(message, field="amount")
+    payments = []
+    for customer_id, first in firsts.items():
+        theirs = [each for each in shares if each.order.customer_id == customer_id]
+        applied = {each.order.id: each.money for each in theirs}
+        payment = await enter_receipt(
+            uow, first, details, applied=applied, unapplied=unapplied, rng=rng, at=at
+        )
+        payments.append(payment)
+        for share in theirs:
+            await revive_expired(
+                uow, share.order, honour_voucher=options.get("honour_voucher", False)
+            )
+            await _settle(uow, share, details, at, waive_rest=options.get("waive_rest", ""))
+            await uow.flush()  # the next order's voucher counts this one's use
+    if not shares:
+        await _accept_proof(uow, orders[0], details)
+    if unapplied:
+        await _report_unapplied(uow, orders[0], payments[0])
+    return payments
+
+
+def _shares(
+    claims: Sequence[tuple[Order, Money | None]], amount: Money, options: ReceiptOptions
+) -> list[ReceiptShare]:
+    """Check that the orders can take the money, and divide it. Unapplied money has no shares."""
+    first, fee = claims[0][0], options.get("fee")
+    if options.get("as_unapplied"):
+        if first.number is None:
+            raise NothingToPay("This order was never placed.", status=first.status.value)
+        require_currency(first, amount)
+        if fee is not None and fee.amount:
+            raise BadFee
+        if amount.amount <= 0:
+            raise BadReceipt("The amount must be more than zero.", field="amount")
+        return []
+    for order, _ in claims:
+        require_payable(order)
+        if order.is_test != first.is_test:
+            raise BadReceipt("Test orders and real orders cannot share money.", field="orders")
+    is_deposit = len(claims) == 1 and amount == first.due_now
+    return share_receipt(
+        claims,
+        amount,
+        fee,
+        allow_partial=is_deposit or options.get("allow_partial", False),
+        allow_overpayment=options.get("allow_overpayment", False),
+    )
+
+
+def require_payable(order: Order) -> None:
+    """Raises `AlreadyPaid`, `NothingToPay`."""
+    data = {"status": order.status.value, "number": order.number}
+    if order.status.is_paid:
+        raise AlreadyPaid(**data)
+    if order.called_off is not None or order.total.amount == 0:
+        raise NothingToPay(**data)
+    if not order.status.can_transition_to(OrderStatus.PAID):
+        text = Detail(
+            "This order is %(status)s, so it is not awaiting payment.", status=order.status.value
+        )
+        raise NothingToPay(text, **data)
+
+
+async def revive_expired(uow: UnitOfWork, order: Order, *, honour_voucher: bool) -> None:
+    """Take an expired order's stock and voucher use again."""
+    if order.status is not OrderStatus.EXPIRED:
+        return
+    if await uow.orders.is_replaced(order):
+        raise NothingToPay(
+            "A changed order replaced this one. Record the payment on that order.",
+            status=order.status.value,
+        )
+    if not order.holds_stock:
+        await uow.stock.reserve(order)
+    await retake_voucher_use(uow, order, honour=honour_voucher)
+
+
+async def _settle(
+    uow: UnitOfWork, share: ReceiptShare, details: ReceiptDetails, at: datetime, *, waive_rest: str
+) -> None:
+    """Count an order's share of a receipt."""
+    order = share.order
+    if share.fee:
+        order.write_off(
+            share.fee, WriteOffKind.COLLECTION_FEE, reason="", actor=details.actor, at=at
+        )
+    if waive_rest and (rest := order.outstanding.amount - share.money):
+        order.write_off(rest, WriteOffKind.WAIVED, reason=waive_rest, actor=details.actor, at=at)
+    # Cash at hand-over leaves a transfer's proof waiting: the customer may have paid twice.
+    is_cash_rest = details.method is ManualMethod.CASH and order.is_part_paid
+    keeps_proof = is_cash_rest or order.is_paid_at_hand_over
+    if order.proof_at is not None and share.money == order.outstanding.amount and not keeps_proof:
+        await uow.payment_proofs.decide(order.id, ProofStatus.APPROVED, at=at, actor=details.actor)
+    await book_applied(uow, order, share.money, at=at, keeps_proof=keeps_proof)
+    await _accept_proof(uow, order, details)
+    await stop_asking(uow, order, at)
+
+
+async def stop_asking(uow: UnitOfWork, order: Order, at: datetime) -> None:
+    """End the links and the ticket that ask for the amount which was due before."""
+    await resolve_missing_account(uow, order, at=at)
+    for link in await uow.payments.of_order(order.id):
+        if link.status.is_open and order.is_part_paid:
+            link.close(at=at)
+            await uow.tx.enqueue(check_task(link.id))
+
+
+async def _accept_proof(uow: UnitOfWork, order: Order, details: ReceiptDetails) -> None:
+    """Approve the proof of money that did not pay the order in full. Cash has no proof."""
+    if order.proof_at is not None and details.method is not ManualMethod.CASH:
+        await close_proofs(uow, order, ProofStatus.APPROVED, actor=details.actor)
+
+
+async def _report_unapplied(uow: UnitOfWork, order: Order, payment: Payment) -> None:
+    balance = payment.balance
+    if not balance.allocated or payment.moved:
+        await escalate_unapplied(uow, order, payment)
+        return
+    received, surplus = (Money(n, balance.currency) for n in (balance.captured, balance.unapplied))
+    await escalate_to_staff(
+        uow, order, payment, PaymentIssue.SURPLUS, received=received, refund=surplus
+    )

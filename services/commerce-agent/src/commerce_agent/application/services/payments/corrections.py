@@ -1,0 +1,129 @@
+"""Reversing and correcting recorded payments. Both are new ledger entries of today."""
+
+import random
+from dataclasses import replace
+from datetime import datetime
+
+from commerce_agent.application.services.payments.applications import (
+    reopen_order,
+    withdraw_from_orders,
+)
+from commerce_agent.application.services.payments.escalations import (
+    escalate_unapplied,
+    resolve_unapplied,
+)
+from commerce_agent.application.services.payments.receipts import (
+    BadReceipt,
+    ReceiptDetails,
+    enter_receipt,
+    log_statement,
+)
+from commerce_agent.application.tasks import reversal_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel.errors import Conflict
+from shared.kernel.money import Money
+
+
+class NothingToReverse(Conflict):
+    code = "nothing_to_reverse"
+    message = "This order has no recorded payment that can be reversed."
+
+
+class SeveralPayments(Conflict):
+    """``data['choices']`` lists their ids."""
+
+    code = "several_payments"
+    message = "This order has several recorded payments. Say which one to reverse."
+
+
+class CannotCorrect(Conflict):
+    code = "cannot_correct"
+    message = "Only a recorded payment that is not reversed or refunded can be corrected."
+
+
+def can_reverse(payment: Payment) -> bool:
+    """Check whether staff recorded this payment and have refunded none of it."""
+    return payment.is_recorded and payment.status is PaymentStatus.PAID
+
+
+async def find_reversible(
+    uow: UnitOfWork, order_id: OrderId, payment_id: PaymentId | None
+) -> Payment:
+    """Return the order's named payment, or else its only one that can be reversed.
+
+    Raises `OrderNotFound`, `PaymentNotFound`, `NothingToReverse`, `SeveralPayments`.
+    """
+    await uow.orders.get(order_id)
+    receipts = await uow.payments.receipts_of(order_id)
+    if payment_id is None:
+        named = [each for each in receipts if order_id in (each.order_id, *each.applied)]
+    elif not (named := [each for each in receipts if each.id == payment_id]):
+        raise PaymentNotFound
+    found = list(filter(can_reverse, named))
+    if not found:
+        raise NothingToReverse
+    if len(found) > 1:
+        raise SeveralPayments(choices=[str(each.id) for each in found])
+    return found[0]
+
+
+async def reverse_receipt(
+    uow: UnitOfWork, payment: Payment, *, reason: str, actor: str, notify: bool
+) -> None:
+    """Take a receipt's money out of the books, and reopen the orders that it paid."""
+    applied, balance, at = payment.applied, payment.balance, await uow.now()
+    await _void(uow, payment, reason=reason, actor=actor, at=at)
+    for order, _ in await withdraw_from_orders(uow, payment, applied):
+        await reopen_order(uow, order, at=at)
+    if notify:
+        for order_id, lost in (applied or {payment.order_id: balance.left}).items():
+            await uow.tx.enqueue(reversal_task(order_id, payment.id, Money(lost, balance.currency)))
+
+
+async def correct_receipt(
+    uow: UnitOfWork,
+    wrong: Payment,
+    *,
+    method: ManualMethod | None,
+    paid_into: str | None,
+    paid_at: datetime | None,
+    reason: str,
+    actor: str,
+    rng: random.Random,
+) -> Payment:
+    """Reverse a receipt and enter its money again with other details. Its orders do not change."""
+    if not can_reverse(wrong):
+        raise CannotCorrect
+    was_paid_at = wrong.paid_at or wrong.created_at
+    details = await ReceiptDetails(
+        method=method or ManualMethod(wrong.method),
+        actor=actor,
+        note=wrong.note,
+        paid_at=paid_at or was_paid_at,
+        paid_into=paid_into,
+    ).checked(uow)
+    if not paid_into and details.method == wrong.method:  # the shop may have closed it since
+        details = replace(details, paid_into=wrong.paid_into)
+    before = wrong.method, wrong.paid_into, was_paid_at
+    if (details.method, details.paid_into, details.paid_at) == before:
+        raise BadReceipt("Give another method, bank account or date.", field="method")
+    order, at = await uow.orders.get(wrong.order_id), await uow.now()
+    applied, unapplied = wrong.applied, wrong.balance.unapplied
+    await _void(uow, wrong, reason=optional_line(reason, field="reason"), actor=actor, at=at)
+    payment = await enter_receipt(
+        uow, order, details, applied=applied, unapplied=unapplied, rng=rng, at=at, corrects=wrong.id
+    )
+    await escalate_unapplied(uow, order, payment)
+    return payment
+
+
+async def _void(
+    uow: UnitOfWork, payment: Payment, *, reason: str, actor: str, at: datetime
+) -> None:
+    await log_statement(uow, payment, actor=actor, at=at, money=None)
+    payment.reverse(at=at, actor=actor, reason=reason)
+    await resolve_unapplied(uow, payment, at=at)

@@ -1,0 +1,145 @@
+"""Entering a receipt: what staff say about money that reached the shop without a provider."""
+
+import random
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, timedelta
+from typing import Final
+
+from commerce_agent.application.ports.payments.gateway import TransactionState, TransactionStatus
+from commerce_agent.application.ports.payments.stores import ProviderOperation
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import Payment, new_reference
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.payments import BankAccount, ManualMethod
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel.errors import Detail, Invalid
+from shared.kernel.money import Money
+
+_CLOCK_SKEW: Final = timedelta(minutes=5)
+_EARLIEST_DATE: Final = datetime(2000, 1, 1, tzinfo=UTC)
+
+
+class BadReceipt(Invalid):
+    """``data['field']`` names the value that is wrong."""
+
+    code = "bad_receipt"
+    message = "The payment's details are not valid."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReceiptDetails:
+    """How, when and where money arrived, and who says so."""
+
+    method: ManualMethod
+    actor: str
+    note: str = ""
+    paid_at: datetime | None = None
+    paid_into: str | None = None
+    """One of the shop's accounts, by number or bank. ``None`` is a shop's only one."""
+
+    async def checked(self, uow: UnitOfWork) -> "ReceiptDetails":
+        """Return the details as they are stored. Raises `BadReceipt`, `BadText`."""
+        if self.paid_at is not None and self.paid_at > await uow.now() + _CLOCK_SKEW:
+            raise BadReceipt("The date of a payment cannot be in the future.", field="paid_at")
+        if self.paid_at is not None and self.paid_at < _EARLIEST_DATE:
+            raise BadReceipt("The date of the payment is too long ago.", field="paid_at")
+        accounts = (await uow.tenants.get(uow.tx.tenant_id)).payment_settings.bank_accounts
+        note = optional_line(self.note, field="note")
+        return replace(self, note=note, paid_into=self._account_among(accounts))
+
+    def _account_among(self, accounts: tuple[BankAccount, ...]) -> str:
+        names = [account_name(each) for each in accounts]
+        if not self.paid_into:
+            is_implied = self.method is ManualMethod.BANK_TRANSFER and len(names) == 1
+            return names[0] if is_implied else ""
+        if self.method is ManualMethod.CASH:
+            raise BadReceipt("Cash is not paid into a bank account.", field="paid_into")
+        found = {
+            name
+            for name, account in zip(names, accounts, strict=True)
+            if _compact(self.paid_into) in map(_compact, (name, account.number, account.bank))
+        }
+        if len(found) != 1:
+            message = Detail(
+                "Name one of the shop's bank accounts: %(accounts)s.",
+                accounts=", ".join(names) or "-",
+            )
+            raise BadReceipt(message, field="paid_into", choices=names)
+        return found.pop()
+
+
+def account_name(account: BankAccount) -> str:
+    """Return the text under which the books list a bank account."""
+    return f"{account.bank} {account.number}"
+
+
+async def enter_receipt(
+    uow: UnitOfWork,
+    order: Order,
+    details: ReceiptDetails,
+    *,
+    applied: Mapping[OrderId, int],
+    unapplied: int,
+    rng: random.Random,
+    at: datetime,
+    corrects: PaymentId | None = None,
+) -> Payment:
+    """Add a receipt on ``order`` to the ledger. The caller tells the orders that it pays."""
+    attempts, allocated = await uow.payments.of_order(order.id), sum(applied.values())
+    payment = Payment.record(
+        tenant_id=order.tenant_id,
+        order_id=order.id,
+        is_production=not order.is_test,
+        reference=new_reference(order.number or "", len(attempts) + 1, rng),
+        amount=Money(allocated or unapplied, order.currency),
+        received=Money(allocated + unapplied, order.currency),
+        method=details.method,
+        actor=details.actor,
+        note=details.note,
+        paid_at=details.paid_at,
+        paid_into=details.paid_into or "",
+        at=at,
+    )
+    payment.corrects = corrects
+    uow.payments.add(payment)
+    await uow.flush()  # the evidence refers to the payment's row
+    parts: list[tuple[OrderId | None, int]] = [*applied.items(), (None, unapplied)]
+    for number, (order_id, amount) in enumerate((each for each in parts if each[1]), start=1):
+        money, capture_id = Money(amount, order.currency), f"{payment.reference}-{number}"
+        await log_statement(uow, payment, actor=details.actor, at=at, money=money, key=capture_id)
+        payment.receive(
+            money,
+            paid_id=capture_id,
+            applied=order_id is not None,
+            order_id=order_id,
+            method=payment.method,
+            at=at,
+        )
+    return payment
+
+
+async def log_statement(
+    uow: UnitOfWork,
+    payment: Payment,
+    *,
+    actor: str,
+    at: datetime,
+    money: Money | None,
+    key: str = "",
+) -> None:
+    """Log a member's statement where a provider's response would be. No money is a reversal."""
+    statement = TransactionStatus(
+        reference=payment.reference,
+        state=TransactionState.CANCELLED if money is None else TransactionState.PAID,
+        amount=money,
+        provider_id=key,
+        is_production=payment.is_production,
+        raw={"actor": actor, "method": payment.method},
+    )
+    await uow.evidence.keep(payment.id, ProviderOperation.RECORD, statement, asked_at=at)
+
+
+def _compact(text: str) -> str:
+    return "".join(filter(str.isalnum, text)).casefold()

@@ -1,0 +1,190 @@
+"""A refund that staff ask for: which receipts pay it out, and what it is for.
+
+Each function runs in the caller's transaction. `outcomes.refund` books a part once it is paid out.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.escalations import resolve_refunded
+from commerce_agent.application.services.payments.outcomes import refund
+from commerce_agent.application.tasks import check_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
+from commerce_agent.domain.services.refund_shares import ask_refund, ask_refund_amount
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.pricing import (
+    BadRefundItems,
+    NothingToRestock,
+    RefundItems,
+    SurplusFirst,
+)
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel.errors import Conflict
+
+
+class NotPaid(Conflict):
+    code = "not_paid"
+    message = "This order has no settled payment to refund."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RefundRequest:
+    """An amount, some items, or with neither all that is left. Raises `BadText`."""
+
+    actor: str
+    amount: int | None = None
+    items: RefundItems | None = None
+    reason: str = ""
+    by_hand: bool = False
+    restock: bool | None = None
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "reason", optional_line(self.reason, field="reason", longest=200))
+
+
+async def orders_concerned(uow: UnitOfWork, order_ids: Iterable[OrderId]) -> set[OrderId]:
+    """Return these orders and those that share a receipt with them, without locking any."""
+    found = set(order_ids)
+    for order_id in list(found):
+        for receipt in await uow.payments.receipts_of(order_id):
+            found |= {receipt.order_id, *receipt.applied}
+    return found
+
+
+async def refund_order(
+    uow: UnitOfWork, order: Order, request: RefundRequest, *, first: Payment | None = None
+) -> list[Payment]:
+    """Refund an order's money from as many receipts as it takes, and return those receipts.
+
+    Raises `NotPaid`, and as `PaymentService.refund` does.
+    """
+    receipts = await uow.payments.receipts_of(order.id)
+    paying = [each for each in receipts if order.id in each.applied]
+    sources = paying or [e for e in receipts if e.order_id == order.id and e.balance.unapplied]
+    if not sources:
+        raise NotPaid
+    if request.items is None:
+        left = sum(_refundable(each, order) for each in sources)
+        amount = left if request.amount is None else request.amount
+        if not 1 <= amount <= left:
+            raise BadRefund(left=left)
+    elif not order.status.is_paid:
+        raise BadRefundItems("Items can be refunded only on a paid order. Refund an amount.")
+    else:
+        amount = ask_refund(order, request.items, left=order.paid, restock=request.restock)
+    parts = split_refund(order, sources, amount, first=first)
+    # A receipt returns its unapplied money first, which would not be what was asked for.
+    if any(e.balance.unapplied and (request.items or e.order_id != order.id) for e in parts):
+        raise SurplusFirst
+    applied = sum(max(part - each.balance.unapplied, 0) for each, part in parts.items())
+    await _note(uow, {order: applied}, parts, request)
+    await _pay_out(uow, parts, request, order.id if applied else None)
+    return list(parts)
+
+
+async def refund_receipt(
+    uow: UnitOfWork, payment: Payment, request: RefundRequest, *, order_id: OrderId | None = None
+) -> list[Payment]:
+    """Refund a receipt's unapplied money, and then what it pays for ``order_id`` or all orders.
+
+    Items may cost more than this receipt holds; their order's other receipts then pay the rest.
+    Returns the receipts, this one first. Raises as `PaymentService.refund` does.
+    """
+    orders = await lock_orders(uow, payment.applied)
+    if request.items is not None:
+        if payment.balance.unapplied:
+            raise SurplusFirst
+        for order in (orders[key] for key in payment.applied if order_id in (None, key)):
+            if request.items.lines.keys() <= {each.id for each in order.lines}:
+                return await refund_order(uow, order, request, first=payment)
+        raise BadRefundItems
+    applied = {key: held for key, held in payment.applied.items() if order_id in (None, key)}
+    left = payment.balance.unapplied + sum(applied.values())
+    amount = left if request.amount is None else request.amount
+    if payment.refund_due is not None and not request.by_hand:
+        raise RefundInProgress
+    if not 1 <= amount <= left:
+        raise BadRefund(left=left)
+    rest, losses = amount - payment.balance.unapplied, {}
+    # A refund by hand that replaces a pending one is for the same order.
+    pending = payment.refund_order_id if payment.refund_due else None
+    for key in sorted(applied, key=lambda each: each != pending):
+        if rest > 0:
+            losses[orders[key]] = min(rest, applied[key])
+            rest -= applied[key]
+    await _note(uow, losses, {payment: amount}, request)
+    await _pay_out(uow, {payment: amount}, request, next((each.id for each in losses), None))
+    return [payment]
+
+
+def split_refund(
+    order: Order, receipts: Sequence[Payment], amount: int, *, first: Payment | None = None
+) -> dict[Payment, int]:
+    """Split a refund over receipts: ``first``, then one that covers all of it, then the newest."""
+    parts, newest = {}, sorted(receipts, key=lambda each: each.created_at, reverse=True)
+    for each in sorted(
+        newest,
+        key=lambda each: (not (first and each.id == first.id), _refundable(each, order) < amount),
+    ):
+        if part := min(amount, _refundable(each, order)):
+            parts[each] = part
+            amount -= part
+    return parts
+
+
+def _refundable(receipt: Payment, order: Order) -> int:
+    surplus = receipt.balance.unapplied if receipt.order_id == order.id else 0
+    return receipt.applied.get(order.id, 0) + surplus
+
+
+async def _note(
+    uow: UnitOfWork,
+    losses: Mapping[Order, int],
+    parts: Mapping[Payment, int],
+    request: RefundRequest,
+) -> None:
+    """Note on each paid order what the refund is for. An order has one request at a time."""
+    paid = {order: lost for order, lost in losses.items() if lost and order.status.is_paid}
+    for order, lost in paid.items():
+        if request.items is None and _pays_what_is_owed(order, lost, parts, request):
+            if request.restock is not None:
+                order.refunds = replace(order.refunds, restock=request.restock)
+            continue
+        others = (each for each in await uow.payments.receipts_of(order.id) if each not in parts)
+        if any(each.refund_due and order.id in each.applied for each in others):
+            raise RefundInProgress
+        if request.items is None:
+            ask_refund_amount(order, lost, restock=request.restock)
+    if request.restock and not any(each.units for order in paid for each in order.refunds.owed):
+        raise NothingToRestock
+
+
+def _pays_what_is_owed(
+    order: Order, amount: int, parts: Mapping[Payment, int], request: RefundRequest
+) -> bool:
+    """Check whether staff are sending by hand what a provider has refused or not yet sent."""
+    is_pending = all(e.refund_due and e.refund_due.amount == part for e, part in parts.items())
+    owed = order.refunds.amount_owed
+    return request.by_hand and (amount == owed or (is_pending and amount < owed))
+
+
+async def _pay_out(
+    uow: UnitOfWork, parts: Mapping[Payment, int], request: RefundRequest, order_id: OrderId | None
+) -> None:
+    """Book the parts that staff paid themselves, and queue the others for their providers."""
+    at = await uow.now()
+    for payment, part in parts.items():
+        by_hand = request.by_hand or payment.is_recorded
+        payment.ask_refund(
+            part, actor=request.actor, reason=request.reason, by_hand=by_hand, order_id=order_id
+        )
+        if by_hand:
+            order = await uow.orders.get(payment.order_id)
+            await refund(uow, order, payment, part, by_hand=True, at=at)
+            await resolve_refunded(uow, payment, by_hand=True, at=at)
+        if not payment.is_recorded:
+            payment.schedule_check(at)
+            await uow.tx.enqueue(check_task(payment.id, payment.check_at))

@@ -1,0 +1,41 @@
+"""The rest of an order on credit: asking the customer for it, and telling staff that it is overdue.
+
+Each function runs in the caller's transaction, which holds the order's lock.
+"""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Final
+
+from commerce_agent.application.services.payments.escalations import escalate_overdue
+from commerce_agent.application.tasks import expiry_task
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.services import payment_deadlines
+from commerce_agent.domain.services.deposits import rest_request_time, start_of_day
+
+_PROOF_RECHECK: Final = timedelta(hours=1)
+
+
+async def follow_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+    """Ask for the rest or report it as overdue if it is time, and schedule the next step.
+
+    An order on credit does not expire, so its ``order.expire`` task serves as the timer.
+    """
+    if not order.is_on_credit or order.due_at is None or order.called_off is not None:
+        return
+    tenant = await uow.tenants.get(order.tenant_id)
+    ask_at = rest_request_time(tenant, order, at)
+    overdue_at = payment_deadlines.next_daytime(
+        tenant, start_of_day(order.due_at, tenant.timezone, days_later=1)
+    )
+    steps = [each for each in (ask_at, overdue_at) if each is not None]
+    if order.proof_at is not None:  # the rest may have been paid
+        steps = [at + _PROOF_RECHECK]
+    else:
+        if ask_at is not None and ask_at <= at:
+            order.request_rest(at=at)
+        if overdue_at <= at:
+            await escalate_overdue(uow, order, at=at)
+    if later := [each for each in steps if each > at]:
+        await uow.tx.enqueue(replace(expiry_task(order), available_at=min(later)))

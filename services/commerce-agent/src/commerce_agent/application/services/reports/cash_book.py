@@ -1,0 +1,151 @@
+"""The cash book: every receipt, refund and reversal of a period, with totals."""
+
+from collections import Counter, defaultdict
+from collections.abc import AsyncIterator, Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Final, Self
+from zoneinfo import ZoneInfo
+
+from commerce_agent.application.ports.cash_book import (
+    CashBookFilter,
+    CashBookQueries,
+    CashEntry,
+    CashEntryKind,
+    CashSum,
+)
+from commerce_agent.application.ports.imports.sheets import (
+    RowBatches,
+    SheetFiles,
+    SheetFormat,
+    Value,
+)
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE, Page
+from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
+from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.value_objects.period import Period
+from shared.kernel.clock import Clock
+from shared.kernel.ids import TenantId
+
+COLUMNS: Final = (
+    "day", "recorded_at", "paid_at", "kind", "amount", "currency", "method", "account", "orders",
+    "customer", "member", "reference", "correction",
+)  # fmt: skip
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CashTotal:
+    """`net` = `receipts` - `refunds` - `reversals`, for one day, method, account or member."""
+
+    key: str
+    receipts: Amount
+    refunds: Amount
+    reversals: Amount
+    net: Amount
+
+    @classmethod
+    def of(cls, key: str, currency: str, sums: Iterable[CashSum]) -> Self:
+        by_kind: Counter[str] = Counter()
+        for each in sums:
+            by_kind[each.kind] += each.amount if each.currency == currency else 0
+        return cls(
+            key=key,
+            receipts=Amount(by_kind[CashEntryKind.RECEIPT], currency),
+            refunds=Amount(-by_kind[CashEntryKind.REFUND], currency),
+            reversals=Amount(-by_kind[CashEntryKind.REVERSAL], currency),
+            net=Amount(by_kind.total(), currency),
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CashTotals:
+    """`total` is in the shop's currency. Money in another currency has rows of its own."""
+
+    total: CashTotal
+    by_day: tuple[CashTotal, ...]
+    by_method: tuple[CashTotal, ...]
+    by_account: tuple[CashTotal, ...]
+    by_member: tuple[CashTotal, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CashBook:
+    """The entries of one shop and period that match a filter."""
+
+    queries: CashBookQueries
+    files: SheetFiles
+    shop: TenantRow
+    period: Period
+    which: CashBookFilter
+
+    async def entries(self, *, limit: int = 50, cursor: str | None = None) -> Page[CashEntry]:
+        """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
+        return await self.queries.entries(
+            self.shop.id, self.period, self.shop.timezone, self.which, limit=limit, cursor=cursor
+        )
+
+    async def totals(self) -> CashTotals:
+        sums = await self.queries.sums(self.shop.id, self.period, self.shop.timezone, self.which)
+        return CashTotals(
+            total=CashTotal.of("", self.shop.currency, sums),
+            by_day=_grouped(sums, "day"),
+            by_method=_grouped(sums, "method"),
+            by_account=_grouped(sums, "account"),
+            by_member=_grouped(sums, "member"),
+        )
+
+    def export(self, form: SheetFormat) -> AsyncIterator[bytes]:
+        """Stream the entries, with amounts in major units and times in the shop's time zone."""
+        return self.files.write(form, COLUMNS, self._pages())
+
+    async def _pages(self) -> RowBatches:
+        zone, cursor = ZoneInfo(self.shop.timezone), None
+        while True:
+            page = await self.entries(limit=MAX_PAGE_SIZE, cursor=cursor)
+            yield [_cells(entry, zone) for entry in page.data]
+            if (cursor := page.next_cursor) is None:
+                return
+
+
+@dataclass(frozen=True, slots=True)
+class CashBookService:
+    """Opens a shop's cash book."""
+
+    queries: CashBookQueries
+    tenants: TenantQueries
+    files: SheetFiles
+    now: Clock
+
+    async def open(
+        self, tenant_id: TenantId, first: date | None, last: date | None, which: CashBookFilter
+    ) -> CashBook:
+        """Choose the period as a report does. Raises `BadPeriod`."""
+        shop = await self.tenants.get(tenant_id)
+        period = Period.of(first, last, today=self.now().astimezone(ZoneInfo(shop.timezone)).date())
+        return CashBook(
+            queries=self.queries, files=self.files, shop=shop, period=period, which=which
+        )
+
+
+def _grouped(sums: Sequence[CashSum], field: str) -> tuple[CashTotal, ...]:
+    groups: dict[tuple[str, str], list[CashSum]] = defaultdict(list)
+    for each in sums:
+        groups[str(getattr(each, field)), each.currency].append(each)
+    return tuple(CashTotal.of(*key, groups[key]) for key in sorted(groups))
+
+
+def _cells(entry: CashEntry, zone: ZoneInfo) -> list[Value]:
+    return [
+        entry.day.isoformat(),
+        *(f"{at.astimezone(zone):%Y-%m-%d %H:%M}" for at in (entry.recorded_at, entry.paid_at)),
+        entry.kind.value,
+        entry.amount.in_major_units,
+        entry.amount.currency,
+        entry.method,
+        entry.account,
+        "; ".join(order.number for order in entry.orders if order.number),
+        entry.customer,
+        entry.member,
+        entry.reference,
+        "yes" if entry.is_correction else None,
+    ]

@@ -1,0 +1,87 @@
+"""Goods received, and the shop's low-stock limit."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+from uuid import UUID
+
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.product_errors import VariantNotFound
+from commerce_agent.domain.entities.variant import validate_stock
+from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
+from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel.clock import Clock
+from shared.kernel.errors import Conflict, Detail, Invalid
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+MAX_NOTE: Final = 200
+
+
+class BadGoodsReceipt(Invalid):
+    code = "bad_goods_receipt"
+    message = "Enter how many units arrived, once for each variant."
+
+
+class GoodsReceiptBooked(Conflict):
+    code = "goods_receipt_booked"
+    message = "This delivery was already recorded with other quantities. Check the stock history."
+
+
+@dataclass(frozen=True, slots=True)
+class ReceivedGoods:
+    sku: str
+    quantity: int
+    cost: Money | None = None
+    """Of one unit. It becomes the variant's cost."""
+
+
+@dataclass(frozen=True, slots=True)
+class StockService:
+    """Stock operations for staff."""
+
+    uow: UnitOfWorkFactory
+    now: Clock
+
+    async def receive(
+        self, tenant_id: TenantId, receipt_id: UUID, goods: Sequence[ReceivedGoods], note: str = ""
+    ) -> None:
+        """Add delivered units to the stock. Repeating a ``receipt_id`` adds nothing.
+
+        Raises:
+            BadGoodsReceipt, GoodsReceiptBooked, VariantNotFound, StockNotTracked, BadProduct,
+            BadText, CurrencyMismatch: nothing is changed.
+        """
+        lines = {each.sku: each for each in goods if each.quantity > 0}
+        if not lines or len(lines) != len(goods):
+            raise BadGoodsReceipt
+        note = optional_line(note, field="note", longest=MAX_NOTE)
+        async with self.uow(tenant_id) as uow:
+            products = await uow.products.find_listed(skus=lines, names=(), lock=True)
+            found = {v.sku: (p, v) for p in products for v in p.variants if v.sku in lines}
+            if unknown := sorted(lines.keys() - found.keys()):
+                raise VariantNotFound(Detail("no variant has the SKU %(sku)s", sku=unknown[0]))
+            if booked := await uow.stock.received(receipt_id):
+                if booked != {v.id: lines[sku].quantity for sku, (_, v) in found.items()}:
+                    raise GoodsReceiptBooked
+                return
+            at, costs = self.now(), {}
+            for sku, (product, variant) in found.items():
+                product.set_stock(variant.id, variant.on_hand + lines[sku].quantity, at=at)
+                if (cost := lines[sku].cost) is not None:
+                    product.change_variant(variant.id, cost=cost, at=at)
+                    costs[variant.id] = cost
+            uow.products.explain_stock(StockCause(MovementKind.RECEIVED, note, receipt_id, costs))
+            await uow.commit()
+
+    async def low_stock_limit(self, tenant_id: TenantId) -> int | None:
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).selling.low_stock_at
+
+    async def set_low_stock_limit(self, tenant_id: TenantId, units: int | None) -> None:
+        """Set the limit of variants that have none of their own. Raises `BadProduct`."""
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+            rules = replace(tenant.selling, low_stock_at=units and validate_stock(units))
+            tenant.set_selling_rules(rules, at=self.now())
+            await uow.commit()

@@ -1,0 +1,190 @@
+"""Changes to many variants at once: a product's grid, its copy, and prices and stock in bulk."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from types import EllipsisType
+
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.product import Product, ProductDraft
+from commerce_agent.domain.entities.product_errors import BadProduct, VariantNotFound
+from commerce_agent.domain.entities.variant import Variant, VariantDraft
+from commerce_agent.domain.services.imports.cells import make_sku
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.value_objects.axes import Axis
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
+from shared.kernel.clock import Clock
+from shared.kernel.errors import Detail
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VariantChange:
+    """New values for the variant with this SKU. A field that is left out stays as it is."""
+
+    sku: str
+    price: Money | None = None
+    on_hand: int | None = None
+    available: int | None = None
+    """The units that can still be sold, so without those that orders have reserved."""
+    name: str | None = None
+    attributes: Mapping[str, str] | None = None
+    active: bool | None = None
+    weight_grams: int | None = None
+    track_stock: bool | None = None
+    quantity_prices: Sequence[QuantityPrice] | None = None
+    low_stock_at: int | EllipsisType | None = ...
+    cost: Money | EllipsisType | None = ...
+    if_price: Money | None = None
+    """Skip the change unless the variant still has this price."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class GridEdit:
+    axes: Sequence[Axis]
+    new_images: Sequence[str] = ()
+    added: Sequence[VariantDraft] = ()
+    """Their SKUs are made from their names."""
+    changed: Sequence[VariantChange] = ()
+    removed: Collection[VariantId] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class VariantService:
+    """Each method changes everything that it is given, or nothing."""
+
+    uow: UnitOfWorkFactory
+    now: Clock
+
+    async def change_many(
+        self, tenant_id: TenantId, changes: Sequence[VariantChange]
+    ) -> tuple[Variant, ...]:
+        """Change variants of any products. Return those that were not skipped, as they are now.
+
+        Raises:
+            VariantNotFound: the shop has no such SKU. With ``if_price`` it is skipped instead.
+            BadProduct, BadText, CurrencyMismatch, StockBelowReserved, StockNotTracked
+        """
+        skus = [change.sku for change in changes]
+        if len(set(skus)) < len(skus):
+            twice = next(sku for sku in skus if skus.count(sku) > 1)
+            raise BadProduct(Detail("%(name)s appears twice", name=twice))
+        async with self.uow(tenant_id) as uow:
+            products = await uow.products.find_listed(skus=skus, names=(), lock=True)
+            changed = _apply(changes, products, self.now())
+            await uow.commit()
+        return changed
+
+    async def save_grid(
+        self,
+        tenant_id: TenantId,
+        product_id: ProductId,
+        edit: GridEdit,
+        *,
+        expected_version: int | None = None,
+    ) -> Product:
+        """Replace a product's axes, and add, change and remove its variants.
+
+        A removed variant that an order or a basket holds is taken off sale instead.
+
+        Raises:
+            ProductNotFound, VersionConflict, BadAxes, and the errors of `change_many`.
+        """
+        async with self.uow(tenant_id) as uow:
+            product = await uow.products.get(product_id)
+            expect_version(product.version, expected_version)
+            at = self.now()
+            ordered = await uow.products.ordered_variants(product)
+            _apply(edit.changed, [product], at)
+            for variant_id in ordered.intersection(edit.removed):
+                product.change_variant(variant_id, active=False, at=at)
+            product.replace_variants(
+                removed=set(edit.removed) - ordered,
+                added=await _with_free_skus(uow, product.name, edit.added),
+                at=at,
+            )
+            product.set_images(dict.fromkeys((*product.images, *edit.new_images)), at=at)
+            product.set_axes(edit.axes, at=at)
+            product.sort_variants()
+            await uow.commit()
+        return product
+
+    async def duplicate(
+        self, tenant_id: TenantId, product_id: ProductId, *, name: str, active: bool = False
+    ) -> Product:
+        """Copy a product under a new name, with new SKUs and no stock.
+
+        Raises:
+            ProductNotFound, BadText
+        """
+        async with self.uow(tenant_id) as uow:
+            source = await uow.products.get(product_id)
+            drafts = [variant.copy() for variant in source.variants]
+            draft = ProductDraft(
+                name=name,
+                active=active,
+                variants=await _with_free_skus(uow, name, drafts),
+                category=source.category,
+                description=source.description,
+                images=source.images,
+                option_groups=source.option_groups,
+                deposit=source.deposit,
+                axes=source.axes,
+                lead_days=source.lead_days,
+                min_quantity=source.min_quantity,
+            )
+            currency = drafts[0].price.currency
+            copy = Product.create(draft, tenant_id=tenant_id, currency=currency, at=self.now())
+            uow.products.add(copy)
+            await uow.commit()
+        return copy
+
+
+def _apply(
+    changes: Sequence[VariantChange], products: Sequence[Product], at: datetime
+) -> tuple[Variant, ...]:
+    by_sku = {each.sku: (product, each) for product in products for each in product.variants}
+    changed = []
+    for change in changes:
+        found = by_sku.get(change.sku)
+        if change.if_price and (found is None or found[1].price != change.if_price):
+            continue
+        if found is None:
+            raise VariantNotFound(Detail("no variant has the SKU %(sku)s", sku=change.sku))
+        product, variant = found
+        product.change_variant(
+            variant.id,
+            name=change.name,
+            attributes=change.attributes,
+            active=change.active,
+            weight_grams=change.weight_grams,
+            track_stock=change.track_stock,
+            quantity_prices=change.quantity_prices,
+            low_stock_at=change.low_stock_at,
+            cost=change.cost,
+            at=at,
+        )
+        if change.price is not None:
+            product.set_price(variant.id, change.price, at=at)
+        if change.on_hand is not None:
+            product.set_stock(variant.id, change.on_hand, at=at)
+        if change.available is not None:
+            product.set_stock(variant.id, variant.reserved + change.available, at=at)
+        changed.append(product.variant(variant.id))
+    return tuple(changed)
+
+
+async def _with_free_skus(
+    uow: UnitOfWork, product_name: str, drafts: Sequence[VariantDraft]
+) -> list[VariantDraft]:
+    """Make each SKU from the names, with a number if that one is taken."""
+    named: dict[str, VariantDraft] = {}
+    for draft in drafts:
+        sku, number = make_sku(product_name, draft.name), 1
+        while sku in named or await uow.products.taken_skus([sku]):
+            number += 1
+            sku = make_sku(f"{product_name} {number}", draft.name)
+        named[sku] = replace(draft, sku=sku)
+    return list(named.values())

@@ -1,0 +1,65 @@
+"""Price lists: lower prices for chosen customers, such as resellers."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from commerce_agent.domain.value_objects.ids import PriceListId, VariantId
+from commerce_agent.domain.value_objects.pricing import WHOLE, Percent
+from commerce_agent.domain.value_objects.text import line
+from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.events import Aggregate
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+MAX_NAME = 50
+MAX_PRICE_LISTS = 50
+
+
+class PriceListNotFound(NotFound):
+    code = "price_list_not_found"
+    message = "There is no such price list."
+
+
+class PriceListNameTaken(Conflict):
+    code = "price_list_name_taken"
+    message = "The shop already has a price list with this name."
+
+
+class BadPriceList(Invalid):
+    code = "bad_price_list"
+    message = "The price list is not valid."
+
+
+@dataclass(eq=False, kw_only=True)
+class PriceList(Aggregate):
+    """A named percentage off. Its single prices and its customers are stored beside it."""
+
+    id: PriceListId
+    tenant_id: TenantId
+    name: str
+    """For staff. Customers never see it."""
+    percent_off: Percent = field(default_factory=Percent)
+    version: int = 1
+
+    def change(self, *, name: str | None = None, percent_off: Percent | None = None) -> None:
+        """Set what is given. Raises `BadText`, `BadPriceList`."""
+        if percent_off is not None:
+            if percent_off.basis_points == WHOLE:
+                raise BadPriceList("a price list must take off less than 100%")
+            self.percent_off = percent_off
+        if name is not None:
+            self.name = line(name, field="name", longest=MAX_NAME)
+
+
+@dataclass(frozen=True, slots=True)
+class CustomerPrices:
+    """What a customer's price list says about some variants. The default lowers nothing."""
+
+    percent_off: Percent = field(default_factory=Percent)
+    single: Mapping[VariantId, int] = field(default_factory=dict)
+    """Prices in minor units that take the place of the percentage."""
+
+    def price_of(self, variant_id: VariantId, regular: Money) -> Money:
+        """Return the customer's price, which is never above ``regular``."""
+        amount = self.single.get(variant_id, regular.amount - self.percent_off.of(regular.amount))
+        return Money(min(amount, regular.amount), regular.currency)

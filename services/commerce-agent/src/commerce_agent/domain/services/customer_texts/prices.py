@@ -1,0 +1,56 @@
+"""Localized texts about lower prices, minimum quantities and the ready day."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.services.customer_texts.delivery import day_text
+from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+
+_IN_PROGRESS: Final = (
+    OrderStatus.DRAFT,
+    OrderStatus.CONFIRMED,
+    OrderStatus.PAID,
+    OrderStatus.PROCESSING,
+)
+_TEXTS: Final = {
+    "id": {
+        "quantity": "Harga grosir {price} (normal {regular})",
+        "price_list": "Harga reseller {price} (normal {regular})",
+        "ready_on": "Siap pada: {day}",
+        "minimum": "⚠️ Minimal pesanan {name} adalah {minimum}, di keranjang baru ada {quantity}."
+        " Mau tambah {missing} lagi?",
+    },
+    "en": {
+        "quantity": "Quantity price {price} each (normally {regular})",
+        "price_list": "Reseller price {price} each (normally {regular})",
+        "ready_on": "Ready on: {day}",
+        "minimum": "⚠️ The minimum order for {name} is {minimum}, and your basket has {quantity}."
+        " Would you like to add {missing} more?",
+    },
+}
+
+
+def lower_price_text(line: OrderLine, language: str) -> str:
+    """Name the quantity price or the reseller price of a line that has one."""
+    return _words(language)[line.price_kind].format(
+        price=format_money(line.unit_price, language),
+        regular=format_money(line.regular_unit_price, language),
+    )
+
+
+def ready_lines(order: Order, language: str) -> Iterator[str]:
+    """Yield the ready day, as long as the customer waits for it."""
+    if order.ready and order.status in _IN_PROGRESS and not order.fulfilment_status.is_dispatched:
+        yield _words(language)["ready_on"].format(day=day_text(order.ready.day, language))
+
+
+def minimum_text(language: str, *, name: str, minimum: int, quantity: int) -> str:
+    return _words(language)["minimum"].format(
+        name=name, minimum=minimum, quantity=quantity, missing=minimum - quantity
+    )
+
+
+def _words(language: str) -> dict[str, str]:
+    return _TEXTS.get(language, _TEXTS["id"])

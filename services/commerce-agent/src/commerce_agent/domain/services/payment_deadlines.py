@@ -1,0 +1,49 @@
+"""Keeps payment deadlines out of the night and out of the hours in which the shop is closed."""
+
+from datetime import UTC, datetime, timedelta
+from typing import Final
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.services.quiet_hours import after_quiet_hours
+
+_TIME_AFTER_OPENING: Final = timedelta(hours=2)
+"""The longest time to pay that a moved deadline leaves after the shop opens."""
+_WEEK: Final = timedelta(days=7)
+
+
+def next_daytime(tenant: Tenant, at: datetime) -> datetime:
+    """Return the first time from ``at`` at which the shop is open and outside its quiet hours.
+
+    A shop that opens only within its quiet hours goes by its opening hours.
+    """
+    hours = tenant.business_hours
+    first = moment = hours.next_opening(at)
+    while moment - first <= _WEEK:
+        awake = after_quiet_hours(tenant, moment).astimezone(UTC)
+        moment = hours.next_opening(awake)
+        if moment == awake:
+            return moment
+    return first
+
+
+def payment_deadline(tenant: Tenant, start: datetime, hold: timedelta) -> datetime:
+    """Return the end of ``hold``, or a time after the next opening if it ends outside daytime."""
+    due = start + hold
+    opens = next_daytime(tenant, due)
+    if opens == due:
+        return due
+    moved = tenant.business_hours.after(opens, min(hold, _TIME_AFTER_OPENING))
+    last_minute = moved - timedelta(minutes=1)  # closing time itself is a good deadline
+    return moved if next_daytime(tenant, last_minute) == last_minute else opens
+
+
+def hold_for(
+    tenant: Tenant, order: Order, at: datetime, scheduled_for: datetime | None = None
+) -> timedelta:
+    """Return the reservation time that makes an unpaid order end at its payment deadline.
+
+    ``scheduled_for`` is an agreed time that the order does not have yet.
+    """
+    start = order.reservation_start(at, scheduled_for)
+    return payment_deadline(tenant, start, tenant.hold(order.payment_method)) - start

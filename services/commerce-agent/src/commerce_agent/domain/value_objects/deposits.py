@@ -1,0 +1,51 @@
+"""What a shop or a product asks for in advance."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Final
+
+from shared.kernel.errors import Invalid
+
+MAX_DEPOSIT: Final = 10**12
+MAX_DUE_DAYS: Final = 365
+
+
+class BadDeposit(Invalid):
+    code = "bad_deposit"
+    message = "A deposit is either 1 to 100 percent or an amount above zero."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DepositRule:
+    """A percentage, or an amount in minor units. Raises `BadDeposit`."""
+
+    percent: int | None = None
+    amount: int | None = None
+    """Per order in a shop's rule, and per unit in a product's."""
+
+    def __post_init__(self) -> None:
+        value, most = (self.percent, 100) if self.amount is None else (self.amount, MAX_DEPOSIT)
+        if None not in (self.percent, self.amount) or not 1 <= (value or 0) <= most:
+            raise BadDeposit
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DepositSettings:
+    """A shop's terms for deposits. Raises `BadDeposit`."""
+
+    rule: DepositRule | None = None
+    """For the products without a rule of their own. ``None`` if they are paid in full."""
+    min_total: int = 0
+    """The lowest total to which ``rule`` applies."""
+    due_days: int = 7
+    """Days from the first part payment until the rest is due, if the order has no agreed time."""
+
+    def __post_init__(self) -> None:
+        if not 0 <= self.min_total <= MAX_DEPOSIT:
+            raise BadDeposit("The lowest total is out of range.", field="min_total")
+        if not 1 <= self.due_days <= MAX_DUE_DAYS:
+            raise BadDeposit("The rest is due after 1 to 365 days.", field="due_days")
+
+    @property
+    def term(self) -> timedelta:
+        return timedelta(days=self.due_days)

@@ -1,0 +1,34 @@
+"""The kinds of stock movements, and what the history says about a change that no order made."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from uuid import UUID
+
+from commerce_agent.domain.value_objects.ids import VariantId
+from shared.kernel.money import Money
+
+
+class MovementKind(StrEnum):
+    COUNTED = "counted"
+    """Somebody set the count."""
+    IMPORTED = "imported"
+    RECEIVED = "received"
+    RESERVED = "reserved"
+    RELEASED = "released"
+    CONSUMED = "consumed"
+    """An order's units left the stock, because it was paid or dispatched."""
+    RETURNED = "returned"
+    MADE_TO_ORDER = "made_to_order"
+    """An order took no units. It never moves this variant, even if tracking is switched on."""
+
+
+@dataclass(frozen=True, slots=True)
+class StockCause:
+    """Why counts were changed."""
+
+    kind: MovementKind = MovementKind.COUNTED
+    note: str = ""
+    receipt_id: UUID | None = None
+    costs: Mapping[VariantId, Money] = field(default_factory=dict)
+    """What one received unit cost."""

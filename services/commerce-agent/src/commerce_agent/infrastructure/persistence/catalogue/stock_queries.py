@@ -1,0 +1,127 @@
+"""SQL queries on stock levels and their history."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Select, func, literal, select, tuple_
+
+from commerce_agent.application.queries.page import (
+    Page,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.application.queries.stock_queries import StockLevel, StockMovement
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.stock import MovementKind
+from commerce_agent.infrastructure.persistence.catalogue.stock import AVAILABLE, IS_LOW
+from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
+from commerce_agent.infrastructure.persistence.tables import products, variants
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
+from shared.persistence.unit_of_work import Transaction
+
+_LEVELS = select(
+    *variants.c["product_id", "sku", "track_stock", "on_hand", "reserved", "low_stock_at"],
+    *variants.c["cost", "currency"],
+    products.c.name.label("product_name"),
+    variants.c.id.label("variant_id"),
+    variants.c.name.label("variant_name"),
+    AVAILABLE.label("available"),
+    func.coalesce(IS_LOW, False).label("is_low"),
+).join_from(variants, products)
+
+
+def _so_far(change: Any) -> Any:
+    moves = stock_movements.c
+    return func.sum(change).over(
+        partition_by=moves.variant_id, order_by=(moves.created_at, moves.id)
+    )
+
+
+_MOVEMENTS = select(
+    stock_movements,
+    *variants.c["sku", "currency"],
+    variants.c.name.label("variant_name"),
+    _so_far(stock_movements.c.on_hand).label("on_hand_after"),
+    _so_far(stock_movements.c.on_hand - stock_movements.c.reserved).label("available_after"),
+).join_from(variants, stock_movements)
+
+
+class SqlStockQueries:
+    """SQL implementation of `StockQueries`. Each call is its own transaction."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def levels(
+        self,
+        tenant_id: TenantId,
+        *,
+        product_id: ProductId | None = None,
+        low: bool = False,
+        with_costs: bool = False,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[StockLevel]:
+        query = _LEVELS.where(variants.c.tenant_id == tenant_id).order_by(variants.c.sku)
+        if product_id is not None:
+            query = query.where(variants.c.product_id == product_id)
+        if low:
+            query = query.where(IS_LOW)
+        if cursor is not None:
+            query = query.where(variants.c.sku > decode_cursor(cursor, sku=str)["sku"])
+        rows = [
+            from_row(StockLevel, row, cost=_cost(row) if with_costs else None)
+            for row in await self._fetch(tenant_id, query, limit)
+        ]
+        return page_of(rows, limit, lambda row: encode_cursor(sku=row.sku))
+
+    async def history(
+        self,
+        tenant_id: TenantId,
+        product_id: ProductId,
+        *,
+        variant_id: VariantId | None = None,
+        with_costs: bool = False,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[StockMovement]:
+        wanted = [variants.c.tenant_id == tenant_id, variants.c.product_id == product_id]
+        if variant_id is not None:
+            wanted.append(variants.c.id == variant_id)
+        moves = _MOVEMENTS.where(*wanted).subquery()
+        number = select(orders.c.number).filter_by(tenant_id=tenant_id, id=moves.c.order_id)
+        query = select(moves, number.scalar_subquery().label("order_number")).order_by(
+            moves.c.created_at.desc(), moves.c.id.desc()
+        )
+        if cursor is not None:
+            last = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
+            position = literal(last["at"], moves.c.created_at.type), literal(last["id"])
+            query = query.where(tuple_(moves.c.created_at, moves.c.id) < tuple_(*position))
+        rows = [
+            from_row(
+                StockMovement,
+                row,
+                kind=MovementKind(row["kind"]),
+                cost=_cost(row) if with_costs else None,
+            )
+            for row in await self._fetch(tenant_id, query, limit)
+        ]
+        return page_of(rows, limit, lambda row: encode_cursor(at=row.created_at, id=row.id))
+
+    async def _fetch(
+        self, tenant_id: TenantId, query: Select[*tuple[Any, ...]], limit: int
+    ) -> list[Mapping[Any, Any]]:
+        query = query.limit(validate_limit(limit) + 1)
+        async with Transaction(self._database, tenant_id) as tx:
+            return list((await tx.connection.execute(query, {"tenant": tenant_id})).mappings())
+
+
+def _cost(row: Mapping[Any, Any]) -> Money | None:
+    return None if row["cost"] is None else Money(row["cost"], row["currency"])

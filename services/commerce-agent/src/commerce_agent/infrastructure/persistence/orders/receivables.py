@@ -1,0 +1,105 @@
+"""SQL query for the orders that are part-paid or collected later."""
+
+from datetime import datetime
+from uuid import UUID
+
+from sqlalchemy import BigInteger, func, literal, literal_column, select, tuple_
+
+from commerce_agent.application.queries.page import (
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.application.queries.receivables import Receivable, Receivables
+from commerce_agent.domain.services.deposits import start_of_day
+from commerce_agent.domain.value_objects.ids import CustomerId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.tables import customers
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+from shared.persistence.database import Database
+from shared.persistence.tables import tenants
+from shared.persistence.unit_of_work import Transaction
+
+_DUE = literal_column(
+    """(orders.total - orders.paid
+    - (SELECT coalesce(sum((w ->> 'amount')::bigint), 0)
+       FROM jsonb_array_elements(orders.write_offs) w)
+    - (SELECT coalesce(sum((s ->> 'net')::bigint + (s ->> 'service')::bigint
+                           + (s ->> 'tax')::bigint), 0)
+       FROM jsonb_path_query(orders.refunds, '$.done[*].shares[*]') s))::bigint""",
+    BigInteger,
+)
+"""`Order.outstanding`."""
+
+
+class SqlReceivableQueries:
+    """SQL implementation of `ReceivableQueries`."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        *,
+        customer_id: CustomerId | None = None,
+        overdue_only: bool = False,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Receivables:
+        which = [orders.c.tenant_id == tenant_id, ON_CREDIT, ~orders.c.is_test]
+        if customer_id is not None:
+            which.append(orders.c.customer_id == customer_id)
+        shop = select(tenants.c.currency, tenants.c.timezone, func.platform_now()).where(
+            tenants.c.id == tenant_id
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            currency, timezone, now = (await tx.connection.execute(shop)).one()
+            is_overdue = orders.c.due_at < start_of_day(now, timezone)
+            if overdue_only:
+                which.append(is_overdue)
+            sums = select(func.count(), func.sum(_DUE), func.sum(_DUE).filter(is_overdue))
+            count, total, overdue = (
+                await tx.connection.execute(sums.select_from(orders).where(*which))
+            ).one()
+            if cursor is not None:
+                after = decode_cursor(cursor, due_at=datetime.fromisoformat, id=UUID)
+                position = tuple_(literal(after["due_at"], orders.c.due_at.type), after["id"])
+                which.append(tuple_(orders.c.due_at, orders.c.id) > position)
+            query = (
+                select(orders, customers.c.name, customers.c.phone)
+                .add_columns(_DUE.label("due"), is_overdue.label("is_overdue"))
+                .join_from(orders, customers)
+                .where(*which)
+                .order_by(orders.c.due_at, orders.c.id)
+                .limit(validate_limit(limit) + 1)
+            )
+            rows = [
+                Receivable(
+                    order_id=row.id,
+                    number=row.number,
+                    customer_id=row.customer_id,
+                    customer_name=row.name,
+                    customer_phone=row.phone,
+                    total=Money(row.total, currency),
+                    paid=Money(row.paid, currency),
+                    due=Money(row.due, currency),
+                    due_at=row.due_at,
+                    is_overdue=row.is_overdue,
+                    collect_later=row.collect_later,
+                    fulfilment_status=FulfilmentStatus(row.fulfilment_status),
+                )
+                for row in await tx.connection.execute(query)
+            ]
+        return Receivables(
+            page=page_of(
+                rows, limit, lambda row: encode_cursor(due_at=row.due_at, id=row.order_id)
+            ),
+            count=count,
+            total=Money(int(total or 0), currency),
+            overdue=Money(int(overdue or 0), currency),
+        )

@@ -1,0 +1,165 @@
+"""SQL queries for the cash book, over the ledger's ``captured`` and ``refunded`` accounts."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from datetime import datetime
+from typing import Any, Final
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import text
+
+from commerce_agent.application.ports.cash_book import (
+    CashBookFilter,
+    CashEntry,
+    CashEntryKind,
+    CashEntryOrder,
+    CashSum,
+)
+from commerce_agent.application.queries.page import (
+    Page,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.application.services.reports.figures import Amount
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.infrastructure.persistence.reports.order_facts import (
+    IS_CORRECTED,
+    METHOD,
+    bounds,
+)
+from commerce_agent.infrastructure.persistence.reports.totals import PLAN_ANEW
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
+from shared.persistence.unit_of_work import Transaction
+
+_POSTINGS: Final = f"""
+    SELECT * FROM (
+        SELECT e.id, e.payment_id, e.amount, e.currency, e.transaction_at, e.account AS side,
+               e.created_at AS recorded_at, CAST(e.created_at AT TIME ZONE :zone AS date) AS day,
+               k.kind, p.reference, p.order_id, p.paid_at, placed.customer_id,
+               {METHOD} AS method, coalesce(
+                   (SELECT name FROM payment_accounts WHERE tenant_id = :tenant
+                    AND id = p.account_id), p.paid_into) AS account,
+               coalesce(nullif(e.actor, ''), CASE k.kind WHEN 'receipt' THEN p.recorded_by
+                        WHEN 'reversal' THEN p.reversed_by END, '') AS member
+        FROM ledger_entries e, LATERAL (
+            SELECT CASE WHEN e.account = 'refunded' THEN 'refund'
+                        WHEN e.amount > 0 THEN 'receipt' ELSE 'reversal' END AS kind
+        ) k, LATERAL (
+            SELECT * FROM payments WHERE tenant_id = :tenant AND id = e.payment_id OFFSET 0
+        ) p, LATERAL (
+            SELECT customer_id, payment_method FROM orders
+            WHERE tenant_id = :tenant AND id = p.order_id AND NOT is_test OFFSET 0
+        ) placed
+        WHERE e.tenant_id = :tenant AND e.account IN ('captured', 'refunded')
+          AND e.created_at BETWEEN :start AND :end
+    ) postings
+    WHERE kind = coalesce(:kind, kind) AND method = coalesce(:method, method)
+      AND account = coalesce(:account, account) AND member = coalesce(:member, member)
+"""  # noqa: S608 - constants
+
+SUMS: Final = text(
+    f"""
+    SELECT day, method, account, member, kind, currency, CAST(sum(amount) AS bigint)
+    FROM ({_POSTINGS}) postings GROUP BY 1, 2, 3, 4, 5, 6
+    """  # noqa: S608 - constants
+)
+
+# One receipt or refund has a posting for each order that it concerns, and one for unapplied money.
+# The postings of one transaction make one entry, which has the id of the first. Releases 0.1 and
+# 0.2 did not note the transaction, so there the same second stands for it.
+ENTRIES: Final = text(
+    f"""
+    SELECT e.id, e.day, e.recorded_at, e.kind, e.total, e.currency, e.method, e.account, e.member,
+           e.payment_id, e.reference, e.customer_id,
+           coalesce(CASE e.kind WHEN 'receipt' THEN e.paid_at END, e.recorded_at) AS paid_at,
+           (SELECT CASE e.kind WHEN 'receipt' THEN corrects IS NOT NULL
+                               ELSE e.kind = 'reversal' AND {IS_CORRECTED} END
+            FROM payments p WHERE tenant_id = :tenant AND id = e.payment_id) AS is_correction,
+           (SELECT coalesce(name, phone) FROM customers
+            WHERE tenant_id = :tenant AND id = e.customer_id) AS customer,
+           (SELECT jsonb_agg(jsonb_build_array(id, number) ORDER BY number)
+            FROM unnest(coalesce((
+                SELECT array_agg(DISTINCT coalesce(order_id, e.order_id)) FROM ledger_entries
+                WHERE tenant_id = :tenant AND payment_id = e.payment_id AND account = 'allocated'
+                  AND transaction_at = e.transaction_at), ARRAY[e.order_id])) named (order_id),
+            LATERAL (SELECT id, number FROM orders
+                     WHERE tenant_id = :tenant AND id = named.order_id OFFSET 0) o) AS orders
+    FROM (
+        SELECT e.*, whole.total FROM ({_POSTINGS}) e, LATERAL (
+            SELECT CAST(sum(amount) AS bigint) AS total, bool_and(id >= e.id) AS is_first
+            FROM ledger_entries
+            WHERE tenant_id = :tenant AND payment_id = e.payment_id AND account = e.side
+              AND (amount > 0) = (e.amount > 0)
+              AND CAST(created_at AT TIME ZONE :zone AS date) = e.day
+              AND coalesce(transaction_at, date_trunc('second', created_at))
+                  = coalesce(e.transaction_at, date_trunc('second', e.recorded_at))
+        ) whole
+        WHERE whole.is_first AND (e.recorded_at, e.id) < (:end, :before)
+        ORDER BY e.recorded_at DESC, e.id DESC LIMIT :limit
+    ) e ORDER BY e.recorded_at DESC, e.id DESC
+    """  # noqa: S608 - constants
+)
+
+
+class SqlCashBookQueries:
+    """SQL implementation of `CashBookQueries`. Each call is its own transaction."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def entries(
+        self,
+        tenant_id: TenantId,
+        period: Period,
+        zone: str,
+        which: CashBookFilter,
+        *,
+        limit: int,
+        cursor: str | None,
+    ) -> Page[CashEntry]:
+        values = parameters(tenant_id, period, zone, which)
+        values |= {"limit": validate_limit(limit) + 1, "before": UUID(int=2**128 - 1)}
+        if cursor is not None:
+            last = decode_cursor(cursor, recorded_at=_moment, id=UUID)
+            values |= {"end": min(last["recorded_at"], values["end"]), "before": last["id"]}
+        async with Transaction(self._database, tenant_id) as tx:
+            await tx.connection.execute(PLAN_ANEW)
+            rows = (await tx.connection.execute(ENTRIES, values)).mappings()
+        found = [_to_entry(row) for row in rows]
+        return page_of(found, limit, lambda e: encode_cursor(recorded_at=e.recorded_at, id=e.id))
+
+    async def sums(
+        self, tenant_id: TenantId, period: Period, zone: str, which: CashBookFilter
+    ) -> Sequence[CashSum]:
+        async with Transaction(self._database, tenant_id) as tx:
+            await tx.connection.execute(PLAN_ANEW)
+            rows = await tx.connection.execute(SUMS, parameters(tenant_id, period, zone, which))
+        return [CashSum(*row) for row in rows]
+
+
+def parameters(
+    tenant_id: TenantId, period: Period, zone: str, which: CashBookFilter
+) -> dict[str, Any]:
+    """Return the values that both statements need."""
+    start, end = bounds(period, zone)
+    return asdict(which) | {"tenant": tenant_id, "zone": zone, "start": start, "end": end}
+
+
+def _moment(value: str) -> datetime:
+    return datetime.fromisoformat(value).astimezone(ZoneInfo("UTC"))
+
+
+def _to_entry(row: Mapping[Any, Any]) -> CashEntry:
+    return from_row(
+        CashEntry,
+        row,
+        kind=CashEntryKind(row["kind"]),
+        amount=Amount(row["total"], row["currency"]),
+        orders=tuple(CashEntryOrder(id=OrderId(UUID(i)), number=n) for i, n in row["orders"]),
+    )

@@ -1,0 +1,224 @@
+"""The metrics of orders, as SQL over the ledger and ``sale_entries``.
+
+Both are append-only, and every figure counts at the time of an entry. An order's present status is
+never read, so nothing that happens to it changes an earlier day.
+"""
+
+from datetime import datetime, time
+from typing import Any, Final
+from zoneinfo import ZoneInfo
+
+from sqlalchemy import CompoundSelect, func, select, union
+
+from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.infrastructure.persistence.payments.tables import ledger_entries, payments
+from commerce_agent.infrastructure.persistence.reports.tables import sale_entries
+from shared.kernel.ids import TenantId
+
+METHOD: Final = """
+    CASE WHEN p.method = 'cash' AND placed.payment_method = 'cod' THEN 'cod'
+         WHEN p.account_id IS NOT NULL AND lower(coalesce(e.method, p.method)) = 'qris'
+         THEN 'dynamic_qris'
+         ELSE coalesce(nullif(lower(coalesce(e.method, p.method)), ''), 'link') END
+"""
+"""The method of entry ``e`` of payment ``p``, which was entered on order ``placed``."""
+
+IS_CORRECTED: Final = """
+    EXISTS (SELECT FROM payments c
+            WHERE c.tenant_id = :tenant AND c.order_id = p.order_id AND c.corrects = p.id)
+"""
+"""Whether payment ``p`` was reversed only to be entered again with other details."""
+
+_MOVES = f"""
+    moves AS MATERIALIZED (
+        SELECT o.id, e.currency, -e.amount AS amount, {METHOD} AS method,
+               -- the cash book dates a posting by this side, which may lie a microsecond apart
+               CASE WHEN side.account IN ('captured', 'refunded') THEN side.created_at
+                    ELSE greatest(side.created_at, e.created_at) END AS at,
+               CASE WHEN e.account = 'unapplied' OR EXISTS (
+                        SELECT FROM sale_entries v WHERE v.tenant_id = :tenant AND v.order_id = o.id
+                          AND v.payment_id = p.id AND v.at >= e.created_at) THEN 'unapplied'
+                    WHEN e.amount < 0 THEN 'sales'
+                    WHEN side.account = 'refunded' THEN 'refunds'
+                    WHEN side.account = 'unapplied' THEN 'taken_off'
+                    -- a correction's two entries cancel out, so that it is no sale
+                    WHEN {IS_CORRECTED} THEN 'sales'
+                    ELSE 'reversals' END AS metric
+        FROM sold o, LATERAL (
+            SELECT own.* FROM payments p, LATERAL (
+                SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND payment_id = p.id
+                  AND order_id IS NULL AND account IN ('allocated', 'unapplied') OFFSET 0) own
+            WHERE p.tenant_id = :tenant AND p.order_id = o.id
+            UNION ALL
+            SELECT * FROM ledger_entries WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0
+        ) e, LATERAL (
+            SELECT account, created_at FROM ledger_entries
+            WHERE tenant_id = :tenant AND posting_id = e.posting_id AND id <> e.id LIMIT 1
+        ) side, LATERAL (
+            SELECT id, order_id, account_id, method FROM payments
+            WHERE tenant_id = :tenant AND id = e.payment_id OFFSET 0
+        ) p, LATERAL (
+            SELECT payment_method FROM orders WHERE tenant_id = :tenant AND id = p.order_id OFFSET 0
+        ) placed
+    )
+"""  # noqa: S608 - constants
+"""Money that came to an order, or with a negative amount left it. Unapplied money belongs to the
+order on which its payment was entered."""
+
+_SALES = """
+    sales AS MATERIALIZED (
+        SELECT o.*, s.at AS paid_at, s.ended_at,
+               CASE s.ending WHEN 'reversed' THEN s.ended_at END AS reversed_at
+        FROM sold o, LATERAL (
+            SELECT kind, at, lead(at) OVER w AS ended_at, lead(kind) OVER w AS ending
+            FROM sale_entries WHERE tenant_id = :tenant AND order_id = o.id
+              AND kind NOT IN ('voided', 'cancelled')
+            WINDOW w AS (ORDER BY at, kind)) s
+        WHERE s.kind = 'completed'
+    ), bills AS (
+        SELECT s.*, t.* FROM sales s, LATERAL (VALUES (paid_at, 1), (reversed_at, -1)) t (at, sign)
+        WHERE t.at IS NOT NULL
+    ), goods AS (
+        SELECT s.*, t.* FROM sales s, LATERAL (VALUES (paid_at, 1), (ended_at, -1)) t (at, sign)
+        WHERE t.at IS NOT NULL
+    )
+"""
+"""Each time that an order was paid in full. A reversal takes back its bill and its goods; a full
+refund only the goods, because refunds are a line of their own."""
+
+_BILLS = """
+    SELECT o.id, o.at, f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
+        VALUES ('orders_paid', '', 1), ('order_totals', o.currency, o.total),
+               ('charges', 'subtotal', o.subtotal)
+        UNION ALL
+        SELECT 'charges', kind, amount FROM jsonb_to_recordset(o.charges) c (kind text, amount int8)
+        UNION ALL
+        SELECT 'charges', 'included ' || kind, amount
+        FROM jsonb_to_recordset(o.included_charges) c (kind text, amount int8)
+        UNION ALL
+        SELECT v.metric, c.label, v.value
+        FROM jsonb_to_recordset(o.charges) c (kind text, label text, amount int8),
+            LATERAL (VALUES ('voucher_orders', 1), ('voucher_discounts', -c.amount),
+                            ('voucher_sales', o.total)) v (metric, value)
+        WHERE c.kind IN ('discount', 'shipping_discount') AND c.amount < 0 AND c.label <> ''
+        UNION ALL
+        SELECT 'method_orders', 'none', 1 WHERE o.total = (
+            SELECT coalesce(sum(amount), 0)
+            FROM jsonb_to_recordset(o.write_offs) w (amount int8, at timestamptz)
+            WHERE w.at <= o.paid_at)
+    ) f (metric, key, value)
+    UNION ALL
+    SELECT o.id, greatest(o.at, f.at), f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
+        SELECT at, 'write_offs', kind, amount
+        FROM jsonb_to_recordset(o.write_offs) w (kind text, amount int8, at timestamptz)
+        UNION ALL
+        SELECT r.at, 'refunded_tax', '', s.tax
+        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb),
+            jsonb_to_recordset(r.shares) s (tax int8)
+        WHERE r.at >= o.paid_at
+    ) f (at, metric, key, value) WHERE f.at <= coalesce(o.reversed_at, 'infinity')
+"""
+"""The parts of bills. Only a voucher's discount has a label. A refund returns tax only while the
+bill counts, so that of a deposit returns none."""
+
+_PROFIT = """
+    SELECT o.id, greatest(o.at, step.at), f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
+        SELECT o.subtotal + coalesce(sum(amount), 0) AS net FROM (
+            SELECT amount FROM jsonb_to_recordset(o.charges) c (kind text, amount int8)
+            WHERE kind = 'discount'
+            UNION ALL
+            SELECT -amount FROM jsonb_to_recordset(o.included_charges) c (amount int8)) parts
+    ) items, LATERAL (
+        SELECT position, quantity, cost, coalesce(
+            net, round(items.net * quantity * unit_price / greatest(o.subtotal, 1))::int8) AS net
+        FROM order_lines WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0
+    ) l, LATERAL (
+        SELECT o.paid_at, l.net, l.quantity
+        UNION ALL
+        SELECT r.at, -s.net, -coalesce(s.restocked, 0)
+        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb),
+            jsonb_to_recordset(r.shares) s (item text, net int8, restocked int)
+        WHERE s.item = (l.position + 1)::text
+          AND r.at BETWEEN o.paid_at AND coalesce(o.reversed_at, 'infinity')
+        UNION ALL
+        -- an earlier release did not record the parts of a refund
+        SELECT o.ended_at, -l.net, -l.quantity
+        WHERE o.ended_at IS NOT NULL AND o.reversed_at IS NULL AND o.refunds -> 'done' IS NULL
+    ) step (at, net, units), LATERAL (
+        VALUES ('profit', CASE WHEN l.cost IS NULL THEN 'uncosted' ELSE 'sales' END, step.net),
+               ('profit', 'cost', coalesce(l.cost, 0) * step.units)
+    ) f (metric, key, value)
+"""
+"""The parts of gross profit. A refund takes back its sales, and the cost of restocked units."""
+
+_METHOD_ORDERS = """
+    SELECT id, at, 'method_orders', method, counts - lag(counts, 1, 0) OVER w FROM (
+        SELECT id, at, method, (sum(amount) OVER w > 0 AND sum(sign) OVER w > 0)::int AS counts
+        FROM (SELECT id, at, method, amount, 0 AS sign FROM applied
+              UNION ALL
+              SELECT id, at, method, 0, sign
+              FROM bills JOIN (SELECT DISTINCT id, method FROM applied) used USING (id)) steps
+        WINDOW w AS (PARTITION BY id, method ORDER BY at)
+    ) states WINDOW w AS (PARTITION BY id, method ORDER BY at)
+"""
+"""An order counts for a method while it is paid in full and holds money of that method."""
+
+_KEPT_DEPOSITS = """
+    SELECT m.id, greatest(m.at, c.at), 'kept_deposits', m.currency, m.amount FROM moves m, LATERAL (
+        SELECT at FROM sale_entries
+        WHERE tenant_id = :tenant AND order_id = m.id AND kind = 'cancelled' LIMIT 1) c
+    WHERE m.metric <> 'unapplied' AND (m.metric <> 'refunds' OR m.at < c.at)
+"""
+"""What an order still holds when it is cancelled. A later refund is a line of its own."""
+
+ORDER_FIGURES: Final = f"""
+    sold AS MATERIALIZED (
+        SELECT o.* FROM changed, LATERAL (
+            SELECT id, currency, total, confirmed_at, subtotal, charges, included_charges, refunds,
+                   write_offs
+            FROM orders WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
+    ), {_MOVES}, {_SALES}, applied AS (
+        SELECT * FROM moves WHERE metric NOT IN ('refunds', 'unapplied')
+    ), order_figures AS (
+        SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
+        FROM sold WHERE confirmed_at IS NOT NULL
+        UNION ALL
+        SELECT id, at, metric, currency,
+               CASE WHEN metric IN ('sales', 'unapplied') THEN amount ELSE -amount END FROM moves
+        UNION ALL
+        SELECT id, at, 'method_sales', method, amount FROM applied
+        UNION ALL
+        SELECT o.id, o.at, f.metric, f.key::text, o.sign * f.value FROM goods o,
+            LATERAL (SELECT product_id, variant_id, quantity, unit_price FROM order_lines
+                     WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0) l,
+            LATERAL (VALUES ('product_units', l.product_id, l.quantity),
+                            ('product_sales', l.product_id, l.quantity * l.unit_price),
+                            ('variant_units', l.variant_id, l.quantity),
+                            ('variant_sales', l.variant_id, l.quantity * l.unit_price)
+            ) f (metric, key, value)
+        UNION ALL {_PROFIT}
+        UNION ALL {_BILLS}
+        UNION ALL {_METHOD_ORDERS}
+        UNION ALL {_KEPT_DEPOSITS}
+    )
+"""  # noqa: S608 - constants
+"""Common table expressions that follow ``changed (id)`` and end in ``order_figures``."""
+
+
+def bounds(period: Period, zone: str) -> tuple[datetime, datetime]:
+    """Return the first and the last moment of a period."""
+    return (
+        datetime.combine(period.first, time.min, ZoneInfo(zone)),
+        datetime.combine(period.last, time.max.replace(fold=1), ZoneInfo(zone)),
+    )
+
+
+def booked_orders(tenant_id: TenantId, start: datetime, end: datetime) -> CompoundSelect[Any]:
+    """Select the ids of the orders that have an entry between two moments."""
+    entries, sales = ledger_entries.c, sale_entries.c
+    return union(
+        select(func.coalesce(entries.order_id, payments.c.order_id))
+        .join_from(ledger_entries, payments)
+        .where(entries.tenant_id == tenant_id, entries.created_at.between(start, end)),
+        select(sales.order_id).where(sales.tenant_id == tenant_id, sales.at.between(start, end)),
+    )

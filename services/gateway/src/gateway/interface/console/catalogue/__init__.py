@@ -1,0 +1,1 @@
+"""The console's pages for products, their variants and options."""

@@ -1,0 +1,120 @@
+"""The page that changes many prices and stocks at once."""
+
+from enum import StrEnum
+from typing import Annotated, Final
+
+from fastapi import Form, Query, Response
+from pydantic import Field
+from starlette.datastructures import FormData
+
+from commerce_agent.application.services.variants import VariantChange
+from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.pricing import divide_half_up
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.catalogue.fields import count_in, first_filled, money_in, text_in
+from gateway.interface.console.catalogue.price_changes import (
+    NewPrice,
+    doubts_about,
+    examples_of,
+    require_agreement,
+    undo_of,
+)
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.pricing.fields import parse_percent
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from shared.kernel.money import Money
+
+router = console_router("/console/products/bulk", Scope.STOCK_WRITE)
+
+_PAGE_SIZE: Final = 100
+_PERCENT_STEP: Final = {"IDR": 100}
+"""A change by a percentage is rounded to this many minor units."""
+
+
+class PriceMode(StrEnum):
+    """What the price field for all products means."""
+
+    SET = "set"
+    ADD = "add"
+    SUBTRACT = "subtract"
+    ADD_PERCENT = "add_percent"
+    SUBTRACT_PERCENT = "subtract_percent"
+
+
+class BulkForm(FormModel):
+    product: list[ProductId] = Field(default=[], max_length=_PAGE_SIZE)
+    mode: PriceMode = PriceMode.SET
+
+
+@router.get("")
+async def bulk_page(
+    view: CurrentView,
+    q: Annotated[str, Query(max_length=100)] = "",
+    category: str = "",
+    product: ProductId | None = None,
+    cursor: str | None = None,
+) -> Response:
+    queries = view.container.product_queries
+    if product:
+        page, products = None, [await queries.get(view.tenant_id, product)]
+    else:
+        page = await queries.list(
+            view.tenant_id,
+            limit=_PAGE_SIZE,
+            cursor=cursor,
+            search=q,
+            category=category or None,
+            active=True,
+            by_name=True,
+        )
+        products = list(page.data)
+    return await view.page("console/products/bulk.html", products=products, page=page)
+
+
+@router.post("")
+async def save_bulk(view: CurrentView, form: Annotated[BulkForm, Form()]) -> Response:
+    """Change the ticked products. A variant's field comes before its product's and all's."""
+    fields, currency = await view.request.form(), view.shop.currency
+    changes, prices = [], []
+    for product in await view.container.product_queries.get_many(view.tenant_id, form.product):
+        for variant in product.variants:
+            own = first_filled(fields, f"price-{variant.id}", f"price-{product.id}")
+            price = money_in(fields, own, currency) or _for_all(fields, form.mode, variant.price)
+            counted = first_filled(fields, f"stock-{variant.id}", f"stock-{product.id}", "stock")
+            stock = count_in(fields, counted) if variant.track_stock else None
+            if price != variant.price:
+                name = f"{product.name} {variant.name}".strip()
+                prices.append(NewPrice(name, price, variant.price, variant.sku))
+            if price != variant.price or stock not in (None, variant.stock):
+                new_price = None if price == variant.price else price
+                changes.append(VariantChange(sku=variant.sku, price=new_price, available=stock))
+    if not changes:
+        raise FieldError("", _("Nothing would change. Tick a product and enter a price or stock."))
+    if prices:
+        view.require(Scope.PRODUCTS_WRITE)
+    sentences = doubts_about(prices)
+    if first_filled(fields, "price", "stock"):
+        count = _("Variants that would change: %(count)s.", count=len(changes))
+        sentences = [count, *(sentences or examples_of(prices))]
+    await require_agreement(view, sentences)
+    await view.container.variants.change_many(view.tenant_id, changes)
+    return done(_("Variants changed: %(count)s", count=len(changes)), undo=undo_of(prices))
+
+
+def _for_all(fields: FormData, mode: PriceMode, old: Money) -> Money:
+    if not (text := text_in(fields, "price")):
+        return old
+    if mode in (PriceMode.ADD_PERCENT, PriceMode.SUBTRACT_PERCENT):
+        step = _PERCENT_STEP.get(old.currency, 1)
+        amount = divide_half_up(parse_percent("price", text).of(old.amount), step) * step
+    else:
+        amount = parse_money("price", text, old.currency).amount
+    if mode is PriceMode.SET:
+        return Money(amount, old.currency)
+    if mode in (PriceMode.ADD, PriceMode.ADD_PERCENT):
+        return Money(old.amount + amount, old.currency)
+    if amount > old.amount:
+        raise FieldError("price", _("This is more than one of the prices."))
+    return Money(old.amount - amount, old.currency)

@@ -1,0 +1,64 @@
+"""The fields that the catalogue's forms share."""
+
+from collections.abc import Sequence
+
+from starlette.datastructures import FormData, UploadFile
+
+from commerce_agent.domain.entities.product import MAX_IMAGES
+from commerce_agent.domain.services.imports.cells import read_grams
+from commerce_agent.domain.value_objects.quantity_prices import MAX_QUANTITY_PRICES, QuantityPrice
+from gateway.application.services.product_images import InvalidProductImage
+from gateway.interface.console.forms import FieldError, errors_on, parse_count, parse_money
+from gateway.interface.console.view import View
+from gateway.interface.i18n.translations import _
+from shared.kernel.money import Money
+
+
+def text_in(fields: FormData, name: str) -> str:
+    return str(fields.get(name, "")).strip()
+
+
+def first_filled(fields: FormData, *names: str) -> str | None:
+    """Return the name of the first of these fields that has a text."""
+    return next((name for name in names if text_in(fields, name)), None)
+
+
+def count_in(fields: FormData, name: str | None) -> int | None:
+    return parse_count(name, text) if name and (text := text_in(fields, name)) else None
+
+
+def money_in(fields: FormData, name: str | None, currency: str) -> Money | None:
+    return parse_money(name, text, currency) if name and (text := text_in(fields, name)) else None
+
+
+def parse_weight(field: str, text: str) -> int:
+    grams = read_grams(text) if text else 0
+    if grams is None:
+        raise FieldError(field, _("Enter the weight in grams, such as 250."))
+    return grams
+
+
+def quantity_prices_in(fields: FormData, regular: Money) -> tuple[QuantityPrice, ...]:
+    """Read the rows ``from-0`` and ``each-0`` onwards, skipping empty ones."""
+    steps = []
+    for row in range(MAX_QUANTITY_PRICES):
+        quantity, each = f"from-{row}", f"each-{row}"
+        if first_filled(fields, quantity, each):
+            units = parse_count(quantity, text_in(fields, quantity))
+            price = parse_money(each, text_in(fields, each), regular.currency)
+            if price.amount >= regular.amount:
+                raise FieldError(each, _("Enter the price of one unit, below the regular price."))
+            steps.append(QuantityPrice(min_quantity=units, price=price))
+    return tuple(sorted(steps, key=lambda step: step.min_quantity))
+
+
+async def store_photos(
+    view: View, photos: Sequence[object], existing: int = 0, field: str = "photos"
+) -> list[str]:
+    """Store the chosen files and return their paths. A browser sends empty text for no file."""
+    files = [photo for photo in photos if isinstance(photo, UploadFile) and photo.filename]
+    if files and existing + len(files) > MAX_IMAGES:
+        raise FieldError(field, _("A product can have %(count)s photos.", count=MAX_IMAGES))
+    with errors_on(field, InvalidProductImage):
+        paths = [await view.container.pictures.save(view.tenant_id, await f.read()) for f in files]
+    return list(dict.fromkeys(paths))

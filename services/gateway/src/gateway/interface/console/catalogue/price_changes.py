@@ -1,0 +1,105 @@
+"""The question before a doubtful price is saved, and the undo after a price has changed."""
+
+from collections.abc import Iterable, Sequence
+from typing import Annotated, Final, NamedTuple
+
+from fastapi import Form, Response
+from pydantic import Field, Json, TypeAdapter
+
+from commerce_agent.application.services.variants import VariantChange
+from commerce_agent.domain.services.price_doubts import PriceDoubt, doubt_price
+from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, Question, Undo, done
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.formatting.values import money
+from gateway.interface.i18n.translations import N_, _
+from shared.kernel.money import Money
+
+router = console_router("/console/products/undo-prices", Scope.PRODUCTS_WRITE)
+
+_LISTED: Final = 3
+_DOUBTS: Final = {
+    PriceDoubt.ZERO: N_("%(name)s would be free."),
+    PriceDoubt.TINY: N_("%(name)s would cost only %(price)s."),
+    PriceDoubt.LARGE_CHANGE: N_("%(name)s would go from %(old)s to %(price)s."),
+}
+_Moves = list[tuple[Annotated[str, Field(pattern=r"^[!-~]+$")], int, int]]
+"""The SKU, the old amount and the new amount."""
+
+
+class NewPrice(NamedTuple):
+    name: str
+    price: Money
+    old: Money | None = None
+    sku: str = ""
+
+
+class UndoForm(FormModel):
+    moves: Json[_Moves]
+
+
+def quantity_prices_as_new(steps: Iterable[QuantityPrice]) -> list[NewPrice]:
+    return [
+        NewPrice(_("From %(count)s units, each", count=step.min_quantity), step.price)
+        for step in steps
+    ]
+
+
+def doubts_about(prices: Iterable[NewPrice]) -> list[str]:
+    """Return sentences about the first few doubtful prices."""
+    doubtful = [(each, doubt) for each in prices if (doubt := doubt_price(each.price, each.old))]
+    return shortened([_sentence(each, _DOUBTS[doubt]) for each, doubt in doubtful])
+
+
+def doubts_about_cost(cost: Money | None) -> list[str]:
+    if cost is None or doubt_price(cost) is not PriceDoubt.TINY:
+        return []
+    return [_("The cost price would be only %(price)s.", price=money(cost))]
+
+
+def examples_of(prices: Sequence[NewPrice]) -> list[str]:
+    return shortened([_sentence(each, _DOUBTS[PriceDoubt.LARGE_CHANGE]) for each in prices])
+
+
+def shortened(sentences: Sequence[str]) -> list[str]:
+    more = len(sentences) - _LISTED
+    return [*sentences[:_LISTED], *([_("And %(count)s more.", count=more)] if more > 0 else [])]
+
+
+async def require_agreement(view: View, sentences: Sequence[str]) -> None:
+    """Raise `Question`, unless there is nothing to ask or the member has agreed to just this."""
+    question = "\n".join([*sentences, _("Is that right?")])
+    agreed = str((await view.request.form()).get("agreed", ""))
+    if sentences and agreed.splitlines() != question.splitlines():
+        raise Question(question)
+
+
+def undo_of(prices: Iterable[NewPrice]) -> Undo | None:
+    moves = [
+        (each.sku, each.old.amount, each.price.amount)
+        for each in prices
+        if each.old and each.old != each.price
+    ]
+    values = {"moves": TypeAdapter(_Moves).dump_json(moves).decode()}
+    return Undo(router.prefix, values) if moves else None
+
+
+@router.post("")
+async def undo_prices(view: CurrentView, form: Annotated[UndoForm, Form()]) -> Response:
+    """Put the old prices back, except where somebody has changed the price again."""
+    currency = view.shop.currency
+    changes = [
+        VariantChange(sku=sku, price=Money(old, currency), if_price=Money(new, currency))
+        for sku, old, new in form.moves
+    ]
+    restored = await view.container.variants.change_many(view.tenant_id, changes)
+    if kept := len(changes) - len(restored):
+        return done(_("Prices that were changed again and stay as they are: %(count)s", count=kept))
+    return done(_("The price change was undone"))
+
+
+def _sentence(change: NewPrice, text: str) -> str:
+    old = money(change.old) if change.old else ""
+    return _(text, name=change.name, price=money(change.price), old=old)

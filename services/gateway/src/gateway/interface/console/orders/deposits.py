@@ -1,0 +1,54 @@
+"""Orders that are not paid in full: asking for the rest, and collecting later."""
+
+from datetime import date, datetime, time
+from typing import Annotated, Final
+
+from fastapi import Form
+from starlette.responses import Response
+
+from commerce_agent.application.services.orders.deposits import BadDueDate
+from commerce_agent.domain.value_objects.ids import OrderId
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from shared.kernel.clock import utc_now
+
+router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
+
+_DUE_TIME: Final = time(12)
+
+
+class CollectLaterForm(FormModel):
+    due_at: date
+
+
+@router.post("/request-rest")
+async def request_rest(view: CurrentView, order_id: OrderId, with_link: bool = False) -> Response:
+    await view.container.deposits.request_rest(
+        view.tenant_id, order_id, actor=view.caller.name, with_link=with_link
+    )
+    return done(_("The customer is asked for the rest."))
+
+
+@router.get("/collect-later")
+async def collect_later_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    view.require(Scope.PAYMENTS_RECORD)
+    order, now = await view.container.order_queries.get(view.tenant_id, order_id), utc_now()
+    term = (await view.container.deposits.settings(view.tenant_id)).term
+    due_at = order.due_at if order.due_at and order.due_at > now else now + term
+    return view.fragment("console/orders/dialogs/collect_later.html", order=order, due_at=due_at)
+
+
+@router.post("/collect-later")
+async def collect_later(
+    view: CurrentView, order_id: OrderId, form: Annotated[CollectLaterForm, Form()]
+) -> Response:
+    view.require(Scope.PAYMENTS_RECORD)
+    due_at = datetime.combine(form.due_at, _DUE_TIME, view.zone)
+    with errors_on("due_at", BadDueDate):
+        await view.container.deposits.collect_later(
+            view.tenant_id, order_id, actor=view.caller.name, due_at=due_at
+        )
+    return done(_("The customer can pay later."))

@@ -1,0 +1,182 @@
+"""What staff do after money is recorded: apply it, correct it, reverse it, or waive the rest."""
+
+from typing import Annotated, Final
+
+from fastapi import Form
+from pydantic import Field
+from starlette.responses import Response
+
+from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.queries.order_queries import OrderFilter
+from commerce_agent.application.services.payments.corrections import NothingToReverse, can_reverse
+from commerce_agent.application.services.payments.receipts import BadReceipt
+from commerce_agent.domain.entities.payment import BadApplication
+from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.text import BadText
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.orders.actions import order_dialog
+from gateway.interface.console.orders.pages import awaits_money, receipts_of
+from gateway.interface.console.orders.recording import ReceiptFields, account_names
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console", Scope.PAYMENTS_RECORD)
+
+_MAX_CHOICES: Final = 20
+
+
+class WaiveForm(FormModel):
+    reason: str = Field(max_length=200)
+
+
+class ReverseForm(FormModel):
+    reason: str = Field(max_length=200)
+    payment: PaymentId | None = None
+    notify: bool = False
+
+
+class CorrectForm(ReceiptFields):
+    reason: str = Field(default="", max_length=200)
+
+
+class ApplyForm(FormModel):
+    order: OrderId
+    amount: str = Field(default="", max_length=30)
+    honour_voucher: bool = False
+    unapplied: int
+    """The unapplied money when the form was drawn, so that a double tap applies once."""
+
+
+@router.get("/orders/{order_id:uuid}/waive")
+async def waive_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    return await order_dialog(view, "waive", order_id)
+
+
+@router.post("/orders/{order_id:uuid}/waive")
+async def waive(
+    view: CurrentView, order_id: OrderId, form: Annotated[WaiveForm, Form()]
+) -> Response:
+    with errors_on("reason", BadText):
+        await view.container.manual_payments.waive(
+            view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
+        )
+    return done(_("The rest is waived, and the order is paid."))
+
+
+@router.get("/orders/{order_id:uuid}/reverse-payment")
+async def reverse_dialog(
+    view: CurrentView, order_id: OrderId, payment: PaymentId | None = None
+) -> Response:
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    receipts = filter(can_reverse, await receipts_of(view, order_id))
+    if (found := next((each for each in receipts if payment in (None, each.id)), None)) is None:
+        raise NothingToReverse
+    paid = await view.container.order_overviews.get_many(view.tenant_id, list(found.applied))
+    return view.fragment(
+        "console/orders/dialogs/reverse_payment.html",
+        order=order,
+        payment=found,
+        paid_orders=[each.order for each in paid.values()],
+    )
+
+
+@router.post("/orders/{order_id:uuid}/reverse-payment")
+async def reverse_payment(
+    view: CurrentView, order_id: OrderId, form: Annotated[ReverseForm, Form()]
+) -> Response:
+    with errors_on("reason", BadText):
+        await view.container.manual_payments.reverse(
+            view.tenant_id,
+            order_id,
+            reason=form.reason,
+            actor=view.caller.name,
+            payment_id=form.payment,
+            notify=form.notify,
+        )
+    return done(_("The payment is reversed."))
+
+
+@router.get("/payments/{payment_id:uuid}/correct")
+async def correct_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
+    return view.fragment(
+        "console/orders/dialogs/correct_payment.html",
+        payment=await view.container.payment_queries.get(view.tenant_id, payment_id),
+        accounts=await account_names(view),
+    )
+
+
+@router.post("/payments/{payment_id:uuid}/correct")
+async def correct(
+    view: CurrentView, payment_id: PaymentId, form: Annotated[CorrectForm, Form()]
+) -> Response:
+    wrong = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    try:
+        await view.container.manual_payments.correct(
+            view.tenant_id,
+            payment_id,
+            actor=view.caller.name,
+            method=form.method,
+            paid_into=form.account,
+            paid_at=form.moment(view, unless=wrong.paid_at or wrong.created_at),
+            reason=form.reason,
+        )
+    except BadReceipt as error:
+        raise FieldError(str(error.data["field"]), error_message(error)) from error
+    return done(_("The payment is corrected."))
+
+
+@router.get("/payments/{payment_id:uuid}/apply")
+async def apply_dialog(
+    view: CurrentView, payment_id: PaymentId, order: OrderId | None = None
+) -> Response:
+    """Offer the named order, or else the customer's orders that wait for money."""
+    overviews, tenant_id = view.container.order_overviews, view.tenant_id
+    payment = await view.container.payment_queries.get(tenant_id, payment_id)
+    source = await view.container.order_queries.get(tenant_id, payment.order_id)
+    if order is not None:
+        rows = [await overviews.get(tenant_id, order)]
+    else:
+        unpaid = [OrderStatus.CONFIRMED, OrderStatus.EXPIRED]
+        which = OrderFilter(statuses=unpaid, customer_id=source.customer_id)
+        rows = list((await overviews.list(tenant_id, which, limit=_MAX_CHOICES)).data)
+    orders = [
+        row.order
+        for row in rows
+        if awaits_money(row.order)
+        and row.order.is_test == source.is_test
+        and not await overviews.find_replacement(row.order)
+    ]
+    return view.fragment(
+        "console/orders/dialogs/apply_payment.html", payment=payment, source=source, orders=orders
+    )
+
+
+@router.post("/payments/{payment_id:uuid}/apply")
+async def apply(
+    view: CurrentView, payment_id: PaymentId, form: Annotated[ApplyForm, Form()]
+) -> Response:
+    order = await view.container.order_queries.get(view.tenant_id, form.order)
+    try:
+        with (
+            errors_on("amount", AmountTooLow, AmountTooHigh, BadApplication),
+            errors_on("honour_voucher", VoucherRefused),
+        ):
+            await view.container.manual_payments.apply(
+                view.tenant_id,
+                payment_id,
+                order.id,
+                actor=view.caller.name,
+                amount=parse_money("amount", form.amount, order.currency) if form.amount else None,
+                honour_voucher=form.honour_voucher,
+                expected_unapplied=form.unapplied,
+            )
+    except OutOfStock as error:
+        message = _("This order expired and its items have sold out. Add stock, then try again.")
+        raise FieldError("", message) from error
+    return done(_("The money is used for order %(number)s.", number=order.number))

@@ -1,0 +1,238 @@
+"""Recording money for one order or several. Money that does not fit leads to a question."""
+
+from collections.abc import Sequence
+from datetime import date, datetime, time
+from typing import Annotated, Final, Literal
+
+from fastapi import Form
+from pydantic import Field
+from starlette.responses import Response
+
+from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.queries.order_queries import OrderFilter
+from commerce_agent.application.services.payments.booking import AlreadyPaid, ReceiptOptions
+from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.application.services.payments.receipts import BadReceipt, account_name
+from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.orders.pages import awaits_money, receipts_of
+from gateway.interface.console.pricing.fields import parse_positive
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.formatting.values import money
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+from shared.kernel.clock import utc_now
+from shared.kernel.money import Money
+
+router = console_router("/console/orders", Scope.ORDERS_WRITE)
+
+_MAX_ORDERS: Final = 100
+_LIKELY_FEE_PERCENT: Final = 25
+"""A larger shortfall is not offered as a fee. The form's own field takes one."""
+
+Question = Literal["less", "more", "paid", "ended", "sold_out", "voucher"]
+Answer = Literal["part", "fee", "waive", "change", "surplus", "unapplied", "honour"]
+
+
+class ReceiptFields(FormModel):
+    method: ManualMethod
+    paid_into: str = Field(default="", max_length=200)
+    paid_at: date | None = None
+
+    @property
+    def account(self) -> str | None:
+        """The form also sends its hidden account field for cash and QRIS."""
+        return self.paid_into or None if self.method is ManualMethod.BANK_TRANSFER else None
+
+    def moment(self, view: View, *, unless: datetime) -> datetime | None:
+        """Return a time on the chosen day; ``None`` if that is the day of ``unless``."""
+        if self.paid_at is None or self.paid_at == unless.astimezone(view.zone).date():
+            return None
+        if self.paid_at == utc_now().astimezone(view.zone).date():
+            return utc_now()
+        return datetime.combine(self.paid_at, time(12), view.zone)
+
+
+class RecordForm(ReceiptFields):
+    amount: str = Field(max_length=30)
+    fee: str = Field(default="", max_length=30)
+    note: str = Field(default="", max_length=200)
+    allow_overpayment: bool = False
+    as_unapplied: bool = False
+    receipts: int | None = None
+    """How many payments the first order had when the form was drawn: a double tap books once."""
+    answer: list[Answer] = []
+    asked: str = ""
+    """What the answers were given for. They do not count once the member changes that."""
+    reason: str = Field(default="", max_length=200)
+
+
+class SharedForm(RecordForm):
+    order: list[OrderId] = Field(default=[], max_length=_MAX_ORDERS)
+
+
+@router.get("/{order_id:uuid}/record-payment")
+async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    view.caller.require_may_collect(Right.TAKE_CASH)
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    replacement = await view.container.order_overviews.find_replacement(order)
+    return view.fragment(
+        "console/orders/dialogs/record_payment.html",
+        order=order,
+        is_stray=not awaits_money(order) or replacement is not None,
+        replacement=replacement,
+        receipts=len(await receipts_of(view, order_id)),
+        accounts=await account_names(view),
+    )
+
+
+@router.post("/{order_id:uuid}/record-payment")
+async def record_payment(
+    view: CurrentView, order_id: OrderId, form: Annotated[RecordForm, Form()]
+) -> Response:
+    view.caller.require_may_collect(Right.TAKE_CASH)
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    return await _record(view, form, [order])
+
+
+@router.get("/shared-payment")
+async def shared_dialog(view: CurrentView, customer: CustomerId | None = None) -> Response:
+    """Offer a customer's unpaid orders, or else the COD parcels that a courier may remit for."""
+    view.require(Scope.PAYMENTS_RECORD)
+    filters = [OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=customer)]
+    if customer is None:
+        filters = [
+            OrderFilter(awaits_cash=True, payment_method=PaymentMethod.COD, fulfilment_status=stage)
+            for stage in (FulfilmentStatus.DELIVERED, FulfilmentStatus.SHIPPED)
+        ]
+    overviews = view.container.order_overviews
+    pages = [await overviews.list(view.tenant_id, each, limit=_MAX_ORDERS) for each in filters]
+    return view.fragment(
+        "console/orders/dialogs/shared_payment.html",
+        rows=[row for page in pages for row in reversed(page.data) if awaits_money(row.order)],
+        has_more=any(page.next_cursor for page in pages),
+        is_remittance=customer is None,
+        accounts=await account_names(view),
+    )
+
+
+@router.post("/shared-payment")
+async def record_shared(view: CurrentView, form: Annotated[SharedForm, Form()]) -> Response:
+    view.require(Scope.PAYMENTS_RECORD)
+    if not form.order:
+        raise FieldError("order", _("Choose at least one order."))
+    found = await view.container.order_overviews.get_many(view.tenant_id, form.order)
+    if found.keys() != set(form.order):
+        raise OrderNotFound
+    return await _record(view, form, [found[each].order for each in dict.fromkeys(form.order)])
+
+
+async def account_names(view: View) -> list[str]:
+    settings = await view.container.payment_settings.get(view.tenant_id)
+    return [account_name(each) for each in settings.bank_accounts]
+
+
+async def _record(view: View, form: RecordForm, orders: Sequence[Order]) -> Response:
+    first, currency = orders[0], orders[0].currency
+    amount = parse_positive("amount", form.amount, currency)
+    fee = parse_money("fee", form.fee or "0", currency).amount
+    due = sum(each.outstanding.amount for each in orders)
+    subject = f"{form.method} {amount} {fee} {due} {first.id} {len(orders)}"
+    answers = set(form.answer if form.asked == subject else ())
+    if form.method is not ManualMethod.CASH or fee or answers & {"fee", "waive", "honour"}:
+        view.require(Scope.PAYMENTS_RECORD)
+    is_transfer = form.method is ManualMethod.BANK_TRANSFER
+    if is_transfer and not form.account and len(await account_names(view)) > 1:
+        raise FieldError("paid_into", _("Choose the account that the money came into."))
+    if "waive" in answers and not form.reason:
+        raise FieldError("reason", _("Give a reason."))
+    missing = due - amount - fee
+    is_stray = form.as_unapplied or "unapplied" in answers
+    options = ReceiptOptions(
+        note=form.note,
+        paid_at=form.moment(view, unless=utc_now()),
+        paid_into=form.account,
+        fee=None if is_stray else Money(fee + max(missing, 0) * ("fee" in answers), currency),
+        allow_partial=bool(answers & {"part", "waive"}),
+        waive_rest=form.reason if "waive" in answers else "",
+        allow_overpayment=form.allow_overpayment or "surplus" in answers,
+        as_unapplied=is_stray,
+        honour_voucher="honour" in answers,
+        expected_receipts=form.receipts,
+    )
+    kept = Money(min(amount, max(due - fee, 0)) if "change" in answers else amount, currency)
+    question = await _book(view, orders, form.method, kept, options)
+    if question is None:
+        if is_stray:
+            return done(_("Recorded. Refund it, or use it for another order."))
+        if missing > 0 and not answers & {"fee", "waive"}:
+            rest = money(Money(missing, currency))
+            return done(_("Recorded. %(amount)s is still due.", amount=rest))
+        return done(_("The payment is recorded."))
+    if form.asked == subject and not answers:
+        raise FieldError("answer", _("Choose one."))
+    return view.fragment(
+        "console/orders/dialogs/_question.html",
+        question=question,
+        orders=orders,
+        is_cash=form.method is ManualMethod.CASH,
+        due=Money(due, currency),
+        difference=Money(abs(missing), currency),
+        may_be_fee=(fee + missing) * 100 <= due * _LIKELY_FEE_PERCENT,
+        subject=subject,
+        answers=answers,
+        reason=form.reason,
+        receipts=len(await receipts_of(view, first.id)) if form.receipts is None else None,
+    )
+
+
+async def _book(
+    view: View,
+    orders: Sequence[Order],
+    method: ManualMethod,
+    amount: Money,
+    options: ReceiptOptions,
+) -> Question | None:
+    """Book the money, or return what the member must decide first."""
+    try:
+        await view.container.manual_payments.record_many(
+            view.tenant_id,
+            dict.fromkeys(each.id for each in orders),
+            method=method,
+            amount=amount,
+            actor=view.caller.name,
+            **options,
+        )
+    except (AmountTooLow, AmountTooHigh) as error:
+        is_less = isinstance(error, AmountTooLow)
+        if options["allow_partial" if is_less else "allow_overpayment"]:
+            raise FieldError("amount", error_message(error)) from error
+        return "less" if is_less else "more"
+    except (AlreadyPaid, NothingToPay, OutOfStock, VoucherRefused) as error:
+        if len(orders) > 1:
+            message = _(
+                "Order %(number)s no longer waits for payment. Nothing was recorded.",
+                number=error.data.get("number", ""),
+            )
+            raise FieldError("order", message) from error
+        if options["as_unapplied"]:
+            raise
+        if isinstance(error, VoucherRefused):
+            return "voucher"
+        if isinstance(error, OutOfStock):
+            return "sold_out"
+        return "paid" if isinstance(error, AlreadyPaid) else "ended"
+    except BadReceipt as error:
+        raise FieldError(str(error.data["field"]), error_message(error)) from error
+    except VersionConflict as error:
+        message = _("This order has a new payment. Close this and look at it before you go on.")
+        raise FieldError("", message) from error
+    return None

@@ -1,0 +1,110 @@
+"""The stock pages: what is running low, goods received, and a product's history."""
+
+from typing import Annotated
+from uuid import UUID
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.services.stock import MAX_NOTE, ReceivedGoods
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.catalogue.price_changes import doubts_about_cost, require_agreement
+from gateway.interface.console.forms import FormModel, done, parse_count, parse_money
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.i18n.translations import _
+from shared.kernel.ids import new_id
+
+router = console_router("/console/products/stock", Scope.PRODUCTS_READ)
+
+
+class LimitForm(FormModel):
+    low_stock_at: str = Field(default="", max_length=20)
+
+    def units(self) -> int | None:
+        return parse_count("low_stock_at", self.low_stock_at) if self.low_stock_at else None
+
+
+class ReceiptForm(FormModel):
+    """The form also has a field ``units-<id>`` for each variant."""
+
+    receipt_id: UUID
+    cost: str = Field(default="", max_length=30)
+    note: str = Field(default="", max_length=MAX_NOTE)
+
+
+@router.get("")
+async def low_stock_page(view: CurrentView, cursor: str | None = None) -> Response:
+    return await view.page(
+        "console/stock/low.html",
+        levels=await view.container.stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
+        limit=await view.container.stock.low_stock_limit(view.tenant_id),
+    )
+
+
+@router.post("/limit")
+async def set_shop_limit(view: CurrentView, form: Annotated[LimitForm, Form()]) -> Response:
+    view.require(Scope.PRODUCTS_WRITE)
+    await view.container.stock.set_low_stock_limit(view.tenant_id, form.units())
+    return done(_("Saved"))
+
+
+@router.get("/{product_id:uuid}")
+async def history_page(
+    view: CurrentView,
+    product_id: ProductId,
+    variant: VariantId | None = None,
+    cursor: str | None = None,
+) -> Response:
+    return await view.page(
+        "console/stock/product.html",
+        product=await view.container.products.get(view.tenant_id, product_id),
+        chosen=variant,
+        limit=await view.container.stock.low_stock_limit(view.tenant_id),
+        movements=await view.container.stock_queries.history(
+            view.tenant_id,
+            product_id,
+            variant_id=variant,
+            with_costs=view.caller.may(Scope.PRODUCTS_WRITE),
+            cursor=cursor,
+        ),
+    )
+
+
+@router.post("/{product_id:uuid}/limit/{variant_id}")
+async def set_variant_limit(
+    view: CurrentView,
+    product_id: ProductId,
+    variant_id: VariantId,
+    form: Annotated[LimitForm, Form()],
+) -> Response:
+    view.require(Scope.PRODUCTS_WRITE)
+    await view.container.products.update_variant(
+        view.tenant_id, product_id, variant_id, low_stock_at=form.units()
+    )
+    return done(_("Saved"))
+
+
+@router.get("/{product_id:uuid}/receive")
+async def receipt_dialog(view: CurrentView, product_id: ProductId) -> Response:
+    view.require(Scope.STOCK_WRITE)
+    product = await view.container.product_queries.get(view.tenant_id, product_id)
+    return view.fragment("console/stock/receive.html", product=product, receipt_id=new_id())
+
+
+@router.post("/{product_id:uuid}/receive")
+async def receive_goods(
+    view: CurrentView, product_id: ProductId, form: Annotated[ReceiptForm, Form()]
+) -> Response:
+    view.require(Scope.PRODUCTS_WRITE if form.cost else Scope.STOCK_WRITE)
+    cost = parse_money("cost", form.cost, view.shop.currency) if form.cost else None
+    product = await view.container.product_queries.get(view.tenant_id, product_id)
+    typed, goods = await view.request.form(), []
+    for variant in product.variants:
+        field = f"units-{variant.id}"
+        if units := parse_count(field, str(typed.get(field) or "0")):
+            goods.append(ReceivedGoods(variant.sku, units, cost))
+    await require_agreement(view, doubts_about_cost(cost))
+    await view.container.stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
+    return done(_("Added to the stock: %(count)s", count=sum(each.quantity for each in goods)))

@@ -1,0 +1,155 @@
+"""Routes for the cash book, as JSON or as a spreadsheet, and for the orders behind it."""
+
+from dataclasses import replace
+from datetime import date
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Depends, Query, Request
+from fastapi.responses import StreamingResponse
+from pydantic import Field
+
+from commerce_agent.application.ports.cash_book import CashBookFilter, CashEntry, CashEntryKind
+from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.services.reports.cash_book import (
+    CashBook,
+    CashBookService,
+    CashTotals,
+)
+from gateway.crm.dependencies import (
+    CurrentCaller,
+    PathTenant,
+    Service,
+    current_caller,
+    get_container,
+)
+from gateway.domain.entities.api_key import Caller, Right, Scope
+from gateway.domain.entities.audit_entry import ExportKind
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.audit_actor import audit_export
+from gateway.interface.http.files import sheet_download, sheet_responses
+from gateway.interface.schemas.common import Cursor, Limit, PageOf
+from shared.kernel.ids import TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute
+)
+
+Name = Annotated[str | None, Query(max_length=200, pattern=r"^[^\x00]*$")]
+FirstDay = Annotated[
+    date | None, Query(alias="from", description="The first day; by default 29 days before `to`.")
+]
+LastDay = Annotated[
+    date | None, Query(alias="to", description="The last day; by default today in the shop's zone.")
+]
+
+
+class CashBookResponse(PageOf[CashEntry]):
+    """One page of entries. `totals` covers all pages."""
+
+    first: date = Field(serialization_alias="from")
+    last: date = Field(serialization_alias="to")
+    timezone: str
+    totals: CashTotals
+
+
+def sees_own_entries_only(caller: Caller) -> bool:
+    """Check for a member who takes cash and may not read the reports."""
+    takes_cash = caller.member_id is not None and caller.may_collect(Right.TAKE_CASH)
+    return takes_cash and not caller.may(Scope.REPORTS_READ)
+
+
+def visible_to(caller: Caller, which: CashBookFilter) -> CashBookFilter:
+    """Limit a filter to the entries that the caller may see. Raises `ScopeMissing`."""
+    if sees_own_entries_only(caller):
+        return replace(which, member=caller.name)
+    caller.require(Scope.REPORTS_READ)
+    return which
+
+
+async def download_cash_book(
+    request: Request, caller: Caller, book: CashBook, form: SheetFormat
+) -> StreamingResponse:
+    """Return the entries as a file. Raises `RightMissing`."""
+    caller.require_right(Right.EXPORT)
+    await audit_export(request, caller, book.shop.id, ExportKind.REPORT, "cash-book")
+    name = f"cash-book-{book.period.first}-{book.period.last}"
+    return sheet_download(book.export(form), name, form)
+
+
+async def download_booked_orders(
+    request: Request, caller: Caller, book: CashBook, form: SheetFormat
+) -> StreamingResponse:
+    """Return the orders of the book's period as a file. Raises `ScopeMissing`, `RightMissing`."""
+    caller.require(Scope.REPORTS_READ)
+    caller.require(Scope.ORDERS_READ)
+    caller.require_right(Right.EXPORT)
+    await audit_export(request, caller, book.shop.id, ExportKind.ORDERS)
+    content = get_container(request).order_export.export_booked(book.shop.id, book.period, form)
+    return sheet_download(content, f"orders-{book.period.first}-{book.period.last}", form)
+
+
+class _Reader(PathTenant):
+    """Also admits a member who takes cash."""
+
+    async def __call__(self, tenant_id: str, request: Request) -> TenantId:
+        caller = await current_caller(request)
+        if caller.tenant_id is not None and sees_own_entries_only(caller):
+            return caller.tenant_id
+        return await super().__call__(tenant_id, request)
+
+
+@router.get(
+    "/cash-book",
+    response_model=CashBookResponse,
+    responses=sheet_responses("A page of the cash book, or with `format` all of it as a file"),
+)
+async def get_cash_book(
+    request: Request,
+    caller: CurrentCaller,
+    tenant: Annotated[TenantId, Depends(_Reader(Scope.REPORTS_READ))],
+    books: Service[CashBookService],
+    first: FirstDay = None,
+    last: LastDay = None,
+    kind: CashEntryKind | None = None,
+    method: Name = None,
+    account: Name = None,
+    member: Name = None,
+    limit: Limit = 50,
+    cursor: Cursor = None,
+    format: Annotated[SheetFormat | None, Query(description="Download the entries.")] = None,
+) -> Any:
+    """List receipts, refunds and reversals by the day they were recorded, newest first.
+
+    A member who may take cash but not read reports gets only their own entries.
+    """
+    which = CashBookFilter(kind=kind, method=method, account=account, member=member)
+    book = await books.open(tenant, first, last, visible_to(caller, which))
+    if format is not None:
+        return await download_cash_book(request, caller, book, format)
+    page = await book.entries(limit=limit, cursor=cursor)
+    return {
+        "data": page.data,
+        "next_cursor": page.next_cursor,
+        "first": book.period.first,
+        "last": book.period.last,
+        "timezone": book.shop.timezone,
+        "totals": await book.totals(),
+    }
+
+
+@router.get("/orders", response_class=StreamingResponse, responses=sheet_responses())
+async def export_booked_orders(
+    request: Request,
+    caller: CurrentCaller,
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.REPORTS_READ))],
+    books: Service[CashBookService],
+    first: FirstDay = None,
+    last: LastDay = None,
+    format: SheetFormat = SheetFormat.CSV,
+) -> StreamingResponse:
+    """Export the orders with an entry in a period. Also needs the scope `orders:read`.
+
+    The columns are those of the order export. The `booked_` ones add up to the period's reports.
+    """
+    book = await books.open(tenant, first, last, CashBookFilter())
+    return await download_booked_orders(request, caller, book, format)

@@ -1,0 +1,236 @@
+"""Schemas of products and their variants."""
+
+from collections.abc import Mapping
+from typing import Annotated
+
+from pydantic import AliasChoices, ConfigDict, Field
+
+from commerce_agent.domain.entities.product import (
+    MAX_IMAGES,
+    MAX_LEAD_DAYS,
+    MAX_MIN_QUANTITY,
+    ProductDraft,
+)
+from commerce_agent.domain.entities.variant import VariantDraft
+from commerce_agent.domain.services.search.preferences import ProductOrder
+from commerce_agent.domain.value_objects.axes import MAX_AXES, MAX_AXIS_VALUES, Axis
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.value_objects.quantity_prices import MAX_QUANTITY_PRICES, QuantityPrice
+from gateway.interface.schemas.common import (
+    MoneyAmount,
+    RequestBody,
+    ResponseBody,
+)
+from gateway.interface.schemas.deposits import DepositRuleBody
+from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
+
+Name = Annotated[str, Field(max_length=200)]
+OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
+Weight = Annotated[
+    int,
+    Field(strict=True, ge=0, le=10**6, description="Packed, per unit. 0 uses the shop's default."),
+]
+
+
+LeadDays = Annotated[
+    int, Field(strict=True, ge=0, le=MAX_LEAD_DAYS, description="Days to make it.")
+]
+MinQuantity = Annotated[
+    int, Field(strict=True, ge=1, le=MAX_MIN_QUANTITY, description="Per order, over all variants.")
+]
+
+
+class AxisBody(RequestBody):
+    """An attribute by which the variants differ, such as colour or size."""
+
+    model_config = ConfigDict(from_attributes=True)
+
+    name: str = Field(max_length=50)
+    values: list[str] = Field(max_length=MAX_AXIS_VALUES, description="In the order to show.")
+    images: dict[str, str] = Field(default={}, description="One of the product's images by value.")
+
+    def axis(self) -> Axis:
+        return Axis(name=self.name, values=tuple(self.values), images=self.images)
+
+
+class QuantityPriceBody(RequestBody):
+    """The unit price from `min_quantity` units of the product in one order."""
+
+    model_config = ConfigDict(from_attributes=True)
+
+    min_quantity: int = Field(strict=True, ge=2, le=10**9)
+    price: MoneyAmount
+
+    def step(self) -> QuantityPrice:
+        return QuantityPrice(min_quantity=self.min_quantity, price=self.price.money())
+
+
+Axes = Annotated[list[AxisBody], Field(max_length=MAX_AXES)]
+QuantityPrices = Annotated[list[QuantityPriceBody], Field(max_length=MAX_QUANTITY_PRICES)]
+
+
+class VariantCreate(RequestBody):
+    sku: str = Field(max_length=64)
+    name: str = Field(default="", max_length=100)
+    price: MoneyAmount
+    on_hand: OnHand = Field(default=0, validation_alias=AliasChoices("on_hand", "stock"))
+    attributes: dict[str, str] = Field(default={}, max_length=20)
+    active: bool = True
+    weight_grams: Weight = 0
+    track_stock: bool = Field(default=True, description="False for goods that are made to order.")
+    low_stock_at: OnHand | None = None
+    cost: MoneyAmount | None = None
+    quantity_prices: QuantityPrices = []
+
+    def draft(self) -> VariantDraft:
+        return VariantDraft(
+            sku=self.sku,
+            name=self.name,
+            price=self.price.money(),
+            on_hand=self.on_hand,
+            attributes=self.attributes,
+            weight_grams=self.weight_grams,
+            active=self.active,
+            track_stock=self.track_stock,
+            low_stock_at=self.low_stock_at,
+            cost=self.cost.money() if self.cost else None,
+            quantity_prices=[each.step() for each in self.quantity_prices],
+        )
+
+
+class ProductCreate(RequestBody):
+    name: Name
+    category: str = Field(default="", max_length=100)
+    description: str = Field(default="", max_length=4000)
+    images: list[str] = Field(default=[], max_length=MAX_IMAGES)
+    active: bool = True
+    variants: list[VariantCreate] = Field(min_length=1, max_length=100)
+    option_groups: OptionGroups = []
+    deposit: DepositRuleBody | None = None
+    axes: Axes = []
+    lead_days: LeadDays = 0
+    min_quantity: MinQuantity = 1
+
+    def draft(self) -> ProductDraft:
+        currency = self.variants[0].price.currency
+        return ProductDraft(
+            name=self.name,
+            category=self.category,
+            description=self.description,
+            images=self.images,
+            active=self.active,
+            variants=[variant.draft() for variant in self.variants],
+            option_groups=[each.group(currency) for each in self.option_groups],
+            deposit=self.deposit.rule() if self.deposit else None,
+            axes=[each.axis() for each in self.axes],
+            lead_days=self.lead_days,
+            min_quantity=self.min_quantity,
+        )
+
+
+class ProductUpdate(RequestBody):
+    """Changes to a product. Omitted fields keep their values."""
+
+    name: Name | None = None
+    category: str | None = Field(default=None, max_length=100)
+    description: str | None = Field(default=None, max_length=4000)
+    images: list[str] | None = Field(default=None, max_length=MAX_IMAGES)
+    active: bool | None = None
+    option_groups: OptionGroups | None = Field(default=None, description="Replaces all groups.")
+    deposit: DepositRuleBody | None = Field(default=None, description="Null for the shop's rule.")
+    axes: Axes | None = Field(default=None, description="Values that a variant has are kept.")
+    lead_days: LeadDays | None = None
+    min_quantity: MinQuantity | None = None
+
+
+class PriceUpdate(RequestBody):
+    """A new price. The currency is optional."""
+
+    amount: int = Field(strict=True, ge=0, le=10**12)
+    currency: str | None = Field(default=None, pattern=r"^[A-Z]{3}$", examples=["IDR"])
+
+
+class VariantUpdate(RequestBody):
+    """Changes to a variant. Omitted fields keep their values; `on_hand` includes reserved stock."""
+
+    name: str | None = Field(default=None, max_length=100)
+    price: PriceUpdate | None = None
+    on_hand: OnHand | None = None
+    attributes: dict[str, str | None] | None = Field(
+        default=None,
+        max_length=20,
+        description="Omitted attributes are kept. A null value removes one; `{}` removes all.",
+    )
+    active: bool | None = None
+    weight_grams: Weight | None = None
+    track_stock: bool | None = None
+    low_stock_at: OnHand | None = Field(default=None, description="Null for the shop's limit.")
+    cost: MoneyAmount | None = Field(default=None, description="Null removes it.")
+    quantity_prices: QuantityPrices | None = Field(default=None, description="Replaces all.")
+
+
+class ProductDuplicate(RequestBody):
+    name: Name
+    active: bool = False
+
+
+class VariantBulkChange(RequestBody):
+    sku: str = Field(max_length=64)
+    price: MoneyAmount | None = None
+    on_hand: OnHand | None = Field(default=None, description="Includes reserved stock.")
+
+
+class VariantBulkUpdate(RequestBody):
+    variants: list[VariantBulkChange] = Field(min_length=1, max_length=500)
+
+
+class VariantResponse(ResponseBody):
+    id: VariantId
+    sku: str
+    name: str
+    price: MoneyAmount
+    stock: int = Field(description="The quantity available for sale: on hand minus reserved.")
+    on_hand: int
+    reserved: int
+    attributes: Mapping[str, str]
+    active: bool
+    weight_grams: int = 0
+    track_stock: bool = True
+    in_stock: bool = Field(default=True, description="Always true if the stock is not tracked.")
+    low_stock_at: int | None = None
+    quantity_prices: list[QuantityPriceBody] = []
+
+
+class ProductResponse(ResponseBody):
+    id: ProductId
+    name: str
+    category: str
+    description: str
+    active: bool
+    images: list[str]
+    variants: list[VariantResponse]
+    version: int
+    option_groups: list[OptionGroupResponse] = []
+    deposit: DepositRuleBody | None = None
+    axes: list[AxisBody] = []
+    lead_days: int = 0
+    min_quantity: int = 1
+
+
+class VariantBulkResponse(ResponseBody):
+    variants: list[VariantResponse]
+
+
+class ProductDeletionResponse(ResponseBody):
+    deleted: bool = Field(description="False if the product is in use and was archived instead.")
+
+
+class ProductSearchResponse(ResponseBody):
+    products: list[ProductResponse] = Field(description="The best matches first.")
+    total: int = Field(description="The number of matches, including those not returned.")
+    near: bool = Field(description="No product matches all the words; these are the closest.")
+    sorted_by: ProductOrder | None = Field(
+        default=None,
+        description="The order that the query asked for, if it asked for one.",
+        exclude_if=lambda order: order is None,
+    )

@@ -1,0 +1,107 @@
+"""Schemas of deposit rules, the rest of an order, and who owes what."""
+
+from datetime import datetime
+
+from pydantic import AliasChoices, AwareDatetime, ConfigDict, Field
+
+from commerce_agent.application.queries.receivables import Receivables
+from commerce_agent.domain.value_objects.deposits import (
+    MAX_DEPOSIT,
+    MAX_DUE_DAYS,
+    DepositRule,
+    DepositSettings,
+)
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from gateway.interface.schemas.common import MoneyAmount, PageOf, RequestBody, ResponseBody
+
+
+class DepositRuleBody(RequestBody):
+    """What is paid in advance: either `percent` or `amount`."""
+
+    model_config = ConfigDict(from_attributes=True)
+
+    percent: int | None = Field(default=None, strict=True, ge=1, le=100)
+    amount: int | None = Field(
+        default=None,
+        strict=True,
+        ge=1,
+        le=MAX_DEPOSIT,
+        description="In minor units: per order for a shop, and per unit for a product.",
+    )
+
+    def rule(self) -> DepositRule:
+        return DepositRule(percent=self.percent, amount=self.amount)
+
+
+class DepositSettingsBody(RequestBody):
+    """A shop's terms for deposits."""
+
+    model_config = ConfigDict(from_attributes=True)
+
+    rule: DepositRuleBody | None = Field(
+        default=None, description="For products without their own. Null if they are paid in full."
+    )
+    min_total: int = Field(
+        default=0,
+        strict=True,
+        ge=0,
+        le=MAX_DEPOSIT,
+        description="The lowest total, in minor units, to which `rule` applies.",
+    )
+    due_days: int = Field(
+        default=7,
+        strict=True,
+        ge=1,
+        le=MAX_DUE_DAYS,
+        description="Days until the rest is due, for an order without an agreed time.",
+    )
+
+    def settings(self) -> DepositSettings:
+        rule = self.rule.rule() if self.rule else None
+        return DepositSettings(rule=rule, min_total=self.min_total, due_days=self.due_days)
+
+
+class RestRequest(RequestBody):
+    with_link: bool = Field(
+        default=False, description="Also send a provider's link, whatever the order's method."
+    )
+
+
+class CollectLater(RequestBody):
+    due_at: AwareDatetime | None = Field(
+        default=None, description="By default the order's own, or else after the shop's `due_days`."
+    )
+
+
+class ReceivableResponse(ResponseBody):
+    order_id: OrderId
+    number: str
+    customer_id: CustomerId
+    customer_name: str | None
+    customer_phone: str | None
+    total: MoneyAmount
+    amount_paid: MoneyAmount = Field(validation_alias=AliasChoices("amount_paid", "paid"))
+    amount_due: MoneyAmount = Field(validation_alias=AliasChoices("amount_due", "due"))
+    due_at: datetime
+    is_overdue: bool = Field(description="The day of `due_at` is over, in the shop's time zone.")
+    collect_later: bool
+    fulfilment_status: FulfilmentStatus
+
+
+class ReceivablesResponse(PageOf[ReceivableResponse]):
+    """One page of what customers owe. The count and the sums cover all pages."""
+
+    count: int
+    total: MoneyAmount
+    overdue: MoneyAmount
+
+    @classmethod
+    def of(cls, found: Receivables) -> "ReceivablesResponse":
+        return cls(
+            data=[ReceivableResponse.model_validate(each) for each in found.page.data],
+            next_cursor=found.page.next_cursor,
+            count=found.count,
+            total=MoneyAmount.model_validate(found.total),
+            overdue=MoneyAmount.model_validate(found.overdue),
+        )

@@ -1,0 +1,120 @@
+"""Request schemas for money that staff book themselves."""
+
+from typing import Self
+
+from pydantic import AwareDatetime, Field, model_validator
+
+from commerce_agent.application.services.payments.booking import ReceiptOptions
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from gateway.interface.schemas.common import MoneyAmount, RequestBody
+from shared.kernel.money import Money
+
+_PAID_AT = "The date on the bank's statement. The books count the day on which it is recorded."
+_PAID_INTO = "The number or the bank of one of the shop's accounts."
+_OVERPAYMENT = "Accept more than is due, and book the rest as unapplied."
+_UNAPPLIED = "Pay nothing with it: it is the customer's until it is refunded or applied."
+_HONOUR = "Pay an expired order although its voucher has been used up since."
+
+
+class _Receipt(RequestBody):
+    method: ManualMethod
+    amount: MoneyAmount = Field(description="What the shop received.")
+    note: str = Field(default="", max_length=200, description="Such as the transfer's reference.")
+    allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
+    allow_partial: bool = Field(default=False, description="Accept less than is due.")
+    fee: MoneyAmount | None = Field(
+        default=None, description="What a courier or a bank kept. It counts as paid."
+    )
+    paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
+    paid_into: str | None = Field(
+        default=None, max_length=80, description=f"{_PAID_INTO} A transfer implies the only one."
+    )
+    honour_voucher: bool = Field(default=False, description=_HONOUR)
+
+    def options(self) -> ReceiptOptions:
+        return ReceiptOptions(
+            note=self.note,
+            allow_overpayment=self.allow_overpayment,
+            allow_partial=self.allow_partial,
+            fee=self.fee.money() if self.fee else None,
+            paid_at=self.paid_at,
+            paid_into=self.paid_into,
+            honour_voucher=self.honour_voucher,
+        )
+
+
+class PaymentRecord(_Receipt):
+    """Money that the shop received outside a provider."""
+
+    as_unapplied: bool = Field(default=False, description=_UNAPPLIED)
+
+    def options(self) -> ReceiptOptions:
+        return {**super().options(), "as_unapplied": self.as_unapplied}
+
+
+class ProofApproval(RequestBody):
+    """The money that arrived for a payment proof."""
+
+    amount: MoneyAmount | None = Field(
+        default=None, description="Null is what was asked for: the deposit, or else what is due."
+    )
+    allow_partial: bool = Field(default=False, description="Accept less than is due.")
+    allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
+    as_unapplied: bool = Field(default=False, description=_UNAPPLIED)
+    paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
+    paid_into: str | None = Field(default=None, max_length=80, description=_PAID_INTO)
+    honour_voucher: bool = Field(default=False, description=_HONOUR)
+
+    def options(self) -> ReceiptOptions:
+        return ReceiptOptions(
+            allow_partial=self.allow_partial,
+            allow_overpayment=self.allow_overpayment,
+            as_unapplied=self.as_unapplied,
+            paid_at=self.paid_at,
+            paid_into=self.paid_into,
+            honour_voucher=self.honour_voucher,
+        )
+
+
+class PaidOrder(RequestBody):
+    order_id: OrderId
+    amount: MoneyAmount | None = Field(
+        default=None, description="Its part, before the fee. Null is all that is due."
+    )
+
+
+class SharedPaymentRecord(_Receipt):
+    """One transfer or remittance for several orders."""
+
+    orders: list[PaidOrder] = Field(
+        min_length=1, max_length=100, description="With `allow_partial`, the last one gets less."
+    )
+
+    @model_validator(mode="after")
+    def _check_orders(self) -> Self:
+        if len(self.claims()) < len(self.orders):
+            raise ValueError("name each order once")
+        return self
+
+    def claims(self) -> dict[OrderId, Money | None]:
+        return {each.order_id: each.amount.money() if each.amount else None for each in self.orders}
+
+
+class PaymentApplication(RequestBody):
+    order_id: OrderId = Field(description="An unpaid order of the same customer.")
+    amount: MoneyAmount | None = Field(default=None, description="Null applies as much as fits.")
+    honour_voucher: bool = Field(default=False, description=_HONOUR)
+
+
+class PaymentCorrection(RequestBody):
+    """The right details of a recorded payment. Omitted ones stay."""
+
+    method: ManualMethod | None = None
+    paid_into: str | None = Field(default=None, max_length=80, description=_PAID_INTO)
+    paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
+    reason: str = Field(default="", max_length=200)
+
+
+class Waiver(RequestBody):
+    reason: str = Field(min_length=1, max_length=200)

@@ -1,0 +1,243 @@
+"""Routes of the public catalogue: products, the basket and photos. They work without scripts."""
+
+from collections.abc import AsyncIterator
+from functools import partial
+from typing import Annotated, Any, Final
+from urllib.parse import quote
+from uuid import UUID
+
+from fastapi import APIRouter, Depends, Form, Request
+from starlette.responses import RedirectResponse, Response
+
+from commerce_agent.application.queries.product_queries import ProductRow
+from commerce_agent.domain.services.customer_texts.storefront import basket_message, storefront_path
+from commerce_agent.domain.value_objects.axes import image_of
+from commerce_agent.domain.value_objects.ids import ProductId
+from gateway.application.services.storefront.basket import (
+    Basket,
+    Pick,
+    basket_lines,
+    option_code,
+    options_of,
+    read_cookie,
+    write_cookie,
+)
+from gateway.application.services.storefront.catalogue import (
+    Selection,
+    Storefront,
+    StorefrontCatalogue,
+)
+from gateway.application.services.storefront.images import StorefrontImages
+from gateway.crm.dependencies import Service, get_container
+from gateway.interface.http.origin import client_address
+from gateway.interface.http.route_access import PUBLIC
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _, use_language
+from gateway.interface.pages import page
+from gateway.interface.storefront.picker import Picker
+from shared.kernel.errors import Invalid
+from shared.kernel.money import Money
+
+router = APIRouter(prefix=storefront_path("{slug}"), include_in_schema=False, dependencies=PUBLIC)
+
+_COOKIE: Final = "basket"
+_COOKIE_SECONDS: Final = 14 * 24 * 3600
+_MAX_QUERY_LENGTH: Final = 100
+_IMAGE_COST: Final = 0.2
+_SEARCH_COST: Final = 2
+
+Catalogue = Service[StorefrontCatalogue]
+
+
+async def _open(slug: str, request: Request, catalogue: Catalogue) -> AsyncIterator[Storefront]:
+    """Admit the visitor, and switch to the shop's language."""
+    visitor = client_address(request, get_container(request).settings.http.trusted_proxies)
+    cost: float = _SEARCH_COST if request.query_params.get("q") else 1
+    if "size" in request.path_params:
+        cost = _IMAGE_COST
+    shop = await catalogue.open(slug, visitor=visitor or "", cost=cost)
+    request.scope["state"]["language"] = shop.tenant.language  # for error pages
+    with use_language(shop.tenant.language):
+        yield shop
+
+
+Shop = Annotated[Storefront, Depends(_open)]
+
+
+@router.api_route("", methods=["GET", "HEAD"])
+async def products_page(
+    request: Request,
+    shop: Shop,
+    catalogue: Catalogue,
+    *,
+    q: str = "",
+    category: str = "",
+    before: UUID | None = None,
+) -> Response:
+    selection = Selection(category=category, before=ProductId(before) if before else None)
+    if query := " ".join(q.split())[:_MAX_QUERY_LENGTH]:
+        selection = Selection(query=query)
+    listing = await catalogue.listing(shop, selection)
+    return _page(request, shop, "products", selection=selection, listing=listing)
+
+
+@router.api_route("/products/{product_id}", methods=["GET", "HEAD"])
+async def product_page(
+    product_id: UUID, request: Request, shop: Shop, catalogue: Catalogue
+) -> Response:
+    product = await _product(catalogue, shop, product_id)
+    return _product_page(request, shop, product) if product else _gone_page(request, shop)
+
+
+@router.post("/products/{product_id}")
+async def add_to_basket(
+    product_id: UUID,
+    request: Request,
+    shop: Shop,
+    catalogue: Catalogue,
+    quantity: Annotated[int, Form(ge=1)] = 1,
+) -> Response:
+    product = await _product(catalogue, shop, product_id)
+    if product is None:
+        return _gone_page(request, shop)
+    form, picker = await request.form(), Picker.of(product)
+    values = tuple(str(form.get(f"axis{number}", "")) for number in range(len(picker.axes)))
+    codes = {
+        str(code) for name, code in form.multi_items() if name.startswith("option") and code != ""
+    }
+    refuse = partial(_product_page, request, shop, product, chosen=values, codes=codes)
+    variant = picker.variants.get(values)
+    if variant is None or not variant.in_stock:
+        return refuse(problem=_("This choice is not available. Please choose another."))
+    basket, most = _basket(request), shop.most_of(product)
+    pick = Pick(product.id, variant.id, tuple(sorted(codes)))
+    basket[pick] = basket.get(pick, 0) + quantity
+    if basket[pick] > most:
+        return refuse(problem=_("You can order at most %(most)s of one item.", most=most))
+    try:
+        options_of(product, codes)
+        return _keep(_to_basket(shop), request, shop, basket)
+    except Invalid as error:
+        return refuse(problem=error_message(error))
+
+
+@router.get("/basket")
+async def basket_page(request: Request, shop: Shop, catalogue: Catalogue) -> Response:
+    basket, tenant = _basket(request), shop.tenant
+    products = await catalogue.products(shop, (pick.product_id for pick in basket))
+    lines = basket_lines(basket, products)
+    available = [line for line in lines if line.variant.in_stock]
+    message = basket_message(
+        (line.item for line in available),
+        shop=tenant.name,
+        url=_origin(request) + storefront_path(tenant.slug),
+        language=tenant.language.value,
+    )
+    response = _page(
+        request,
+        shop,
+        "basket",
+        lines=lines,
+        has_lost_lines=len(lines) < len(basket),
+        total=sum((line.total for line in available), Money(0, tenant.currency)),
+        can_order=bool(available) and not any(line.is_below_minimum for line in lines),
+        order_url=_chat_url(shop, message),
+    )
+    response.headers["cache-control"] = "private, no-store"
+    return _keep(response, request, shop, {line.pick: line.quantity for line in lines})
+
+
+@router.post("/basket")
+async def change_basket(
+    request: Request,
+    shop: Shop,
+    catalogue: Catalogue,
+    line: Annotated[str, Form()] = "",
+    quantity: Annotated[int, Form(ge=0)] = 0,
+) -> Response:
+    """Set the quantity of one line, or without ``line``, empty the basket."""
+    held = _basket(request) if line else {}
+    changed = await catalogue.products(shop, (pick.product_id for pick in held if pick.key == line))
+    quantity = min(quantity, max(map(shop.most_of, changed), default=0))
+    basket = {pick: quantity if pick.key == line else units for pick, units in held.items()}
+    return _keep(_to_basket(shop), request, shop, basket)
+
+
+@router.get("/images/{size}/{path:path}")
+async def photo(size: str, path: str, shop: Shop, images: Service[StorefrontImages]) -> Response:
+    data = await images.get(shop.tenant.id, path, size)
+    headers = {"cache-control": "public, max-age=31536000, immutable"}
+    return Response(data, media_type="image/jpeg", headers=headers)
+
+
+async def _product(
+    catalogue: StorefrontCatalogue, shop: Storefront, wanted: UUID
+) -> ProductRow | None:
+    return next(iter(await catalogue.products(shop, [ProductId(wanted)])), None)
+
+
+def _gone_page(request: Request, shop: Storefront) -> Response:
+    """Answer an old link, such as one in an Instagram post, with a way into the shop."""
+    response = _page(request, shop, "gone")
+    response.status_code = 404
+    return response
+
+
+def _product_page(
+    request: Request, shop: Storefront, product: ProductRow, **refused: Any
+) -> Response:
+    form = {"problem": "", "chosen": (), "codes": ()} | refused
+    response = _page(request, shop, "product", product=product, picker=Picker.of(product), **form)
+    response.status_code = 422 if refused else 200
+    return response
+
+
+def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Response:
+    home = storefront_path(shop.tenant.slug)
+    return page(
+        f"storefront/{name}.html",
+        shop=shop.tenant,
+        categories=shop.categories,
+        home=home,
+        origin=_origin(request),
+        chat_url=_chat_url(shop),
+        photo=lambda path, size="small": f"{home}/images/{size}/{quote(path)}",
+        image_of=image_of,
+        most_of=shop.most_of,
+        option_code=option_code,
+        **values,
+    )
+
+
+def _origin(request: Request) -> str:
+    return get_container(request).settings.http.browser_url
+
+
+def _chat_url(shop: Storefront, message: str = "") -> str | None:
+    if shop.channel is None:
+        return None
+    query = f"?text={quote(message, safe='')}" if message else ""
+    if shop.channel.capabilities.simulated:
+        return f"/simulator/{shop.tenant.slug}{query}"
+    return f"https://wa.me/{(shop.channel.phone or '').lstrip('+')}{query}"
+
+
+def _basket(request: Request) -> Basket:
+    return read_cookie(request.cookies.get(_COOKIE, ""))
+
+
+def _to_basket(shop: Storefront) -> Response:
+    return RedirectResponse(f"{storefront_path(shop.tenant.slug)}/basket", status_code=303)
+
+
+def _keep(response: Response, request: Request, shop: Storefront, basket: Basket) -> Response:
+    """Store the basket in the browser. Raises `BasketFull`."""
+    cookie = write_cookie(basket)
+    response.set_cookie(
+        _COOKIE,
+        cookie,
+        max_age=_COOKIE_SECONDS if cookie else 0,
+        path=storefront_path(shop.tenant.slug),
+        secure=_origin(request).startswith("https:"),
+    )
+    return response

@@ -1,0 +1,127 @@
+"""Record who moved stock and why, sell without stock, and keep the cost of order lines."""
+
+from alembic import op
+
+revision = "0096"
+down_revision = "0095"
+
+_KINDS = """
+ALTER TABLE stock_movements DROP CONSTRAINT ck_stock_movements_kind,
+    ADD CONSTRAINT ck_stock_movements_kind CHECK ({first}
+        or (kind = 'reserved' and on_hand = 0 and reserved > 0 and order_id is not null)
+        or (kind = 'released' and on_hand = 0 and reserved < 0 and order_id is not null)
+        or (kind = 'consumed' and on_hand = reserved and reserved < 0 and order_id is not null)
+        or (kind = 'returned' and on_hand > 0 and reserved = 0 and order_id is not null))
+"""
+_NEW_KINDS = """
+    (kind in ('counted', 'imported', 'received') and reserved = 0 and order_id is null)
+    or (kind = 'made_to_order' and on_hand = 0 and reserved = 0 and order_id is not null)
+"""
+_OBSTACLE = """
+CREATE OR REPLACE FUNCTION follow_up_obstacle(p_tenant uuid, p_follow_up uuid) RETURNS text
+LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    f follow_ups%ROWTYPE;
+    c conversations%ROWTYPE;
+    u customers%ROWTYPE;
+    o orders%ROWTYPE;
+    is_rating boolean;
+BEGIN
+    SELECT * INTO f FROM follow_ups WHERE tenant_id = p_tenant AND id = p_follow_up;
+    SELECT * INTO c FROM conversations WHERE tenant_id = p_tenant AND id = f.conversation_id;
+    SELECT * INTO u FROM customers WHERE tenant_id = p_tenant AND id = c.customer_id;
+    SELECT * INTO o FROM orders WHERE tenant_id = p_tenant AND id = f.order_id;
+    is_rating := f.kind IN ('order_rating', 'chat_rating');
+    RETURN CASE
+        WHEN u.opted_out OR f.kind = 'abandoned_basket' AND u.marketing_consent_at IS NULL
+             AND u.marketing_withdrawn_at IS NOT NULL THEN 'opted_out'
+        WHEN u.blocked THEN 'blocked'
+        WHEN NOT EXISTS (
+            SELECT FROM tenants t WHERE t.id = p_tenant AND t.status = 'active'
+            AND (f.kind = 'scheduled' OR t.follow_up_rules -> f.kind ->> 'enabled' = 'true')
+        ) THEN 'switched_off'
+        WHEN f.is_unconditional THEN NULL
+        WHEN EXISTS (
+            SELECT FROM orders b WHERE b.tenant_id = p_tenant AND b.customer_id = u.id
+            AND b.confirmed_at > f.created_at
+            AND (f.product_id IS NULL OR EXISTS (
+                SELECT FROM order_lines l WHERE l.tenant_id = p_tenant AND l.order_id = b.id
+                AND l.product_id = f.product_id
+                AND l.variant_id = coalesce(f.variant_id, l.variant_id)))
+        ) THEN 'bought'
+        WHEN f.kind = 'abandoned_basket' AND (o.status <> 'draft' OR NOT EXISTS (
+            SELECT FROM order_lines l WHERE l.tenant_id = p_tenant AND l.order_id = o.id)
+        ) THEN 'basket_emptied'
+        WHEN o.status IN ('refunded', 'cancelled') THEN 'refunded'
+        WHEN f.kind = 'back_in_stock' AND NOT EXISTS (
+            SELECT FROM products p
+            JOIN variants v ON v.tenant_id = p.tenant_id AND v.product_id = p.id
+            WHERE p.tenant_id = p_tenant AND p.id = f.product_id AND p.active
+            AND v.id = coalesce(f.variant_id, v.id) AND v.active
+            AND {in_stock}
+        ) THEN 'sold_out'
+        WHEN f.author IS NULL AND c.owner <> 'ai' OR EXISTS (
+            SELECT FROM domain_events e
+            WHERE e.tenant_id = p_tenant AND e.conversation_key = c.id::text
+            AND e.name IN ('conversation.taken_over', 'conversation.paused',
+                           'conversation.handed_over')
+            AND e.occurred_at > f.planned_at AND coalesce(e.body ->> 'actor' <> f.author, true)
+        ) THEN 'taken_over'
+        WHEN EXISTS (
+            SELECT FROM messages m WHERE m.tenant_id = p_tenant AND m.conversation_id = c.id
+            AND m.direction = 'in' AND m.kind = 'message' AND m.received_at
+                > CASE f.kind WHEN 'abandoned_basket' THEN f.queued_at ELSE f.planned_at END
+        ) THEN 'replied'
+        WHEN f.kind = 'chat_rating' AND c.status <> 'resolved' THEN 'reopened'
+        WHEN is_rating AND EXISTS (
+            SELECT FROM orders b WHERE b.tenant_id = p_tenant AND b.customer_id = u.id
+            AND b.status = 'draft' AND b.subtotal > 0
+            AND b.updated_at > platform_now() - interval '24 hours'
+        ) THEN 'ordering'
+        WHEN is_rating AND EXISTS (
+            SELECT FROM follow_ups r
+            JOIN sends s ON s.tenant_id = r.tenant_id AND s.reply_id = r.id
+            WHERE r.tenant_id = p_tenant AND r.conversation_id = c.id AND r.id <> f.id
+            AND r.kind IN ('order_rating', 'chat_rating')
+            AND r.queued_at > platform_now() - interval '24 hours'
+            AND s.state NOT IN ('failed', 'cancelled')
+        ) THEN 'asked_recently'
+    END;
+END
+$$
+"""
+
+
+def upgrade() -> None:
+    op.execute("""
+        ALTER TABLE stock_movements
+            ADD COLUMN actor text DEFAULT '' NOT NULL,
+            ADD COLUMN via text DEFAULT '' NOT NULL,
+            ADD COLUMN note text DEFAULT '' NOT NULL,
+            ADD COLUMN receipt_id uuid,
+            ADD COLUMN cost bigint
+    """)
+    op.execute(_KINDS.format(first=_NEW_KINDS))
+    op.execute("""
+        CREATE UNIQUE INDEX uq_stock_movements_receipt
+        ON stock_movements (tenant_id, receipt_id, variant_id) WHERE receipt_id is not null
+    """)
+    op.execute("GRANT SELECT (track_stock) ON variants TO platform_sweeper")
+    op.execute("ALTER TABLE order_lines ADD COLUMN cost bigint, ADD COLUMN net bigint")
+    op.execute(_OBSTACLE.format(in_stock="(v.on_hand > v.reserved OR NOT v.track_stock)"))
+    op.execute("""
+        INSERT INTO report_changes (tenant_id, subject_id, since)
+        SELECT tenant_id, id, timestamptz 'epoch' FROM orders WHERE confirmed_at IS NOT NULL
+    """)
+
+
+def downgrade() -> None:
+    op.execute(_OBSTACLE.format(in_stock="v.on_hand > v.reserved"))
+    op.execute("REVOKE SELECT (track_stock) ON variants FROM platform_sweeper")
+    op.execute("ALTER TABLE order_lines DROP cost, DROP net")
+    op.execute("DELETE FROM stock_movements WHERE kind = 'made_to_order'")
+    op.execute("UPDATE stock_movements SET kind = 'counted' WHERE kind IN ('imported', 'received')")
+    op.execute(_KINDS.format(first="(kind = 'counted' and reserved = 0 and order_id is null)"))
+    op.execute(
+        "ALTER TABLE stock_movements DROP actor, DROP via, DROP note, DROP receipt_id, DROP cost"
+    )

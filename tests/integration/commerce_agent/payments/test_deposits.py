@@ -1,0 +1,196 @@
+"""Deposits, the rest of an order, and what becomes of a part payment when the order ends."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from commerce_agent.application.services.orders.deposits import (
+    BadDueDate,
+    CannotRequestRest,
+    DepositService,
+)
+from commerce_agent.application.services.payments.checkout_page import payment_page
+from commerce_agent.application.services.payments.methods import PaymentSettingsService
+from commerce_agent.domain.entities.order_errors import RestUnpaid
+from commerce_agent.domain.services.customer_texts.orders import order_text, recap_text
+from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
+from commerce_agent.domain.value_objects.payments import ManualMethod
+from commerce_agent.infrastructure.persistence.orders.receivables import SqlReceivableQueries
+from shared.kernel.money import Money
+from tests.support.commerce.payment_methods import passes, placed, shop, shown
+from tests.support.commerce.payments import service
+
+__all__ = ["shop"]
+pytestmark = pytest.mark.slow
+
+
+async def ask_half(shop):
+    deposits = DepositService(shop.orders.uow)
+    await deposits.save_settings(shop.tenant_id, DepositSettings(rule=DepositRule(percent=50)))
+    return deposits
+
+
+async def pay(shop, order, amount):
+    return await service(shop).record(
+        shop.tenant_id,
+        order.id,
+        method=ManualMethod.BANK_TRANSFER,
+        amount=Money(amount, "IDR"),
+        actor="Dewi",
+        allow_partial=True,
+    )
+
+
+async def reload(shop, order):
+    return await shop.orders.get(shop.tenant_id, order.id)
+
+
+async def tickets(shop, order):
+    async with shop.orders.uow(shop.tenant_id) as uow:
+        return [
+            each.source_key.split()[-1] for each in await uow.tickets.unsolved_of_order(order.id)
+        ]
+
+
+async def test_the_deposit_has_the_unique_code_and_rules_out_cash(shop):
+    await ask_half(shop)
+    methods = PaymentSettingsService(shop.orders.uow)
+    await methods.save(
+        shop.tenant_id, replace(await methods.get(shop.tenant_id), unique_amount=True)
+    )
+
+    refused = await shown(shop, "cash", quantity=1)
+    preview = await shown(shop, "bank_transfer", quantity=1)
+
+    assert "perlu pembayaran di muka" in recap_text(refused.order, (), "id", refused.payment)
+    assert preview.order.total.amount - preview.order.deposit == 65_000 < preview.order.deposit
+    assert "Sisa, dibayar nanti: Rp65.000" in recap_text(preview.order, (), "id")
+
+
+async def test_a_link_asks_for_the_deposit_and_then_for_the_rest(shop):
+    await ask_half(shop)
+    order = await placed(shop, "link")
+
+    for name in ("Deposit", "Balance"):
+        link = await shop.payments.start(shop.tenant_id, order.id)
+        [item] = payment_page(await reload(shop, order), link, None, at=link.created_at).items
+        assert (item.name.split()[0], item.unit_price.amount) == (name, 65_000)
+        shop.provider.pay(link.reference)
+        await shop.payments.check(shop.tenant_id, link.id)
+        await passes(shop, days=1)
+
+    assert (await reload(shop, order)).status == "paid"
+
+
+async def test_the_rest_is_asked_for_once_and_reported_when_overdue(shop):
+    await ask_half(shop)
+    order = await placed(shop, "bank_transfer")
+    await pay(shop, order, order.deposit)
+    owed = SqlReceivableQueries(shop.database)
+
+    await passes(shop, days=5)
+    assert (await reload(shop, order)).rest_asked_at is None
+    assert (await owed.list(shop.tenant_id)).overdue.amount == 0
+    await passes(shop, days=4)
+    asked = await reload(shop, order)
+    await passes(shop, days=4)
+
+    assert (await reload(shop, order)).rest_asked_at == asked.rest_asked_at is not None
+    assert await tickets(shop, order) == ["rest_overdue"]
+    assert (await owed.list(shop.tenant_id)).overdue == asked.amount_due
+    assert "sisa pembayaran Rp65.000" in order_text(asked, "id")
+    await pay(shop, order, 65_000)
+    assert await tickets(shop, order) == []
+    assert (await owed.list(shop.tenant_id)).count == 0
+
+
+async def test_an_order_that_is_collected_later_ships_unpaid(shop):
+    deposits, order = DepositService(shop.orders.uow), await placed(shop, "bank_transfer")
+    with pytest.raises(CannotRequestRest):
+        await deposits.request_rest(shop.tenant_id, order.id, actor="Dewi")
+    past = order.created_at - timedelta(days=2)
+    with pytest.raises(BadDueDate):
+        await deposits.collect_later(shop.tenant_id, order.id, actor="Dewi", due_at=past)
+
+    await deposits.collect_later(shop.tenant_id, order.id, actor="Dewi")
+    await shop.orders.ship(shop.tenant_id, order.id)
+    await shop.orders.deliver(shop.tenant_id, order.id)
+    await passes(shop, days=3)
+
+    [row] = (await SqlReceivableQueries(shop.database).list(shop.tenant_id)).page.data
+    assert (row.due, row.fulfilment_status, row.is_overdue) == (order.total, "delivered", False)
+
+
+@pytest.mark.parametrize(("keep", "is_returned"), [(False, False), (True, False), (False, True)])
+async def test_an_ended_order_keeps_or_releases_its_deposit(shop, keep, is_returned):
+    order = await placed(shop, "bank_transfer")
+    await pay(shop, order, 50_000)
+    if is_returned:
+        await shop.orders.ship(shop.tenant_id, order.id)
+
+    end = shop.cash.take_back if is_returned else shop.orders.cancel
+    await end(shop.tenant_id, order.id, actor="Dewi", keep_deposit=keep)
+
+    expected = (50_000, []) if keep else (0, ["unapplied"])
+    assert ((await reload(shop, order)).paid, await tickets(shop, order)) == expected
+
+
+@pytest.mark.parametrize(
+    ("quantity", "status", "line"),
+    [(3, "confirmed", "Sisa yang perlu dibayar"), (1, "paid", "Kelebihan bayar")],
+)
+async def test_a_change_carries_the_money_to_the_replacement(shop, quantity, status, line):
+    order = await placed(shop, "bank_transfer")
+    await pay(shop, order, 100_000)
+    draft = await shop.orders.changes.start(shop.tenant_id, order.id)
+    await shop.orders.set_quantity(shop.tenant_id, draft.id, draft.lines[0].id, quantity)
+    preview = await shop.orders.show(shop.tenant_id, draft.id)
+
+    await shop.orders.confirm(shop.tenant_id, draft.id, preview.recap)
+
+    new = await reload(shop, draft)
+    assert line in recap_text(preview.order, (), "id")
+    assert (new.status, new.paid) == (status, min(100_000, new.total.amount))
+    assert (await reload(shop, order)).paid == 0
+    assert await tickets(shop, new) == (["unapplied"] if quantity == 1 else [])
+
+
+@pytest.mark.parametrize(
+    ("shop_rule", "product_rule", "deposit"),
+    [
+        (DepositRule(percent=50), DepositRule(amount=10_000), 20_000),
+        (DepositRule(amount=500_000), None, 0),
+        (None, DepositRule(percent=30), 39_000),
+    ],
+)
+async def test_a_products_rule_goes_before_the_shops(shop, shop_rule, product_rule, deposit):
+    await DepositService(shop.orders.uow).save_settings(
+        shop.tenant_id, DepositSettings(rule=shop_rule)
+    )
+    async with shop.orders.uow(shop.tenant_id) as uow:
+        (await uow.products.get(shop.product.id)).set_deposit(product_rule, at=await uow.now())
+        await uow.commit()
+
+    assert (await placed(shop, "link")).deposit == deposit
+
+
+async def test_a_ready_order_whose_deposit_is_reversed_stays_in_the_shop(shop):
+    order = await placed(shop, "bank_transfer")
+    await pay(shop, order, 50_000)
+    await shop.orders.ship(shop.tenant_id, order.id)
+
+    await service(shop).reverse(shop.tenant_id, order.id, reason="palsu", actor="Dewi")
+
+    with pytest.raises(RestUnpaid):
+        await shop.orders.deliver(shop.tenant_id, order.id)
+    assert (await SqlReceivableQueries(shop.database).list(shop.tenant_id)).count == 1
+    await shop.cash.hand_over(shop.tenant_id, order.id, actor="Dewi")
+    assert (await reload(shop, order)).status == "delivered"
+
+
+async def test_a_reversed_part_leaves_no_due_date_behind(shop):
+    order = await placed(shop, "bank_transfer")
+    await pay(shop, order, 50_000)
+    await service(shop).reverse(shop.tenant_id, order.id, reason="palsu", actor="Dewi")
+    assert (await reload(shop, order)).due_at is None

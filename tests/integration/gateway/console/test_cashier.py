@@ -1,0 +1,103 @@
+"""Staff members who may take cash or check proofs, in the console and over REST."""
+
+from functools import partial
+from uuid import UUID
+
+import pytest
+
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from shared.kernel.ids import new_id
+from shared.persistence.database import open_database
+from tests.support.commerce.payment_settings import send_proof
+from tests.support.gateway.app import a_key, a_member, is_problem
+from tests.support.gateway.console import console_member, text_of
+from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.payments import ACCOUNT
+
+pytestmark = pytest.mark.slow
+
+WAITS = "It waits for the owner or an admin"
+
+
+async def place(orders_api, method):
+    methods = {"methods": ["bank_transfer", "cod"], "bank_accounts": [ACCOUNT]}
+    await orders_api.must("PUT", "/payment-methods", methods)
+    url = f"/orders/{(await orders_api.basket())['id']}"
+    await orders_api.must("PUT", f"{url}/payment-method", {"method": method})
+    shown = await orders_api.must("POST", f"{url}/show")
+    return await orders_api.must("POST", f"{url}/confirm", {"recap": shown["recap"]})
+
+
+async def test_a_cashier_takes_cash_and_nothing_else(http, orders_api, gateway_db, shop, agent):
+    _, rest = await a_member(gateway_db, shop, name="Kasir")
+    cod, transfer = await place(orders_api, "cod"), await place(orders_api, "bank_transfer")
+    page, url = f"/console/orders/{cod['id']}", f"/orders/{transfer['id']}"
+    ask = partial(orders_api.ask, "POST", headers=rest)
+    cash = {"method": "cash", "amount": transfer["total"]}
+    await orders_api.must("POST", f"/orders/{cod['id']}/ship", {})
+    assert "The owner or an admin records the cash" in await text_of(http, page, agent)
+    assert (await http.post(f"{page}/hand-over", headers=agent)).status_code == 403
+    is_problem(await ask(f"{url}/record-payment", cash), 403, "scope_missing")
+
+    await orders_api.must("PATCH", "/agent-rights", {"take_cash": True})
+
+    by_bank = {"method": "bank_transfer", "amount": "143.000"}
+    assert (
+        await http.post(f"{page}/record-payment", data=by_bank, headers=agent)
+    ).status_code == 403
+    assert (await ask(f"{url}/record-payment", cash | {"method": "qris"})).status_code == 403
+    assert (await ask(f"{url}/approve-proof")).status_code == 403
+    assert "Handed over and paid" in await text_of(http, page, agent)
+    assert (await http.post(f"{page}/hand-over", headers=agent)).status_code == 204
+    assert (await ask(f"{url}/record-payment", cash)).json()["recorded_by"] == "Kasir"
+    assert (await ask(f"{url}/reverse-payment", {"reason": "x"})).status_code == 403
+    assert (await orders_api.ask("PUT", "/payment-methods", {}, rest)).status_code == 403
+    assert "Recorded by mistake" not in await text_of(http, page, agent)
+
+
+async def test_a_proof_waits_for_the_owner_until_staff_may_check(
+    http, orders_api, gateway_db, shop, agent
+):
+    order = await place(orders_api, "bank_transfer")
+    page = f"/console/orders/{order['id']}"
+    async with open_database(gateway_db.settings) as database:
+        await send_proof(partial(SqlUnitOfWork, database), shop.id, UUID(orders_api.customer))
+    waiting = await text_of(http, page, agent)
+    assert (WAITS in waiting, "approve-proof" in waiting) == (True, False)
+    assert "Payments to check" not in await text_of(http, "/console/home", agent)
+
+    await orders_api.must("PATCH", "/agent-rights", {"check_proofs": True})
+
+    assert "Payments to check" in await text_of(http, "/console/home", agent)
+    assert "approve-proof" in await text_of(http, page, agent)
+    assert (await http.get(f"{page}/record-payment", headers=agent)).status_code == 403
+    _, rest = await a_member(gateway_db, shop)
+    approved = await orders_api.ask("POST", f"/orders/{order['id']}/approve-proof", headers=rest)
+    assert approved.json()["status"] == "paid"
+
+
+async def test_the_rights_give_an_api_key_nothing(orders_api, gateway_db, shop):
+    order = await place(orders_api, "cod")
+    await orders_api.must("PATCH", "/agent-rights", {"take_cash": True})
+    key = await a_key(gateway_db, shop, "orders:write")
+
+    refused = await orders_api.ask("POST", f"/orders/{order['id']}/hand-over", headers=key)
+
+    is_problem(refused, 403, "scope_missing")
+
+
+async def test_an_order_links_only_to_a_chat_that_the_member_may_open(
+    http, orders_api, gateway_db, shop
+):
+    page = f"/console/orders/{(await orders_api.confirmed())['id']}"
+    assignee, own = await console_member(gateway_db, shop, "agent", sees="own")
+    _, other = await console_member(gateway_db, shop, "agent", sees="own")
+    chat = new_id()
+    await gateway_db.execute(
+        "INSERT INTO conversations (tenant_id, id, channel_id, customer_id, address, assignee)"
+        " VALUES ($1, $2, $3, $4, '62811@c.us', $5)",
+        *(shop.id, chat, shop.channel_id, orders_api.customer, assignee),
+    )
+
+    assert str(chat) in await text_of(http, page, own)
+    assert str(chat) not in await text_of(http, page, other)

@@ -1,0 +1,75 @@
+"""A dress in three colours and three sizes, in Chromium on a phone's screen."""
+
+import pytest
+from playwright.async_api import expect
+
+from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.console import PHONE, page_problems
+from tests.support.gateway.orders import orders_api as orders_api
+from tests.support.gateway.served import served
+from tests.support.product_pages import DRESS, make_a_dress
+
+pytestmark = pytest.mark.browser
+
+
+async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owner, tmp_path):
+    async def dress():
+        [found] = (await orders_api.must("GET", "/products?search=gamis"))["data"]
+        return found, {v["name"]: (v["price"]["amount"], v["stock"]) for v in found["variants"]}
+
+    async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page, errors = await context.new_page(), []
+        page.on("pageerror", lambda error: errors.append(str(error)))
+
+        async def shows(selector, text):
+            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+
+        await make_a_dress(page, url)
+        product, cells = await dress()
+        assert len(cells) == 9
+        assert [cells[name] for name in ("Hitam / S", "Navy / L", "Maroon / M")] == [
+            (185_000, 5),
+            (185_000, 2),
+            (195_000, 5),
+        ]
+        assert [product["axes"][0]["images"][c] for c in ("Hitam", "Navy", "Maroon")] == product[
+            "images"
+        ]
+
+        price = page.get_by_label(f"Price of {DRESS} Hitam / S")
+        await price.fill("18.500")
+        await price.press("Enter")
+        await shows("#confirm", "from Rp185.000 to Rp18.500")
+        await page.get_by_role("button", name="Yes, save").click()
+        await shows("#toast", "Price saved")
+        assert (await dress())[1]["Hitam / S"] == (18_500, 5)
+        await page.get_by_role("button", name="Undo").click()
+        await expect(price).to_have_value("185.000", timeout=TIMEOUT_MS)
+
+        await page.goto(f"{url}/console/products/{product['id']}/grid")
+        await page.locator("[name=values-1]").fill("M, L, XL")
+        await page.get_by_label("Stock of Navy / XL").fill("7")
+        assert await page_problems(page) == []
+        await page.get_by_role("button", name="Save").click()
+        await shows("#confirm", "Hitam / S would be removed, with 5 in stock.")
+        await page.get_by_role("button", name="Yes, save").click()
+        await shows("#toast", "Variants saved")
+        cells = (await dress())[1]
+        assert list(cells)[3:6] == ["Navy / M", "Navy / L", "Navy / XL"]
+        assert (cells["Navy / XL"], cells["Maroon / XL"]) == ((185_000, 7), (195_000, 0))
+
+        await page.get_by_role("link", name="Change many").click()
+        await page.locator("[name=mode]").select_option("add_percent")
+        await page.get_by_label("Amount").fill("10")
+        assert await page_problems(page) == []
+        await page.get_by_role("button", name="Save").click()
+        await page.get_by_role("button", name="Yes, save").click()
+        await shows("#toast", "Variants changed: 9")
+        await expect(page.get_by_label(f"Price of {DRESS} Navy / L")).to_have_attribute(
+            "placeholder", "203.500", timeout=TIMEOUT_MS
+        )
+        assert errors == []
+        await context.close()

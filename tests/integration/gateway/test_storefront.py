@@ -1,0 +1,170 @@
+"""The public catalogue over HTTP: its switch, pages, basket, photos and limits."""
+
+import re
+from html import unescape
+from io import BytesIO
+from urllib.parse import parse_qs, urlsplit
+
+import pytest_asyncio
+from PIL import Image
+
+from commerce_agent.domain.services.customer_texts.storefront import read_basket_message
+from gateway.application.services.storefront.basket import option_code
+from shared.kernel.cart import CartItem
+from tests.support.gateway.app import a_key, a_shop, running, settings_for
+from tests.support.gateway.orders import OrdersApi
+from tests.support.storefront import a_dress, rupiah
+
+
+@pytest_asyncio.fixture(loop_scope="session")
+async def api(test_database, tmp_path):
+    """The staff of a published shop with a dress, on a gateway with fresh limits."""
+    shop = await a_shop(test_database, "butik", kind="waha")
+    await test_database.execute("UPDATE channels SET phone = '+628123456789'")
+    async with running(settings_for(test_database, media_dir=tmp_path)) as http:
+        api = OrdersApi(http, shop, await a_key(test_database, shop))
+        api.product = await api.must("POST", "/products", a_dress())
+        assert await api.must("GET", "/storefront") | {"url": ""} == {"enabled": False, "url": ""}
+        assert (await http.get("/shop/butik")).status_code == 404
+        switched = await api.must("PUT", "/storefront", {"enabled": True})
+        assert switched["url"].endswith("/shop/butik")
+        yield api
+
+
+def link(html, pattern):
+    found = re.search(pattern, html)
+    return found and unescape(found[1])
+
+
+async def test_the_switch_and_a_suspension_act_at_once_in_another_process(api, test_database):
+    paths = ["/shop/butik", f"/shop/butik/products/{api.product['id']}", "/shop/butik/basket"]
+    async with running(settings_for(test_database)) as other:
+
+        async def statuses():
+            return {(await other.get(path)).status_code for path in paths}
+
+        assert await statuses() == {200}
+        await api.must("PUT", "/storefront", {"enabled": False})
+        assert await statuses() == {404}
+        await api.must("PUT", "/storefront", {"enabled": True})
+        assert await statuses() == {200}
+        await test_database.execute("UPDATE tenants SET status = 'suspended'")
+        assert await statuses() == {404}
+        off, unknown = await other.get("/shop/butik"), await other.get("/shop/nobody")
+        assert off.json()["detail"] == unknown.json()["detail"]
+
+
+async def test_a_product_shows_prices_and_resized_photos_but_no_stock_or_cost(api):
+    photo = BytesIO()
+    Image.new("RGB", (3000, 1500), "navy").save(photo, "PNG")
+    url = f"{api.base}/products/{api.product['id']}/images"
+    headers = api.key | {"content-type": "image/png"}
+    assert (await api.http.post(url, content=photo.getvalue(), headers=headers)).is_success
+
+    html = (await api.http.get(f"/shop/butik/products/{api.product['id']}")).text
+
+    for shown in ("Mulai Rp185.000", "Beli 6 atau lebih", "Rp160.000", "Ukuran", "&lt;b&gt;adem"):
+        assert shown in html
+    assert not re.search(r"\b(7\.?351|91\.?234)\b", html.replace(api.product["id"], ""))
+    preview = urlsplit(link(html, r'og:image"\s+content="(.*?)"')).path
+    assert Image.open(BytesIO((await api.http.get(preview)).content)).size == (1000, 500)
+    for bad in (preview.replace("large", "huge"), preview.replace(".png", ".jpg")):
+        assert (await api.http.get(bad)).status_code == 404
+
+
+async def test_a_product_names_its_deposit_and_its_old_link_leads_into_the_shop(api):
+    for deposit, shown in (({"percent": 50}, "(DP): 50%"), ({"amount": 20_000}, "Rp20.000 per")):
+        variants = [{"sku": f"K{len(shown)}", "price": rupiah(90_000), "track_stock": False}]
+        body = {"name": "Kue", "deposit": deposit, "variants": variants}
+        product = await api.must("POST", "/products", body)
+        assert shown in (await api.http.get(f"/shop/butik/products/{product['id']}")).text
+
+    await api.must("DELETE", f"/products/{api.product['id']}")
+    for method in ("GET", "POST"):
+        gone = await api.http.request(method, f"/shop/butik/products/{api.product['id']}")
+        assert gone.status_code == 404
+        assert link(gone.text, r'href="([^"]*)">Lihat produk') == "/shop/butik"
+
+
+async def test_paging_reaches_each_product_on_sale_once(api, test_database):
+    for number in range(30):
+        variants = [{"sku": f"H{number}", "price": rupiah(30_000), "stock": 0}]
+        body = {"name": f"Hijab {number}", "category": "Hijab & Ciput", "variants": variants}
+        await api.must("POST", "/products", body)
+    await test_database.execute("UPDATE products SET active = false WHERE name = 'Hijab 3'")
+    await test_database.execute("UPDATE variants SET active = false WHERE sku = 'H4'")
+
+    async def names(query):
+        found = []
+        while query:
+            html = (await api.http.get(f"/shop/butik{query}")).text
+            found += re.findall(r'class="name">(.*?)<', html)
+            query = link(html, r'rel="next"\s+href="(.*?)"')
+        return found
+
+    hijabs = [f"Hijab {number}" for number in reversed(range(30)) if number not in (3, 4)]
+    assert await names("?") == [*hijabs, "Gamis Aisyah"]
+    assert await names("?category=Hijab+%26+Ciput") == hijabs
+    assert await names("?q=gamis") == ["Gamis Aisyah"]
+    assert await names("?category=nothing") == []
+
+
+async def test_the_basket_keeps_the_terms_and_opens_whatsapp_with_its_message(api):
+    wrap = {"name": "Bungkus", "required": True}
+    wrap["choices"] = [{"name": "Kado", "surcharge": rupiah(5_000)}]
+    body = a_dress() | {"name": "Tunik", "min_quantity": 3, "option_groups": [wrap]}
+    body["variants"] = [each | {"sku": f"T{each['sku']}"} for each in body["variants"]]
+    url = f"/shop/butik/products/{(await api.must('POST', '/products', body))['id']}"
+
+    async def add(colour, size, quantity, option=option_code("Bungkus", "Kado")):  # noqa: B008
+        form = {"axis0": colour, "axis1": size, "quantity": quantity, "option0": option}
+        return await api.http.post(url, data=form, follow_redirects=True)
+
+    refused = [("Sage", "L", 1), ("Pink", "M", 1), ("Navy", "M", 101), ("Navy", "M", 1, "")]
+    assert {(await add(*each)).status_code for each in refused} == {422}
+    too_few = (await add("Navy", "M", 2)).text
+    assert "Minimal pesan: 3" in too_few
+    assert "?text=" not in too_few
+    html = (await add("Sage", "S", 4)).text
+
+    assert "Rp990.000" in html
+    order = urlsplit(link(html, r'href="([^"]*\?text=.*?)"'))
+    assert (order.netloc, order.path) == ("wa.me", "/628123456789")
+    cart = read_basket_message(parse_qs(order.query)["text"][0], slug="butik")
+    options = ("Bungkus: Kado",)
+    assert cart.items == (
+        CartItem(sku="TGA-Navy-M", name="Tunik, Navy / M", quantity=2, options=options),
+        CartItem(sku="TGA-Sage-S", name="Tunik, Sage / S", quantity=4, options=options),
+    )
+    emptied = await api.http.post("/shop/butik/basket", follow_redirects=True)
+    assert "masih kosong" in emptied.text
+    gone = f"basket=junk|{'a' * 32}.{'b' * 32}:1"
+    lost = await api.http.get("/shop/butik/basket", headers={"cookie": gone})
+    assert "tidak dijual" in lost.text
+
+
+async def test_a_flood_is_refused_and_the_api_still_answers(api):
+    for _ in range(200):
+        if (answer := await api.http.get("/shop/butik?q=gamis")).status_code != 200:
+            break
+
+    assert (answer.status_code, answer.headers["retry-after"]) == (429, "1")
+    assert (await api.must("GET", "/storefront"))["enabled"]
+
+
+async def test_a_large_minimum_fits_the_basket_and_an_outdated_quantity_price_is_hidden(api):
+    steps = [{"min_quantity": 300, "price": rupiah(4_500)}]
+    box = {"sku": "BOX", "price": rupiah(4_000), "track_stock": False, "quantity_prices": steps}
+    body = {"name": "Kotak", "min_quantity": 200, "variants": [box]}
+    url = f"/shop/butik/products/{(await api.must('POST', '/products', body))['id']}"
+    assert "Rp4.500" not in (await api.http.get(url)).text
+
+    basket = await api.http.post(url, data={"quantity": 200}, follow_redirects=True)
+    form = {"line": link(basket.text, r'name="line"\s+value="(.*?)"'), "quantity": 250}
+    basket = await api.http.post("/shop/butik/basket", data=form, follow_redirects=True)
+    assert "Rp1.000.000" in basket.text
+
+
+async def test_an_address_with_a_null_character_is_no_server_error(api):
+    for path in ("butik?category=%00", "butik?q=a%00b", "bu%00tik", "butik/images/small/a%00"):
+        assert (await api.http.get(f"/shop/{path}")).status_code < 500, path

@@ -1,0 +1,61 @@
+"""Faults of receipts and books: whose money it is, and on which day it counts."""
+
+from tests.mutants.mutant import DID_NOT_RAISE, Mutant
+from tests.mutants.payment_mutants import AGENT, SERVICES
+
+TESTS = "tests/integration/commerce_agent/payments"
+PARTS = f"{TESTS}/test_receipts.py"
+DAYS = (
+    f"{TESTS}/test_money_properties.py"
+    "::test_money_stock_and_past_days_stay_right_whatever_happens[1]"
+)
+
+RECEIPTS = (
+    Mutant(
+        name="part-pays-all",
+        breaks="a down payment marks its order as paid",
+        file=f"{SERVICES}/payments/applications.py",
+        old="    if order.outstanding.amount:\n",
+        new="    if not amount:\n",
+        tests=(DAYS,),
+        says="assert found == (sale.status, sale.stage, model.paid(sale)), sale",
+    ),
+    Mutant(
+        name="money-of-another-customer",
+        breaks="one customer's unapplied money pays another's order",
+        file=f"{SERVICES}/payments/manual_payments.py",
+        old="if source.customer_id != target.customer_id:",
+        new="if source.customer_id is None:",
+        tests=(
+            f"{PARTS}::test_stray_money_waits_with_a_ticket_until_it_pays_that_customers_orders",
+        ),
+        says=DID_NOT_RAISE,
+    ),
+    Mutant(
+        name="deposit-always-kept",
+        breaks="the shop keeps a cancelled order's money without being asked to",
+        file=f"{SERVICES}/orders/transitions.py",
+        old="if order.paid and not wish.keep_deposit:",
+        new="if order.paid < 0:",
+        tests=(DAYS,),
+        says="assert found == wanted, receipt",
+    ),
+    Mutant(
+        name="owed-fee-untold",
+        breaks="nobody hears that the fee of a fully refunded order is still owed",
+        file=f"{SERVICES}/payments/outcomes.py",
+        old="await escalate_unapplied(uow, order, receipt)",
+        new="pass",
+        tests=(f"{PARTS}::test_the_fee_of_an_order_whose_items_are_all_refunded_gets_a_ticket",),
+        says='assert await unsolved(shop) == ["unapplied"]',
+    ),
+    Mutant(
+        name="reversal-backdated",
+        breaks="a reversal changes the day of the sale instead of its own",
+        file=f"{AGENT}/infrastructure/persistence/reports/order_facts.py",
+        old="CASE s.ending WHEN 'reversed' THEN s.ended_at END",
+        new="CASE s.ending WHEN 'reversed' THEN s.at END",
+        tests=(DAYS,),
+        says="assert days[day] == before[day], day",
+    ),
+)
