@@ -203,6 +203,8 @@ class _Topics:
         self._listeners: defaultdict[str, set[SubscriptionBuffer]] = defaultdict(set)
         self._subscribed: set[str] = set()
         """The topics currently subscribed on the server."""
+        self._unconfirmed: dict[str, asyncio.Event] = {}
+        """The topics and the pattern whose subscription the server has yet to confirm."""
         self._pubsub: PubSub | None = None
         self._reader: asyncio.Task[None] | None = None
         self._changes: Batcher[None, None, None] = Batcher(self._change, small=MAX_BATCH_SIZE)
@@ -213,6 +215,11 @@ class _Topics:
             self._listeners[name].add(buffer)
         if self._needs_update(names):
             await self._changes.submit(None, None)
+        # publishers use other connections, so a message could overtake the subscription
+        for name in (self._always or "", *names):
+            if confirmed := self._unconfirmed.get(name):
+                await sleep_until(confirmed, _TIMEOUT)
+                self._confirm(name)
 
     async def leave(self, buffer: SubscriptionBuffer, names: Sequence[str]) -> None:
         for name in names:
@@ -226,6 +233,10 @@ class _Topics:
         if self._reader is not None:
             await cancel_and_wait([self._reader])
         await self._drop(self._pubsub)
+
+    def _confirm(self, name: str) -> None:
+        if confirmed := self._unconfirmed.pop(name, None):
+            confirmed.set()
 
     def _needs_update(self, names: Sequence[str]) -> bool:
         """Check whether the server must be updated. Topics that match ``always`` need no update."""
@@ -243,6 +254,8 @@ class _Topics:
             pubsub = before or self._redis.pubsub(
                 ignore_subscribe_messages=True, push_handler_func=_pass_through
             )
+            for name in (*always, *fresh):
+                self._unconfirmed.setdefault(name, asyncio.Event())
             try:
                 async with asyncio.timeout(_TIMEOUT):
                     if always:
@@ -264,6 +277,9 @@ class _Topics:
     async def _drop(self, pubsub: PubSub | None) -> None:
         if pubsub is self._pubsub:
             self._pubsub, self._subscribed = None, set()
+        if self._pubsub is None:
+            for name in list(self._unconfirmed):
+                self._confirm(name)
         if pubsub is not None:
             await pubsub.aclose()  # type: ignore[no-untyped-call]  # redis-py has no types here
 
@@ -289,6 +305,8 @@ class _Topics:
                 for buffer in self._listeners.get(frame[-2].decode(), ()):
                     buffer.put(frame[-1])
             else:
+                if frame[0] in (b"subscribe", b"psubscribe"):
+                    self._confirm(frame[1].decode())
                 await pubsub.handle_message(frame)  # type: ignore[no-untyped-call] # redis-py's
 
 

@@ -12,6 +12,7 @@ from redis.asyncio import Redis
 from shared.cache.memory import MemoryCache
 from shared.cache.port import Cache
 from shared.cache.redis import RedisCache
+from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.redis import RedisForTests
 from tests.support.servers.stack import until
 
@@ -99,6 +100,20 @@ async def test_resubscribing_to_a_topic_receives_messages_again(cache: Cache) ->
             async with asyncio.timeout(20):
                 assert await anext(messages) == word
         await delivered(cache, "a", b"nobody listens")
+
+
+async def test_a_subscriber_on_a_slow_connection_misses_nothing(redis_server):
+    prefix = f"test:{uuid4().hex}:"
+    async with FaultProxy.before(redis_server.url) as proxy:
+        slow = RedisCache(proxy.address(redis_server.url), prefix=prefix)
+        quick = RedisCache(redis_server.url, prefix=prefix)
+        async with slow.subscribe("connected"):
+            proxy.delay(0.1)
+            async with slow.subscribe("a") as messages, asyncio.timeout(5):
+                await quick.publish("a", b"at once")
+                assert await anext(messages) == b"at once"
+        await slow.aclose()
+        await quick.aclose()
 
 
 async def test_working_cache_is_healthy(cache: Cache) -> None:
