@@ -24,7 +24,7 @@ def test_a_running_platform_rotates_its_key_and_deletes_a_shop(tmp_path):
     with Up(data_dir, env={"RETENTION_LOGS_DAYS": "7", "RETENTION_JOBS_DAYS": "7"}) as up:
         up.ready()
         shop, old = json.loads(run(*CREATE)), stored_keys()["master_key"]
-        assert "for 2 shops" in run("master-key", "rotate")
+        assert "for 3 shops" in run("master-key", "rotate")
         assert stored_keys()["previous_master_key"] == old != stored_keys()["master_key"]
         with httpx2.Client(
             base_url=f"{up.base_url}/v1/crm/tenants/senja",
@@ -44,5 +44,6 @@ def test_a_running_platform_rotates_its_key_and_deletes_a_shop(tmp_path):
             assert json.loads(archive.read("tables/channels.jsonl"))["name"] == "X"
         assert "nothing was deleted" in run("shops", "delete", "senja", stdin="yes\n", code=1)
         assert "Deleted senja" in run("shops", "delete", "senja", stdin="senja\n")
-        assert [line.split()[0] for line in run("shops", "list").splitlines()] == ["kopi-braga"]
+        left = {line.split()[0] for line in run("shops", "list").splitlines()}
+        assert left == {"kopi-braga", "demo-sekar"}
         run("audit")

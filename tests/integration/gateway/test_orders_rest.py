@@ -32,6 +32,8 @@ async def test_a_sale_from_the_basket_to_the_confirmation(orders_api: OrdersApi)
             "id": orders_api.product["variants"][0]["id"],
             "options": [],
             "note": "",
+            "price_kind": "regular",
+            "regular_unit_price": {"amount": 65_000, **rupiah},
         }
     ]
     assert [(c["kind"], c["amount"]["amount"]) for c in shown["order"]["charges"]] == [

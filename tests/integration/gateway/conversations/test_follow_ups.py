@@ -114,7 +114,7 @@ async def test_the_chat_shows_what_is_scheduled_and_why_it_will_be_skipped(
 async def test_the_settings_page_changes_a_rule_and_the_quiet_hours(http, owner, api):
     page = "/console/settings/follow-ups"
     url, form = f"{page}/abandoned_basket/en", {"enabled": "true", "delay": 9, "unit": "days"}
-    assert "2 × Kopi Arabika" in (await http.get(url, headers=owner)).text
+    assert "2 × Produk Contoh" in (await http.get(url, headers=owner)).text
     assert "delay" in field_errors(await http.post(url, data=form, headers=owner))
 
     await http.post(url, data=form | {"unit": "hours", "text": "Hi {{name}}"}, headers=owner)

@@ -31,18 +31,18 @@ class StorefrontImages:
         # copies of copies would let a visitor fill the disk
         if size not in SIDES or not may_show(tenant_id, path) or path.startswith(folder):
             raise ImageNotFound
-        media = ShopMedia(self._store, tenant_id)
+        files = ShopMedia(self._store, tenant_id)
         copy = f"{folder}{hashlib.sha256(path.encode()).hexdigest()[:40]}-{size}.jpg"
-        if data := await media.find(copy):
+        if data := await files.find(copy):
             return data
         async with self._resizing.take():
-            if data := await media.find(copy):  # made while this request waited
+            if data := await files.find(copy):  # made while this request waited
                 return data
-            if original := await media.find(path):
+            if original := await files.find(path):
                 data = await asyncio.to_thread(
                     to_jpeg, original, side=SIDES[size], quality=_QUALITY
                 )
             if not data:
                 raise ImageNotFound
-            await media.put(copy, data)
+            await files.put(copy, data)
         return data
