@@ -20,19 +20,19 @@ SELLING = "tests/integration/commerce_agent/orders/test_orders.py"
 MONEY = (
     Mutant(
         name="amount-not-compared",
-        breaks="one rupiah pays any order",
+        breaks="a provider's payment of the wrong amount counts for the order",
         file=f"{AGENT}/domain/services/payments.py",
         old="if money.amount != expected:",
         new="if money.amount <= 0:",
         tests=(f"{OUTCOMES}::test_only_exactly_what_was_asked_for_pays_an_order",),
-        says='assert await payment_env.standing(order) == ("confirmed", 10, 2)',
+        says='assert await payment_env.money() == {"captured": paid.amount, "unapplied"',
     ),
     Mutant(
         name="webhook-believed",
         breaks="a signed webhook alone marks an order as paid",
         file=f"{SERVICES}/payments/status_sync.py",
         old="                answer = await find_status(gateway, payment)\n",
-        new="""                from commerce_agent.application.ports import payment_gateway as port
+        new="""                from commerce_agent.application.ports.payments import gateway as port
 
                 answer = TransactionStatus(
                     reference=payment.reference,

@@ -319,9 +319,14 @@ class Steps:
             if carried := min(receipt.applied.pop(old, 0), self.model.due(new)):
                 self.model.apply(receipt, new, carried)
 
-    @step(2)
-    async def cancel(self):
-        sale = self.sale("confirmed", where=lambda s: not s.has_left)
+    @step(1)
+    async def cancel_unpaid(self):
+        sale = self.sale("confirmed", where=lambda s: not (s.has_left or self.model.paid(s)))
+        await self.end(sale, self.shop.orders.cancel, keep_deposit=False)
+
+    @step(1)
+    async def cancel_and_release_the_deposit(self):
+        sale = self.sale("confirmed", where=lambda s: not s.has_left and self.model.paid(s))
         await self.end(sale, self.shop.orders.cancel, keep_deposit=False)
 
     @step(1)
