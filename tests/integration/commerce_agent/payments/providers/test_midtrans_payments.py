@@ -13,6 +13,8 @@ from tests.support.commerce.wired_shop import WiredShop, wire
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import Status
 
+pytestmark = pytest.mark.slow
+
 Shop = WiredShop[FakeMidtrans]
 TOTAL = 130_000
 PAID, WAITING = ("paid", 8, 0), ("confirmed", 10, 2)
