@@ -52,7 +52,7 @@ class SellingRules:
                 "the reminder must be at most one day before the reservation ends"
             )
 
-    def most_of(self, min_quantity: int, steps: Iterable[QuantityPrice]) -> int:
+    def max_units(self, min_quantity: int, steps: Iterable[QuantityPrice]) -> int:
         """Return the most units of one variant that an order may have.
 
         A product whose minimum or quantity price starts at `most_per_line` or above could not be

@@ -109,7 +109,7 @@ async def add_to_basket(
     variant = picker.variants.get(values)
     if variant is None or not variant.in_stock:
         return refuse(problem=_("This choice is not available. Please choose another."))
-    basket, most = _basket(request), shop.most_of(product)
+    basket, most = _basket(request), shop.max_units(product)
     pick = Pick(product.id, variant.id, tuple(sorted(codes)))
     basket[pick] = basket.get(pick, 0) + quantity
     if basket[pick] > most:
@@ -158,7 +158,7 @@ async def change_basket(
     """Set the quantity of one line, or without ``line``, empty the basket."""
     held = _basket(request) if line else {}
     changed = await catalogue.products(shop, (pick.product_id for pick in held if pick.key == line))
-    quantity = min(quantity, max(map(shop.most_of, changed), default=0))
+    quantity = min(quantity, max(map(shop.max_units, changed), default=0))
     basket = {pick: quantity if pick.key == line else units for pick, units in held.items()}
     return _keep(_to_basket(shop), request, shop, basket)
 
@@ -203,7 +203,7 @@ def _page(request: Request, shop: Storefront, name: str, **values: Any) -> Respo
         chat_url=_chat_url(shop),
         photo=lambda path, size="small": f"{home}/images/{size}/{quote(path)}",
         image_of=image_of,
-        most_of=shop.most_of,
+        max_units=shop.max_units,
         option_code=option_code,
         **values,
     )

@@ -53,7 +53,7 @@ async def add_to(uow: UnitOfWork, order: Order, item: OrderItem) -> OrderLine:
         await uow.products.get(item.product_id),
         item.variant_id,
         item.quantity,
-        most=await most_of(uow, order, item.product_id),
+        most=await max_units(uow, order, item.product_id),
         at=await uow.now(),
         options=item.options,
         note=item.note,
@@ -62,11 +62,11 @@ async def add_to(uow: UnitOfWork, order: Order, item: OrderItem) -> OrderLine:
     return order.line(added.id)
 
 
-async def most_of(uow: UnitOfWork, order: Order, product_id: ProductId) -> int:
+async def max_units(uow: UnitOfWork, order: Order, product_id: ProductId) -> int:
     """Return the most units of one variant of a product that the order may have."""
     tenant, product = await uow.tenants.get(order.tenant_id), await uow.products.get(product_id)
     steps = (step for variant in product.variants for step in variant.quantity_prices)
-    return tenant.selling.most_of(product.min_quantity, steps)
+    return tenant.selling.max_units(product.min_quantity, steps)
 
 
 async def price_basket(uow: UnitOfWork, order: Order) -> None:
@@ -230,7 +230,7 @@ async def _add_all(
 async def _add_available(
     uow: UnitOfWork, order: Order, item: OrderItem, variant: Variant
 ) -> Shortfall | None:
-    limit = await most_of(uow, order, item.product_id)
+    limit = await max_units(uow, order, item.product_id)
     if variant.track_stock:
         limit = min(variant.stock, limit)
     quantity = min(item.quantity, limit - order.units_of(variant.id))

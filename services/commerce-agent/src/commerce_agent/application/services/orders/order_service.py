@@ -19,7 +19,7 @@ from commerce_agent.application.services.orders.items import (
     add_to,
     fill_from_cart,
     fill_from_order,
-    most_of,
+    max_units,
     price_basket,
     reprice,
 )
@@ -229,7 +229,7 @@ class OrderService:
             if quantity == 0:
                 order.remove(variant_id, at=await uow.now())
             else:
-                limit = await most_of(uow, order, order.line(variant_id).product_id)
+                limit = await max_units(uow, order, order.line(variant_id).product_id)
                 order.set_quantity(variant_id, quantity, most=limit, at=await uow.now())
             await price_basket(uow, order)
             await uow.commit(journal_step_for(effect, order))

@@ -60,7 +60,7 @@ class Term:
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class ParsedQuery:
     """What a query asks of a catalogue."""
 
     terms: tuple[Term, ...]
@@ -109,7 +109,7 @@ class CatalogueVocabulary:
                 self._by_sound[phonetic_key(word)].append(word)
         self._sounds = tuple(self._by_sound)
 
-    def read(self, query: str) -> Reading:
+    def read(self, query: str) -> ParsedQuery:
         """Expand a query into the terms to match and the hints to rank by."""
         words = words_of(query)
         pieces = _pieces(words)[:_MAX_HINTS]
@@ -121,7 +121,7 @@ class CatalogueVocabulary:
         known = {w for w in words if (w in named if w.isdigit() else self._has(w))}
         asked = extract_query_terms(query, known)
         sizes = [(p,) for p in pieces if (p.isdigit() or len(p) == 1) and p not in asked]
-        return Reading(
+        return ParsedQuery(
             terms=self._terms(asked),
             hints=tuple(dict.fromkeys((*pairs, *sizes))),
             product_words=" ".join(word for word in asked if word not in self._variant_words),

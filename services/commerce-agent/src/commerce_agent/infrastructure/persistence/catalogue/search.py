@@ -26,7 +26,7 @@ from commerce_agent.domain.services.search.preferences import (
     parse_preferences,
 )
 from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, Reading
+from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary, ParsedQuery
 from commerce_agent.domain.services.text.number_words import find_numbers
 from commerce_agent.domain.value_objects.text import line, lines
 from commerce_agent.infrastructure.persistence.catalogue.queries import (
@@ -152,9 +152,9 @@ class SqlCatalogueSearch:
             if wanted.order is ProductOrder.BEST_SELLING:
                 sold = await BEST_SELLERS.fetch(tx.connection, values)
                 values["best_sellers"] = [product_id for (product_id,) in sold]
-            reading = words.read(wanted.words)
-            if reading.terms:
-                found = await _find(tx.connection, query, reading, values, wanted.order)
+            parsed = words.read(wanted.words)
+            if parsed.terms:
+                found = await _find(tx.connection, query, parsed, values, wanted.order)
             else:
                 statement = browse_statement("categories" in values, wanted.order)
                 found = await _page(tx.connection, statement, values)
@@ -165,7 +165,7 @@ class SqlCatalogueSearch:
             return replace(
                 found, sorted_by=None if lacks_sales else wanted.order, lacks_sales=lacks_sales
             )
-        if reading.terms and (found.near or not found.products):
+        if parsed.terms and (found.near or not found.products):
             return await self._with_similar(tenant_id, wanted.words, found, values)
         return found
 
@@ -238,23 +238,23 @@ async def _categories(connection: AsyncConnection, tenant_id: TenantId) -> tuple
 async def _find(
     connection: AsyncConnection,
     query: str,
-    reading: Reading,
+    parsed: ParsedQuery,
     values: Mapping[str, Any],
     order: ProductOrder | None,
 ) -> SearchResult:
     """Try all terms as written, then all with spelling corrections, then any of them."""
     await connection.execute(_PLAN_EACH_TIME)
-    as_said = tuple(term.as_said() for term in reading.terms)
-    attempts = dict.fromkeys(((as_said, True), (reading.terms, True), (reading.terms, False)))
+    as_said = tuple(term.as_said() for term in parsed.terms)
+    attempts = dict.fromkeys(((as_said, True), (parsed.terms, True), (parsed.terms, False)))
     for meant, all_of_them in attempts:
         statement, own = match_statement(
             meant,
             all_of_them=all_of_them,
             within_categories="categories" in values,
             order=order,
-            hints=reading.hints,
+            hints=parsed.hints,
             query=query,
-            product_words=reading.product_words,
+            product_words=parsed.product_words,
         )
         found = await _page(connection, statement, {**values, **own})
         if found.products:

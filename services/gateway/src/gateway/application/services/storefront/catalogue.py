@@ -40,10 +40,10 @@ class Storefront:
     channel: ChannelRow | None
     """Where orders go."""
 
-    def most_of(self, product: ProductRow) -> int:
+    def max_units(self, product: ProductRow) -> int:
         """Return the most units of one variant that the chat's basket will take."""
         steps = (step for variant in product.variants for step in variant.quantity_prices)
-        return self.tenant.selling.most_of(product.min_quantity, steps)
+        return self.tenant.selling.max_units(product.min_quantity, steps)
 
 
 class Selection(NamedTuple):

@@ -38,7 +38,7 @@ _MAX_ORDERS: Final = 100
 _LIKELY_FEE_PERCENT: Final = 25
 """A larger shortfall is not offered as a fee. The form's own field takes one."""
 
-Question = Literal["less", "more", "paid", "ended", "sold_out", "voucher"]
+Mismatch = Literal["less", "more", "paid", "ended", "sold_out", "voucher"]
 Answer = Literal["part", "fee", "waive", "change", "surplus", "unapplied", "honour"]
 
 
@@ -200,7 +200,7 @@ async def _book(
     method: ManualMethod,
     amount: Money,
     options: ReceiptOptions,
-) -> Question | None:
+) -> Mismatch | None:
     """Book the money, or return what the member must decide first."""
     try:
         await view.container.manual_payments.record_many(
