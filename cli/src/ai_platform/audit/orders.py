@@ -5,7 +5,7 @@ from ai_platform.audit.rules import Rule
 MOVES_STOCK = """NOT EXISTS (
     SELECT FROM stock_movements m WHERE m.tenant_id = l.tenant_id AND m.order_id = l.order_id
       AND m.variant_id = l.variant_id AND m.kind = 'made_to_order')"""
-"""Whether order line ``l`` takes its units from stock."""
+"""SQL condition: order line ``l`` takes its units from stock."""
 
 REFUNDED_UNITS = """LATERAL (
     SELECT coalesce(sum(s.quantity), 0) AS units, coalesce(sum(s.restocked), 0) AS restocked

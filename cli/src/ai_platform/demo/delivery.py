@@ -1,4 +1,4 @@
-"""How a demo shop delivers: in its own zones, and elsewhere by the sandbox's couriers."""
+"""A demo shop's delivery rules: its own zones, and the sandbox's couriers elsewhere."""
 
 from datetime import timedelta
 from typing import Final

@@ -103,7 +103,7 @@ class OrderFigure(NamedTuple):
 
 
 class OrderBooks(Protocol):
-    """What single orders add to the reports."""
+    """Reads the report figures of single orders."""
 
     async def booked(self, tenant_id: TenantId, period: Period, zone: str) -> Sequence[OrderId]:
         """List the orders with an entry in the period, newest first."""

@@ -1,4 +1,4 @@
-"""Who owes what: the orders that are part-paid or collected later."""
+"""Read model of receivables: orders that are part-paid or collected later."""
 
 from dataclasses import dataclass
 from datetime import datetime

@@ -320,14 +320,14 @@ class Order(Aggregate):
 
     @property
     def outstanding(self) -> Money:
-        """What it takes to pay the order in full. Refunded items need no payment."""
+        """The amount that would pay the order in full. Refunded items need no payment."""
         refunded = sum(each.amount for each in self.refunds.done)
         settled = self.paid + self.written_off.amount + refunded
         return Money(max(self.total.amount - settled, 0), self.currency)
 
     @property
     def amount_due(self) -> Money:
-        """What the customer owes: nothing once the order is paid or has ended."""
+        """The customer's debt: zero once the order is paid or has ended."""
         is_owed = self.status in (OrderStatus.DRAFT, OrderStatus.CONFIRMED)
         return self.outstanding if is_owed else Money(0, self.currency)
 
@@ -338,7 +338,7 @@ class Order(Aggregate):
 
     @property
     def due_now(self) -> Money:
-        """What to ask for next: the unpaid part of the deposit, or else all that is outstanding."""
+        """The next payment: the unpaid part of the deposit, or else all that is outstanding."""
         is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
         is_deposit_next = not (is_begun or self.collect_later or self.rest_asked_at)
         if is_deposit_next and 0 < self.deposit - self.paid < self.outstanding.amount:

@@ -53,7 +53,7 @@ class PriceList(Aggregate):
 
 @dataclass(frozen=True, slots=True)
 class CustomerPrices:
-    """What a customer's price list says about some variants. The default lowers nothing."""
+    """A customer's list prices for some variants. The default lowers nothing."""
 
     percent_off: Percent = field(default_factory=Percent)
     single: Mapping[VariantId, int] = field(default_factory=dict)

@@ -1,4 +1,4 @@
-"""How much of an order is paid in advance, and when its rest is asked for and overdue."""
+"""Computes an order's deposit, and the times at which its rest is requested and overdue."""
 
 from collections.abc import Mapping
 from datetime import datetime, time, timedelta

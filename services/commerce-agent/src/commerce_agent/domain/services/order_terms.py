@@ -1,4 +1,4 @@
-"""What an order's products ask of it: a minimum quantity, and time to make them."""
+"""Checks an order's minimum quantities, and computes the day on which it is ready."""
 
 from collections.abc import Mapping
 from datetime import datetime, timedelta

@@ -1,4 +1,4 @@
-"""How money that staff record is divided among the orders that it pays."""
+"""Divides a recorded receipt among the orders that it pays."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -31,7 +31,7 @@ class BadFee(Invalid):
 
 @dataclass(frozen=True, slots=True)
 class ReceiptShare:
-    """What one order gets: ``money`` that arrived, and a ``fee`` that was kept on the way."""
+    """One order's part: ``money`` that arrived, and a ``fee`` that was kept on the way."""
 
     order: Order
     money: int

@@ -1,4 +1,4 @@
-"""What a shop or a product asks for in advance."""
+"""The deposit rules of a shop or a product."""
 
 from dataclasses import dataclass
 from datetime import timedelta

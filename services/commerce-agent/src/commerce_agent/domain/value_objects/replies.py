@@ -120,7 +120,7 @@ class OrderFact:
     amounts: tuple[AmountFact, ...] = ()
     tracking: str = ""
     unpaid_progress: OrderStatus | None = None
-    """Where the goods of an order are that is not paid in full: processing, shipped, delivered."""
+    """The fulfilment stage of an order that is not paid in full: processing, shipped, delivered."""
     part_paid: int = 0
     """What has arrived for an order that still owes a rest, in minor units."""
 

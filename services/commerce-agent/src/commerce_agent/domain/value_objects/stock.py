@@ -25,7 +25,7 @@ class MovementKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class StockCause:
-    """Why counts were changed."""
+    """The reason for a change of stock counts, as the history shows it."""
 
     kind: MovementKind = MovementKind.COUNTED
     note: str = ""

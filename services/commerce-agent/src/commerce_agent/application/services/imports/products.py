@@ -33,7 +33,7 @@ GENERATED_SKU: Final = "generated_sku"
 ALL_ATTRIBUTES: Final = "all_attributes"
 """A cell that is true in a row whose attributes replace the variant's and do not add to them."""
 _NO_VARIANT: Final = ("Default Title", "Default")
-"""What Shopify and TikTok Shop call the variant of a product that has only one."""
+"""Shopify's and TikTok Shop's names for a product's only variant."""
 _LIST: Final = re.compile(r"\D,|,\D|/[^/]+/")
 """Matches "Hitam, Navy" and "S/M/L", but not "1,5 kg" or "S/M"."""
 _VARIANT_FIELDS: Final = ("sku", "price", "on_hand", "option1_value", "variant")

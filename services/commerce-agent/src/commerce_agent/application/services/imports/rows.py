@@ -28,7 +28,7 @@ _HINT: Final = re.compile(
     r"|numbers?|integer|tulis\w*|masukkan|(?:di)?isi\w*|mohon|enter|contoh|example)\b",
     re.IGNORECASE,
 )
-"""How a template's instruction for a column of numbers begins."""
+"""Matches the start of a template's instruction for a column of numbers."""
 _DASHES: Final = frozenset({"-", "--", "\u2013", "\u2014"})
 """Tills and people write these for an empty cell."""
 _ZERO: Final = re.compile(r"(?:Rp\.? ?)?0+(?:[.,]0*)?")

@@ -48,7 +48,7 @@ class AlreadyPaid(Conflict):
 
 
 class ReceiptOptions(TypedDict, total=False):
-    """What staff can say about a receipt beside its method and amount."""
+    """The optional inputs of a receipt, beside its method and amount."""
 
     note: str
     paid_at: datetime | None

@@ -1,4 +1,4 @@
-"""What an import changed in a product, and how those changes are taken back."""
+"""The record of an import's changes to a product, and their reversal."""
 
 from collections.abc import Collection, Iterator
 from dataclasses import asdict, dataclass, field

@@ -61,12 +61,12 @@ class Term:
 
 @dataclass(frozen=True, slots=True)
 class ParsedQuery:
-    """What a query asks of a catalogue."""
+    """A query's search terms and ranking hints."""
 
     terms: tuple[Term, ...]
-    """What a product should match. Empty if the query names nothing specific."""
+    """The terms that a product should match. Empty if the query names nothing specific."""
     hints: tuple[Phrase, ...]
-    """What only ranks: neighbours in the query, and numbers or letters that may be a size."""
+    """Phrases that only rank: adjacent words, and numbers or letters that may be a size."""
     product_words: str
     """The query without the words that only variants have."""
 

@@ -1,4 +1,4 @@
-"""What visitors read of a shop, cached and within their share of the database connections."""
+"""Reads a shop's public catalogue, with a cache and a limit on database connections."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -38,7 +38,7 @@ class Storefront:
     tenant: Tenant
     categories: Sequence[str]
     channel: ChannelRow | None
-    """Where orders go."""
+    """The channel that receives visitors' orders."""
 
     def max_units(self, product: ProductRow) -> int:
         """Return the most units of one variant that the chat's basket will take."""

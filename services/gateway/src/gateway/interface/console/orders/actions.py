@@ -1,4 +1,4 @@
-"""What staff do with an order: fulfil it, cancel it or ask for its money."""
+"""Console actions on an order: fulfil it, cancel it or ask for its money."""
 
 from typing import Annotated
 

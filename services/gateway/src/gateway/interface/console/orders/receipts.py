@@ -1,4 +1,4 @@
-"""What staff do after money is recorded: apply it, correct it, reverse it, or waive the rest."""
+"""Console actions on recorded money: apply it, correct it, reverse it, or waive the rest."""
 
 from typing import Annotated, Final
 
