@@ -49,7 +49,11 @@ class MemoryJournal:
         self._write(done)
 
     def effect(self, request: ToolRequest, *, call: int) -> EffectKey:
-        spoken = max(n for n, step in enumerate(self._steps) if isinstance(step, ModelResponseStep))
+        spoken = max(
+            number
+            for number, step in enumerate(self._steps)
+            if isinstance(step, ModelResponseStep) and not step.is_check
+        )
         key = EffectKey(
             tenant_id=self.turn.tenant_id,
             conversation_id=self.turn.conversation_id,

@@ -80,13 +80,14 @@ async def test_a_claim_that_is_refused_twice_goes_to_a_person() -> None:
     assert await shop.run(shop.journal("halal?")) == HandedOver()
 
 
-@pytest.mark.parametrize("checker", ["cheap", "deleted"])
-async def test_without_a_verdict_the_draft_is_sent_and_the_failure_journaled(checker: str) -> None:
-    shop = checked_shop(HALAL, "Looks fine to me!", checker=checker)
+@pytest.mark.parametrize(("checker", "calls"), [("cheap", 3), ("deleted", 2)])
+async def test_without_a_verdict_the_draft_is_not_sent_or_repaired(
+    checker: str, calls: int
+) -> None:
+    shop = checked_shop(HALAL, "Looks fine to me!", "Fine.", checker=checker)
     journal = shop.journal("halal?")
-    outcome = await shop.run(journal)
-    assert isinstance(outcome, Draft)
-    assert outcome.text == HALAL
-    verdict = journal.steps[-1]
-    assert isinstance(verdict, ModelResponseStep)
-    assert verdict.failures[0].startswith(f"{checker}: ")
+    assert await shop.run(journal) == HandedOver()
+    assert len(shop.model.calls) == calls
+    assert shop.hand_overs[0].startswith("Model pemeriksa")
+    [verdict] = [s for s in journal.steps if isinstance(s, ModelResponseStep) and s.is_check]
+    assert [each.partition(":")[0] for each in verdict.failures] == [checker, "test"]

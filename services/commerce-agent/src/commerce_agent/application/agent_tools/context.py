@@ -3,6 +3,7 @@
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
+from enum import StrEnum
 from typing import Any, Protocol, TypeAlias, TypeVar
 
 import orjson
@@ -27,6 +28,24 @@ from commerce_agent.domain.value_objects.service_rules import BusinessHours
 from shared.kernel.ids import ConversationId, TenantId
 
 T = TypeVar("T")
+
+
+class Consent(StrEnum):
+    """The checking model's verdict on whether a customer agrees to a recap."""
+
+    YES = "yes"
+    NO = "no"
+    UNSURE = "unsure"
+    """Also the verdict of a checking model that is off or has failed."""
+
+
+AskConsent: TypeAlias = Callable[[str, str, str], Awaitable[Consent]]
+"""Takes a recap's text, what the shop has written since, and the customer's unanswered words."""
+
+
+async def always_unsure(recap: str, since: str, words: str) -> Consent:
+    """Answer as a shop without a checking model does."""
+    return Consent.UNSURE
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,6 +85,8 @@ class AgentContext:
     """Where the customer's latest shipped order went."""
     has_price_list: bool = False
     """Read with the turn, so that tools need no lookup for other customers."""
+    ask_consent: AskConsent = always_unsure
+    """Calls a model and writes to the journal, so it must not run inside a transaction."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

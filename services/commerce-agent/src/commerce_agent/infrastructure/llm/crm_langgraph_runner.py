@@ -45,6 +45,7 @@ from commerce_agent.domain.services.text.blocks import (
 from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.infrastructure.llm import journal_view as view
+from commerce_agent.infrastructure.llm.checking_model import CheckingModel
 from commerce_agent.infrastructure.llm.code_steps import (
     cart_step,
     is_answered_by_block,
@@ -52,7 +53,7 @@ from commerce_agent.infrastructure.llm.code_steps import (
     safety_step,
 )
 from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrls, build_messages
-from commerce_agent.infrastructure.llm.draft_check import DraftCheck, is_bare_refusal
+from commerce_agent.infrastructure.llm.draft_check import NO_VERDICT, DraftCheck, is_bare_refusal
 from commerce_agent.infrastructure.llm.model_results import agent_error, with_usage
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
@@ -102,6 +103,10 @@ _STAFF_REQUESTED = {"id": "Pelanggan minta staf", "en": "The customer asks for s
 _NO_SAFE_ANSWER = {
     "id": "AI tidak punya jawaban yang pasti",
     "en": "The AI has no reliable answer",
+}
+_NOT_CHECKED = {
+    "id": "Model pemeriksa tidak memberi hasil, jadi balasan AI tidak dikirim",
+    "en": "The checking model gave no verdict, so the AI's reply was not sent",
 }
 
 Monotonic = Callable[[], float]
@@ -198,7 +203,8 @@ class _AgentRun:
         self._monotonic = monotonic
         self._started_at = monotonic()
         self._language = _language(turn, journal)
-        self._calls = ToolCalls(turn, journal, tools, self._language)
+        consent = partial(CheckingModel(turn, journal, setup, caller).consent, left=self._time_left)
+        self._calls = ToolCalls(turn, journal, tools, self._language, consent)
         self._overview = ToolOutcome(result="")
         read_orders = partial(self._calls.read, CURRENT_ORDERS)
         self._check = DraftCheck(turn, journal, setup, caller, read_orders)
@@ -330,7 +336,10 @@ class _AgentRun:
                 prompt_version=PROMPT_VERSION,
             )
         steps = self._journal.steps
-        if view.repairs_since_last_message(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS:
+        is_last = (
+            view.repairs_since_last_message(steps) or view.model_calls(steps) >= MAX_MODEL_CALLS
+        )
+        if is_last or NO_VERDICT in problems:  # a repaired draft could not be checked either
             return await self._replace_draft(draft, problems)
         await self._journal.checked(DraftRejectedStep(problems=tuple(map(str, problems))))
         return None
@@ -339,14 +348,17 @@ class _AgentRun:
         self, draft: ModelResponseStep, problems: Sequence[Problem]
     ) -> Draft | None:
         """Send the mandatory blocks or an answer from the facts, or else request a hand-over."""
-        fallback = self._fallback_draft(FallbackReason.INVALID_DRAFT)
+        is_unchecked = NO_VERDICT in problems
+        fault = FallbackReason.UNCHECKED if is_unchecked else FallbackReason.INVALID_DRAFT
+        fallback = self._fallback_draft(fault)
         if fallback.blocks:
             return fallback
         if text := self._check.answer(draft, problems, self._language):
             return replace(fallback, text=text)
         if view.called_tool_since_last_message(self._journal.steps, HAND_OVER):
             return fallback  # the hand-over has failed
-        reason = _NO_SAFE_ANSWER.get(self._turn.shop.language, _NO_SAFE_ANSWER["id"])
+        reasons = _NOT_CHECKED if is_unchecked else _NO_SAFE_ANSWER
+        reason = reasons.get(self._turn.shop.language, reasons["id"])
         await self._journal.spoken(self._hand_over_step(reason))
         return None
 

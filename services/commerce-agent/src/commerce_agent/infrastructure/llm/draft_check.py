@@ -6,7 +6,6 @@ from datetime import timedelta
 from functools import partial
 from typing import Final
 
-import orjson
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 
 from commerce_agent.application.agent_tools.context import ToolOutcome, as_result
@@ -28,16 +27,14 @@ from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.replies import NO_FACTS, FactKind, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
-from commerce_agent.infrastructure.llm.model_results import with_usage
+from commerce_agent.infrastructure.llm.checking_model import CheckingModel, answer_under
 from commerce_agent.infrastructure.llm.tools.custom_tools import custom_results
-from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
-from llm_worker.domain.services.llm_selector import estimated_tokens
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.response_validator import ResponseQuality, validate_response
-from shared.kernel.errors import DomainError
 
-CHECK_TIMEOUT: Final = timedelta(seconds=10)
+NO_VERDICT: Final = Problem(FactKind.PROMISE, "", "no model gave a verdict", Topic.UNSOURCED)
+"""The only problem of a draft that could not be checked. Such a draft is not sent or repaired."""
 
 _MAX_CLAIMS: Final = 5
 _MAX_CUSTOMER_MESSAGES: Final = 3
@@ -69,10 +66,7 @@ def check_messages(draft: str, facts: TurnFacts, lookups: Sequence[str] = ()) ->
 
 def read_verdict(text: str) -> Sequence[Problem] | None:
     """Parse the checking model's response; ``None`` if it is not a verdict."""
-    try:
-        claims = orjson.loads(text[text.find("{") : text.rfind("}") + 1]).get("unsupported")
-    except orjson.JSONDecodeError:
-        return None
+    claims = answer_under("unsupported", text)
     if not isinstance(claims, list):
         return None
     reason = "the shop's texts do not say this; search the knowledge, or say that you do not know"
@@ -106,7 +100,8 @@ class DraftCheck:
         caller: ModelCaller,
         read_orders: Callable[[], Awaitable[ToolOutcome]],
     ) -> None:
-        self._turn, self._journal, self._setup, self._caller = turn, journal, setup, caller
+        self._turn, self._journal = turn, journal
+        self._model = CheckingModel(turn, journal, setup, caller)
         self._read_orders = read_orders
         self._facts = NO_FACTS
 
@@ -133,7 +128,7 @@ class DraftCheck:
         if draft.is_cut_off:
             reason = "the answer is cut off in the middle; write a shorter one"
             found.insert(0, Problem(FactKind.NAME, text[-30:], reason))
-        return found or list(await self._unsourced_claims(text, left))
+        return found or list(await self._unsourced_claims(text, draft.config_name, left))
 
     def answer(
         self, draft: ModelResponseStep, problems: Sequence[Problem], language: str
@@ -163,41 +158,12 @@ class DraftCheck:
         new = "\n".join(without_quote(each.text) for each in view.customer_messages(steps))
         return replace(facts, customer=(*earlier, *facts.customer, new))
 
-    async def _unsourced_claims(self, text: str, left: timedelta) -> Sequence[Problem]:
-        """Ask the shop's checking model, once per draft. If it fails, the draft passes."""
-        name = self._turn.shop.checking_model
-        if name is None or not content_words(text):
+    async def _unsourced_claims(self, text: str, author: str, left: timedelta) -> Sequence[Problem]:
+        """Ask the shop's checking model, once per draft that has words of the model's own."""
+        if not self._model.is_on(author) or not any(map(str.isalnum, text)):
             return ()
-        verdict = view.exchanges(self._journal.steps)[-1].verdict
-        if verdict is None:
-            verdict = await self._ask(name, text, min(left, CHECK_TIMEOUT))
-            await self._journal.spoken(verdict)
-        return read_verdict(verdict.text) or ()
-
-    async def _ask(self, name: str, text: str, deadline: timedelta) -> ModelResponseStep:
-        messages = check_messages(text, self._facts, custom_results(self._journal.steps))
-        attempts: list[Attempt] = []
-        verdict, failure = "", None
-        try:
-            size = estimated_tokens(each.text for each in messages)
-            reply = await self._caller.call_recorded(
-                self._setup.chain(name, prompt_tokens=size),
-                messages,
-                deadline=deadline,
-                attempts=attempts,
-            )
-            verdict = reply.answer.text
-            failure = "no_verdict" if read_verdict(verdict) is None else None
-        except DomainError as error:
-            failure = None if attempts else error.code
-        step = with_usage(
-            attempts,
-            ModelResponseStep(
-                text=verdict,
-                model=attempts[-1].model if attempts else "",
-                config_name=attempts[-1].config_name if attempts else name,
-                milliseconds=sum(each.milliseconds for each in attempts),
-                is_check=True,
-            ),
-        )
-        return replace(step, failures=(*step.failures, f"{name}: {failure}")) if failure else step
+        steps = self._journal.steps
+        messages = check_messages(text, self._facts, custom_results(steps))
+        subject = f"draft {view.model_calls(steps)}: {text}"
+        found = await self._model.verdict(subject, messages, read_verdict, left)
+        return (NO_VERDICT,) if found is None else found

@@ -33,7 +33,7 @@ class Exchange:
     checked: DraftRejectedStep | None = None
     discarded: bool = False
     verdict: ModelResponseStep | None = None
-    """The checking model's response about this draft."""
+    """The checking model's latest response in this exchange."""
 
     @property
     def is_draft(self) -> bool:
@@ -59,7 +59,7 @@ def opening_messages(steps: Sequence[JournalStep]) -> list[CustomerMessageStep]:
     """Return the customer messages that came before the first completion."""
     messages: list[CustomerMessageStep] = []
     for step in steps:
-        if isinstance(step, ModelResponseStep):
+        if isinstance(step, ModelResponseStep) and not step.is_check:
             break
         if isinstance(step, CustomerMessageStep):
             messages.append(step)

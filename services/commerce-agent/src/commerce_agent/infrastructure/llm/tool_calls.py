@@ -16,7 +16,9 @@ from commerce_agent.application.agent_tools.confirmation import (
 )
 from commerce_agent.application.agent_tools.context import (
     AgentContext,
+    AskConsent,
     ToolOutcome,
+    always_unsure,
     as_result,
     error_result,
 )
@@ -81,7 +83,15 @@ class BadArguments(Invalid):
 class ToolCalls:
     """The tool calls of one run of a turn."""
 
-    def __init__(self, turn: Turn, journal: Journal, tools: ToolRegistry, language: str) -> None:
+    def __init__(
+        self,
+        turn: Turn,
+        journal: Journal,
+        tools: ToolRegistry,
+        language: str,
+        ask_consent: AskConsent = always_unsure,
+    ) -> None:
+        self._ask_consent = ask_consent
         self._turn = turn
         self._journal = journal
         self._tools = tools
@@ -229,6 +239,7 @@ class ToolCalls:
             opening_hours=turn.shop.opening_hours,
             last_delivery=turn.customer.last_delivery,
             has_price_list=turn.customer.has_price_list,
+            ask_consent=self._ask_consent,
         )
 
 

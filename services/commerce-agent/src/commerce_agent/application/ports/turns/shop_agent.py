@@ -222,7 +222,9 @@ class ModelResponseStep:
     provider_data: str = ""
     """Opaque reasoning and signatures that the provider requires back with this response."""
     is_check: bool = False
-    """True for the checking model's verdict on the preceding draft."""
+    """True for the checking model's verdict on a draft or on the customer's consent."""
+    subject: str = ""
+    """A digest of what a verdict is about, by which a resumed turn finds it."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

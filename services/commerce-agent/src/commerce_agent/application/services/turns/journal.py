@@ -90,10 +90,13 @@ class TurnJournal:
     def _tool_step(self) -> int:
         """The step that all tool calls of the latest model response share.
 
-        A resuming worker thus derives the same effect key for the same call.
+        A resuming worker thus derives the same effect key for the same call. A verdict that a
+        tool asks for does not move it.
         """
         steps = (
-            e.step + 1 for e in reversed(self.entries) if isinstance(e.body, ModelResponseStep)
+            e.step + 1
+            for e in reversed(self.entries)
+            if isinstance(e.body, ModelResponseStep) and not e.body.is_check
         )
         return next(steps, self.next_step)
 

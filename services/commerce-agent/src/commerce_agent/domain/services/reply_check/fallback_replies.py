@@ -9,6 +9,8 @@ class FallbackReason(StrEnum):
 
     INVALID_DRAFT = "invalid_draft"
     """The draft had unsupported claims even after a repair attempt."""
+    UNCHECKED = "unchecked"
+    """The checking model gave no verdict on the draft."""
     CAPS = "caps"
     """The turn used up its model or tool calls."""
     NO_ANSWER = "no_answer"
@@ -65,5 +67,5 @@ _TEMPLATES: Final = {
 
 def fallback_reply(fault: FallbackReason, language: str) -> str:
     """Return the fallback reply for a reason, in Indonesian if the language is unsupported."""
-    texts = _TEMPLATES[fault]
+    texts = _TEMPLATES.get(fault, _TEMPLATES[FallbackReason.INVALID_DRAFT])
     return texts.get(language, texts["id"])

@@ -71,6 +71,7 @@ def to_json(step: JournalStep) -> dict[str, Any]:
             # omitted when empty: the previous version rejects unknown keys
             **({"provider_data": step.provider_data} if step.provider_data else {}),
             **({"is_check": True} if step.is_check else {}),
+            **({"subject": step.subject} if step.subject else {}),
         }
     if isinstance(step, ToolResultStep):
         return {
