@@ -7,28 +7,18 @@ from typing import Any
 
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.prices import (
-    price_data,
-    quantity_price_facts,
-    terms_data,
-)
+from commerce_agent.application.agent_tools.prices import quantity_price_facts, terms_data
+from commerce_agent.application.agent_tools.variants import Interest, stock_data, variants_data
 from commerce_agent.application.ports.catalogue import CatalogueSearch
-from commerce_agent.application.queries.product_queries import (
-    ProductQueries,
-    ProductRow,
-    VariantRow,
-    for_sale,
-)
+from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow, for_sale
 from commerce_agent.application.services.follow_ups.stock_requests import (
     StockAlertsOff,
     StockRequestService,
 )
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.customer import RecipientOptedOut
-from commerce_agent.domain.services.search.query_terms import pieces_of
 from commerce_agent.domain.value_objects.axes import image_of
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 from shared.kernel.errors import Conflict
 from shared.media.shop import first_image
@@ -37,10 +27,9 @@ MAX_PRODUCTS = 8
 """More products in one reply read like a price list; the customer can ask for the rest."""
 
 _MAX_SUMMARY_LENGTH = 160
-_MAX_LISTED_VARIANTS = 8
-_BRIEF_KEYS = ("code", "name", "variants", "options", "terms")
-_NO_COUNT = {"id": "selalu ada", "en": "plenty"}
-"""The stock of what is made to order, in words that a reply can quote."""
+_MAX_EARLIER_DESCRIPTION = 600
+_MAX_WITH_CODES = 3
+"""The best matches, which list the code of every variant."""
 _WILL_NOT_NOTIFY = {"will_notify": False, "note": "No message will follow. Do not promise one."}
 _STATES_BEFORE_BROWSING = frozenset(
     {ConversationState.GREETING, ConversationState.COMPLETED, ConversationState.SUPPORT}
@@ -68,14 +57,14 @@ class CatalogueTools:
         found = await self.search.search(
             context.tenant_id, query, category=category, limit=MAX_PRODUCTS
         )
-        rows = [
-            replace(row, variants=_listed_variants(row.variants, query))
-            for row in await at_their_prices(
-                context, self.price_lists, found.products[:MAX_PRODUCTS]
-            )
-        ]
+        rows = await at_their_prices(context, self.price_lists, found.products[:MAX_PRODUCTS])
+        interest = Interest.of(query, context.said)
         data: dict[str, Any] = {
-            "products": [_product_data(context, row, short=True) for row in rows],
+            "products": [
+                _product_data(context, row, interest, with_codes=place < _MAX_WITH_CODES)
+                | {"category": row.category, "description": _cut(row, _MAX_SUMMARY_LENGTH)}
+                for place, row in enumerate(rows)
+            ],
             "total": found.total,
         }
         if found.lacks_sales:
@@ -96,7 +85,8 @@ class CatalogueTools:
             NotForSale: it has been taken off sale since.
         """
         row = await self._row(context, product)
-        return _outcome(context, {"product": _product_data(context, row)}, [row])
+        more = {"category": row.category, "description": row.description}
+        return _outcome(context, {"product": _product_data(context, row, None) | more}, [row])
 
     async def check_stock(
         self, context: AgentContext, *, product: str, notify: bool = False
@@ -111,13 +101,12 @@ class CatalogueTools:
         if not wanted:
             raise NotForSale
         row = replace(row, variants=wanted)
-        code, codes = _codes(context, row)
         data = {
-            "code": codes[handle.variant_id] if handle.variant_id else code,
+            "code": handle.code,
             "name": row.name,
-            "variants": [_variant(context, codes[v.id], v) for v in wanted],
+            **variants_data(context, row, None),
             **terms_data(row),
-            **_stock_data(context, *wanted),
+            **stock_data(context, *wanted),
         }
         outcome = _outcome(context, data, [row])
         if not notify or any(each.in_stock for each in wanted):
@@ -142,7 +131,7 @@ class CatalogueTools:
             UnknownHandle, NotForSale: as `get_product_details`.
         """
         row = await self._row(context, product)
-        code, _ = _codes(context, row)
+        code, _ = context.handles.show(row.id, ())
         wanted = context.handles.get(product).variant_id
         own = (image_of(row.axes, each.attributes) for each in row.variants if each.id == wanted)
         image = first_image(context.tenant_id, (*filter(None, own), *row.images))
@@ -166,65 +155,38 @@ async def at_their_prices(
     return await price_lists.priced_for(context.tenant_id, context.customer_id, rows)
 
 
-def describe_products(context: AgentContext, rows: Sequence[ProductRow]) -> ToolOutcome:
-    """Describe products that were shown before: codes, names, prices and stock only."""
-    rows = [replace(row, variants=row.variants[:_MAX_LISTED_VARIANTS]) for row in rows]
-    cards = (_product_data(context, row) for row in rows)
-    brief = [{key: card[key] for key in _BRIEF_KEYS if key in card} for card in cards]
-    return _outcome(context, {"products_shown_earlier": brief}, rows)
+def describe_products(
+    context: AgentContext, rows: Sequence[ProductRow], interest: Interest | None = None
+) -> ToolOutcome:
+    """Describe products that were shown before. The one under discussion has its description."""
+    interest = interest or Interest()
+    best = by_interest(rows, interest)[:_MAX_WITH_CODES]
+    cards = [_product_data(context, row, interest, with_codes=row in best) for row in rows]
+    if best and best[0].description and any(interest.in_name(best[0].name)):
+        cards[rows.index(best[0])]["description"] = _cut(best[0], _MAX_EARLIER_DESCRIPTION)
+    return _outcome(context, {"products_shown_earlier": cards}, rows)
 
 
-def _listed_variants(variants: Sequence[VariantRow], query: str) -> tuple[VariantRow, ...]:
-    """Shorten a long list of variants to those that share most words with the query."""
-    asked = set(pieces_of(query.casefold()))
-
-    def shared_words(variant: VariantRow) -> int:
-        text = " ".join((variant.name, *variant.attributes.values()))
-        return len(asked.intersection(pieces_of(text.casefold())))
-
-    best = sorted(variants, key=shared_words, reverse=True)[:_MAX_LISTED_VARIANTS]
-    return tuple(variant for variant in variants if variant in best)
+def by_interest(rows: Sequence[ProductRow], interest: Interest) -> list[ProductRow]:
+    """Sort products by how recently they were named. Of equals, the one shown last is first."""
+    return sorted(rows[::-1], key=lambda row: interest.in_name(row.name), reverse=True)
 
 
-def _product_data(context: AgentContext, row: ProductRow, *, short: bool = False) -> dict[str, Any]:
-    code, codes = _codes(context, row)
-    description = _shortened(row.description) if short else row.description
+def _product_data(
+    context: AgentContext, row: ProductRow, interest: Interest | None, *, with_codes: bool = True
+) -> dict[str, Any]:
     return {
-        "code": code,
+        "code": context.handles.show(row.id, ())[0],
         "name": row.name,
-        "category": row.category,
-        "variants": [_variant(context, codes[variant.id], variant) for variant in row.variants],
-        "description": description,
+        **variants_data(context, row, interest, with_codes=with_codes),
         **options_data(context, row.option_groups),
         **terms_data(row),
     }
 
 
-def _variant(context: AgentContext, code: str, variant: VariantRow) -> dict[str, Any]:
-    return {
-        "code": code,
-        **({"name": variant.name} if variant.name else {}),
-        **price_data(context, variant),
-        **_stock_data(context, variant),
-    }
-
-
-def _stock_data(context: AgentContext, *variants: VariantRow) -> dict[str, Any]:
-    """Describe the stock level, with an explicit flag if it is sold out."""
-    if not all(each.track_stock for each in variants):
-        return {"stock": _NO_COUNT.get(context.language, _NO_COUNT["en"])}
-    stock = sum(max(each.stock, 0) for each in variants)
-    return {"stock": stock} if stock else {"stock": stock, "available": False}
-
-
-def _codes(context: AgentContext, row: ProductRow) -> tuple[str, dict[VariantId, str]]:
-    return context.handles.show(row.id, [variant.id for variant in row.variants])
-
-
-def _shortened(text: str) -> str:
-    if len(text) <= _MAX_SUMMARY_LENGTH:
-        return text
-    return text[:_MAX_SUMMARY_LENGTH].rsplit(" ", 1)[0] + " …"
+def _cut(row: ProductRow, longest: int) -> str:
+    text = row.description
+    return text if len(text) <= longest else text[:longest].rsplit(" ", 1)[0] + " …"
 
 
 def _outcome(

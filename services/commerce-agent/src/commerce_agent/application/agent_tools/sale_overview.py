@@ -1,14 +1,21 @@
 """The state of a sale that the model sees without a tool call: basket and earlier products."""
 
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools import order_results
-from commerce_agent.application.agent_tools.catalogue import at_their_prices, describe_products
+from commerce_agent.application.agent_tools.catalogue import (
+    at_their_prices,
+    by_interest,
+    describe_products,
+)
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.variants import Interest
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.price_lists import PriceListService
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 
@@ -16,6 +23,8 @@ SALE_OVERVIEW: Final = "sale_overview"
 """The name of the executor. The runner calls it; it is not a tool."""
 
 MAX_EARLIER_PRODUCTS: Final = 10
+_MAX_CANDIDATES: Final = 40
+_RECENT_MESSAGES: Final = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,12 +36,12 @@ class SaleOverview:
     price_lists: PriceListService | None = None
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
-        products = await self._products(context)
-        if context.state is ConversationState.GREETING:
-            return products
-        try:
-            order = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
-        except NoOrder:
+        order = None
+        if context.state is not ConversationState.GREETING:
+            with suppress(NoOrder):
+                order = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
+        products = await self._products(context, order)
+        if order is None:
             return products
         basket = order_results.basket(context, order)
         data: dict[str, Any] = {"basket": order_results.order_data(context, order)}
@@ -43,8 +52,17 @@ class SaleOverview:
             handles=(*products.handles, *basket.handles),
         )
 
-    async def _products(self, context: AgentContext) -> ToolOutcome:
-        shown = context.handles.product_ids[-MAX_EARLIER_PRODUCTS:]
-        rows = await self.products.get_many(context.tenant_id, shown) if shown else ()
-        offered = await at_their_prices(context, self.price_lists, for_sale(rows))
-        return describe_products(context, offered) if offered else ToolOutcome(result="")
+    async def _products(self, context: AgentContext, basket: Order | None) -> ToolOutcome:
+        shown = context.handles.product_ids[-_MAX_CANDIDATES:]
+        rows = for_sale(await self.products.get_many(context.tenant_id, shown)) if shown else []
+        if not rows:
+            return ToolOutcome(result="")
+        interest = Interest.of(
+            context.said,
+            *(each.text for each in reversed(context.history[-_RECENT_MESSAGES:])),
+            chosen={line.variant_id for line in basket.lines} if basket else (),
+        )
+        kept = {row.id for row in by_interest(rows, interest)[:MAX_EARLIER_PRODUCTS]}
+        rows = [row for row in rows if row.id in kept]
+        offered = await at_their_prices(context, self.price_lists, rows)
+        return describe_products(context, offered, interest)

@@ -28,7 +28,7 @@ from llm_worker.infrastructure.persistence.llm_usage import add_usage_sql
 from shared.kernel.ids import ConversationId, TenantId, new_id
 from shared.persistence.driver.prepared import Prepared, Record
 
-MAX_HANDLES: Final = 200
+MAX_HANDLES: Final = 1000
 """Product and order codes stored per conversation. Older ones can no longer be referred to."""
 
 _STEPS = """
