@@ -169,7 +169,7 @@ def describe_products(
 
 def by_interest(rows: Sequence[ProductRow], interest: Interest) -> list[ProductRow]:
     """Sort products by how recently they were named. Of equals, the one shown last is first."""
-    return sorted(rows[::-1], key=lambda row: interest.in_name(row.name), reverse=True)
+    return sorted(rows, key=lambda row: interest.in_name(row.name))[::-1]
 
 
 def _product_data(

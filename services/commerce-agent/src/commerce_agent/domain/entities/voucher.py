@@ -114,6 +114,8 @@ class VoucherTerms:
     max_uses: int | None = None
     max_uses_per_customer: int | None = None
     active: bool = True
+    public: bool = False
+    """True if the agent may offer it to any customer."""
 
     def __post_init__(self) -> None:
         if self.starts_at and self.ends_at and self.ends_at <= self.starts_at:

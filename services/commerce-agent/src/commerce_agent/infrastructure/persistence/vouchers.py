@@ -70,6 +70,7 @@ vouchers = Table(
     Column("max_uses", Integer),
     Column("max_uses_per_customer", Integer),
     Column("active", Boolean, nullable=False),
+    Column("public", Boolean, nullable=False, server_default="false"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),

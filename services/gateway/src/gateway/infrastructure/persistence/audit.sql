@@ -187,7 +187,7 @@ FOR EACH ROW EXECUTE FUNCTION audit_row(
 CREATE TRIGGER audit_voucher AFTER INSERT OR DELETE OR UPDATE ON vouchers
 FOR EACH ROW EXECUTE FUNCTION audit_row(
     'voucher', 'code',
-    'code discount starts_at ends_at max_uses max_uses_per_customer active',
+    'code discount starts_at ends_at max_uses max_uses_per_customer active public',
     'tenant_id id version created_at');
 
 -- The rows that go with a deleted list or variant find no parent, and so write no entry.

@@ -56,6 +56,7 @@ class VoucherForm(FormModel):
     max_uses: int | None = Field(default=None, ge=1, le=MAX_USES)
     max_uses_per_customer: int | None = Field(default=None, ge=1, le=MAX_USES)
     active: bool = False
+    public: bool = False
     version: int | None = None
 
     def terms(self, view: View, old: VoucherTerms | None = None) -> VoucherTerms:
@@ -71,6 +72,7 @@ class VoucherForm(FormModel):
                 max_uses=self.max_uses,
                 max_uses_per_customer=self.max_uses_per_customer,
                 active=self.active,
+                public=self.public,
             )
 
     def _discount(self, currency: str) -> Discount:
@@ -196,6 +198,7 @@ def _form_values(view: View, terms: VoucherTerms) -> dict[str, object]:
         "max_uses": terms.max_uses,
         "max_uses_per_customer": terms.max_uses_per_customer,
         "active": terms.active,
+        "public": terms.public,
     }
 
 

@@ -110,6 +110,7 @@ FIELDS: Final = {
     "ends_at": N_("Ends"),
     "max_uses": N_("Uses in total"),
     "max_uses_per_customer": N_("Uses per customer"),
+    "public": N_("The AI may offer it to every customer"),
     "abandoned_basket": N_("Basket reminder"),
     "back_in_stock": N_("Back in stock"),
     "chat_rating": N_("Chat rating"),

@@ -67,6 +67,7 @@ class VoucherUpdate(RequestBody):
     max_uses: UseLimit | None = None
     max_uses_per_customer: UseLimit | None = None
     active: bool = True
+    public: bool = Field(default=False, description="The AI may offer it to every customer.")
 
     def edit(self, terms: VoucherTerms, currency: str) -> VoucherTerms:
         """Apply the fields that were sent. Naming another kind of discount replaces the old one."""
@@ -115,6 +116,7 @@ class VoucherResponse(ResponseBody):
     max_uses: int | None
     max_uses_per_customer: int | None
     active: bool
+    public: bool = False
     uses: int = Field(description="Placed orders with it, except expired, cancelled and tests.")
     status: VoucherStatus
     version: int
