@@ -1,5 +1,7 @@
 """A dress in three colours and three sizes, in Chromium on a phone's screen."""
 
+import asyncio
+
 import pytest
 from playwright.async_api import expect
 
@@ -47,6 +49,7 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
         await shows("#toast", "Price saved")
         assert (await dress())[1]["Hitam / S"] == (18_500, 5)
         await page.get_by_role("button", name="Undo").click()
+        await shows("#toast", "The price change was undone")
         await expect(price).to_have_value("185.000", timeout=TIMEOUT_MS)
 
         await page.goto(f"{url}/console/products/{product['id']}/grid")
@@ -72,4 +75,33 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
             "placeholder", "203.500", timeout=TIMEOUT_MS
         )
         assert errors == []
+        await context.close()
+
+
+async def test_a_refresh_from_before_a_save_does_not_show_the_old_price(
+    gateway_db, owner, tmp_path
+):
+    async with open_browser() as browser, served(gateway_db, media_dir=tmp_path) as url:
+        context = await browser.new_context(viewport=PHONE, locale="en")
+        cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
+        await context.add_cookies([cookie])
+        page = await context.new_page()
+        await make_a_dress(page, url)
+        refreshes = asyncio.Queue()
+
+        async def hold(route):
+            await refreshes.put((route, await route.fetch()))
+
+        await page.route(f"{url}/console/products", hold)
+        await page.evaluate("document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))")
+        route, before_the_save = await refreshes.get()
+        price = page.get_by_label(f"Price of {DRESS} Hitam / S")
+        await price.fill("190.000")
+        await price.press("Enter")
+        await expect(page.locator("#toast")).to_contain_text("Price saved", timeout=TIMEOUT_MS)
+
+        await route.fulfill(response=before_the_save)
+        await refreshes.get()  # the next one starts when that one has been handled
+
+        assert await price.input_value() == "190.000"
         await context.close()

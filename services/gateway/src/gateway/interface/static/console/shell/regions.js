@@ -6,6 +6,7 @@ const MIN_INTERVAL_MS = 700;
 const RETRY_MS = 3000;
 const TYPING_DELAY_MS = 250;
 const states = new WeakMap();
+let actions = 0;
 
 const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 const regions = () => [...document.querySelectorAll("[data-region]")];
@@ -28,11 +29,16 @@ export async function refresh(region) {
   states.delete(region);
 }
 
-export const refreshAll = () => regions().forEach(refresh);
+// Follows each action. A response that was requested before the action would show the old values.
+export function refreshAll() {
+  actions += 1;
+  regions().forEach(refresh);
+}
 
 // Returns false if the region must be tried again.
 async function load(region) {
   const source = sourceOf(region);
+  const actionsBefore = actions;
   const headers = { "hx-request": "true", "hx-current-url": location.href, "x-region": region.id };
   let response, text;
   try {
@@ -45,7 +51,8 @@ async function load(region) {
   if (response.headers.has("hx-redirect")) location.href = response.headers.get("hx-redirect");
   setOnline(response.status < 500);
   if (response.status >= 500 || isBeingEdited(region)) return false;
-  if (response.ok && source === sourceOf(region) && region.isConnected) {
+  const isCurrent = source === sourceOf(region) && actions === actionsBefore;
+  if (response.ok && isCurrent && region.isConnected) {
     await htmx.swap({ text, target: region, swap: "innerMorph", sourceElement: region });
     region.dispatchEvent(new CustomEvent("region:refreshed", { bubbles: true }));
   }
