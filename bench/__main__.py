@@ -17,6 +17,7 @@ SCENARIOS = {
     "queue": "bench.queue_hop:QueueHop",
     "turn": "bench.turn:Turn",
     "prompts": "bench.prompts:Prompts",
+    "order-cost": "bench.order_cost:OrderCost",
     "inbox": "bench.inbox:Inbox",
     "console": "bench.console:Console",
     "catalogue": "bench.catalogue:Catalogue",

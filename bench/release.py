@@ -31,7 +31,7 @@ class Release:
 
     async def run(self, options: Options) -> list[Row]:
         scale = SCALE * options.scale * (0.1 if options.quick else 1)
-        source = await asyncio.to_thread(_unpack, options.folder / "release")
+        source = await asyncio.to_thread(unpack, RELEASE, options.folder / "release")
         theirs: list[Figures] = []
         ours: list[Figures] = []
         for number in range(1 if options.quick else options.rounds):
@@ -58,23 +58,28 @@ class Release:
         ]
 
 
-def _unpack(folder: Path) -> Path:
-    archive = subprocess.run(["git", "archive", RELEASE], cwd=ROOT, capture_output=True)
+def unpack(commit: str, folder: Path) -> Path:
+    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True)
     if archive.returncode:
-        raise SystemExit(f"Commit {RELEASE} is not in this clone. Run: git fetch --unshallow")
+        raise SystemExit(f"Commit {commit} is not in this clone. Run: git fetch --unshallow")
     folder.mkdir()
     subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
     return folder
 
 
-def _run_release(source: Path, scale: float) -> Figures:
+def environment_of(source: Path) -> dict[str, str]:
+    """Return the environment in which Python imports the platform from ``source``."""
     packages = [source, source / "cli/src", *source.glob("services/*/src")]
+    return {**os.environ, "PYTHONPATH": os.pathsep.join(map(str, packages))}
+
+
+def _run_release(source: Path, scale: float) -> Figures:
     with tempfile.TemporaryDirectory() as results:
         arguments = ["end-to-end", f"--scale={scale}", f"--results={results}", "--date=release"]
         subprocess.run(
             [sys.executable, "-m", "bench", *arguments],
             cwd=source,
-            env={**os.environ, "PYTHONPATH": os.pathsep.join(map(str, packages))},
+            env=environment_of(source),
             stdout=subprocess.DEVNULL,
             check=True,
         )

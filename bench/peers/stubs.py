@@ -1,10 +1,10 @@
 """``python -m bench.peers.stubs DELAY``: minimal stubs of a model provider and a WAHA server.
 
 The tests' fakes record too much and would be the bottleneck. This prints the two ports and serves
-until standard input closes. The model responds DELAY seconds after each request. It blocks from
-``GET /hold`` until ``GET /go``, and ``GET /held`` counts the blocked requests. ``GET /ledger``
-returns and clears the recorded ``sendText`` calls, each as chat, text and seconds of
-CLOCK_MONOTONIC. A Cloud API message has its id in place of the text.
+until standard input closes. The model responds DELAY seconds after each request, and to a checking
+request at once. It blocks from ``GET /hold`` until ``GET /go``, and ``GET /held`` counts the
+blocked requests. ``GET /ledger`` returns and clears the recorded ``sendText`` calls, each as chat,
+text and seconds of CLOCK_MONOTONIC. A Cloud API message has its id in place of the text.
 """
 
 import asyncio
@@ -17,6 +17,20 @@ from typing import Any, cast
 from shared.observability.process import run_tuned
 
 ANSWER = "Ada beberapa kopi susu. Mau yang panas atau yang dingin?"
+
+
+def _completion(text: str) -> bytes:
+    message = {"role": "assistant", "content": text}
+    return json.dumps(
+        {
+            "id": "chatcmpl-1",
+            "object": "chat.completion",
+            "created": 1,
+            "model": "fake",
+            "choices": [{"index": 0, "message": message, "finish_reason": "stop"}],
+            "usage": {"prompt_tokens": 900, "completion_tokens": 40, "total_tokens": 940},
+        }
+    ).encode()
 
 
 class _Http(asyncio.Protocol):
@@ -64,22 +78,8 @@ class Model(_Http):
     delay = 0.0
     holds = False
     held: list["Model"] = []
-    completion = json.dumps(
-        {
-            "id": "chatcmpl-1",
-            "object": "chat.completion",
-            "created": 1,
-            "model": "fake",
-            "choices": [
-                {
-                    "index": 0,
-                    "message": {"role": "assistant", "content": ANSWER},
-                    "finish_reason": "stop",
-                }
-            ],
-            "usage": {"prompt_tokens": 900, "completion_tokens": 40, "total_tokens": 940},
-        }
-    ).encode()
+    completion = _completion(ANSWER)
+    verdict = _completion('{"unsupported": []}')
 
     def asked(self, path: str, body: bytes) -> None:
         if path == "/held":
@@ -89,6 +89,8 @@ class Model(_Http):
             self.answer(len(self.held))
             while self.held and not self.holds:
                 self.held.pop().answer(self.completion)
+        elif b"unsupported" in body and b'"tools"' not in body:
+            self.answer(self.verdict)
         elif self.holds:
             self.held.append(self)
         elif self.delay:
