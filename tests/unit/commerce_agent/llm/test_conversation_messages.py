@@ -13,7 +13,6 @@ from commerce_agent.infrastructure.llm.conversation_messages import (
     wrap_customer_text,
 )
 from commerce_agent.infrastructure.llm.prompts import SHOP_WROTE_FIRST
-from commerce_agent.infrastructure.llm.tools.tool_registry import TOOLS_BY_STATE
 from llm_worker.infrastructure.llm.prompts import messages_for_model
 from tests.support.commerce.agent_shop import (
     CONFIG,
@@ -170,20 +169,14 @@ def test_neighbouring_messages_of_the_customer_are_one() -> None:
     assert str(messages[1].content).count("<customer_message>") == 3
 
 
-async def test_every_tool_is_shown_whatever_the_state() -> None:
-    shop = AgentShop(ScriptedModel(says("Baik.")), turn=a_turn(state=ConversationState.SUPPORT))
-    await shop.run(shop.journal("keluhan"))
-    assert set(shop.model.offered[0]) == {name for each in TOOLS_BY_STATE.values() for name in each}
-
-
-async def test_a_tool_that_is_not_offered_is_not_carried_out() -> None:
+async def test_a_tool_in_the_wrong_state_is_not_carried_out() -> None:
     shop = AgentShop(
         ScriptedModel(asks(("check_stock", {"product": "p1"})), says("Baik.")),
         turn=a_turn(state=ConversationState.SUPPORT),
     )
     journal = shop.journal("stok?")
     await shop.run(journal)
-    assert '"code":"unknown_tool"' in journal.steps[2].result  # type: ignore[union-attr]
+    assert '"code":"wrong_state"' in journal.steps[2].result  # type: ignore[union-attr]
     assert "Call search_products first" in shop.seen()[-1].text
 
 

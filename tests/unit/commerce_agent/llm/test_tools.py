@@ -36,19 +36,7 @@ def test_no_tool_takes_a_price_a_customer_or_a_free_id(state: ConversationState)
         function = schema["function"]
         parameters = function["parameters"]
         assert not FORBIDDEN & set(parameters["properties"]), function["name"]
-        assert len(function["description"]) > 40
-
-
-@pytest.mark.parametrize("state", list(ConversationState))
-def test_shared_tool_arguments_are_described_once(state: ConversationState) -> None:
-    told = [
-        (name, argument["description"])
-        for schema in REGISTRY.schemas(state, ordered=True)
-        for name, argument in schema["function"]["parameters"]["properties"].items()
-        if "description" in argument
-    ]
-    assert len(told) == len(set(told))
-    assert {"query", "order"} <= {name for name, _ in told}
+        assert function["description"]
 
 
 def test_a_schema_is_plain_json_schema_that_every_provider_takes() -> None:

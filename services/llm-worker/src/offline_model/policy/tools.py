@@ -11,6 +11,13 @@ from typing import Any
 
 from offline_model.dialogue import Result
 
+_UNLISTED = (
+    *("remove_from_order", "get_customer_orders", "get_customer_profile"),
+    *("initiate_payment", "check_payment_status"),
+)
+"""Tools that a shop's agent runs even where it leaves them out of the prompt."""
+_NOT_RUN = ("unknown_tool", "wrong_state")
+
 
 @dataclass(frozen=True, slots=True)
 class Call:
@@ -30,7 +37,7 @@ class Tools:
 
     def __init__(self, results: Sequence[Result], offered: Collection[str]) -> None:
         self.results = results
-        self._offered = offered
+        self._offered = {*offered, *(_UNLISTED if "quote_total" in offered else ())}
 
     def ask(self, name: str, **args: Any) -> Result | None:
         """Return the newest result of this call; ``None`` if the tool is not available.
@@ -51,7 +58,7 @@ class Tools:
         ]
         if distinct := [call for at, call in enumerate(missing) if call not in missing[:at]]:
             raise MissingCalls(distinct)
-        return [None if each and each.error == "unknown_tool" else each for each in results]
+        return [None if each and each.error in _NOT_RUN else each for each in results]
 
     def known(self, call: Call, *, since: int = 0) -> Result | None:
         """Find the newest result of this call, from index ``since`` on."""

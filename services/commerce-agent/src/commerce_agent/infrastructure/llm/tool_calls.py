@@ -47,6 +47,7 @@ from commerce_agent.infrastructure.llm.tools.custom_tools import (
     schemas_with,
 )
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
+from commerce_agent.infrastructure.llm.tools.offer import ShopShape
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY, BasketChange
 from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
@@ -67,10 +68,16 @@ _OUTAGE_NOTE: Final = (
 
 
 class UnknownTool(NotFound):
-    """The model called a tool that does not exist or may not run in this conversation state."""
+    """The model called a tool that does not exist."""
 
     code = "unknown_tool"
     message = "There is no such tool in this state of the conversation."
+
+
+class WrongState(UnknownTool):
+    """The model called a tool that may not run in this conversation state."""
+
+    code = "wrong_state"
 
 
 class BadArguments(Invalid):
@@ -107,9 +114,9 @@ class ToolCalls:
 
     @property
     def schemas(self) -> list[dict[str, Any]]:
-        """The schemas of all tools. They are the same in every call."""
-        custom = self._turn.shop.custom_tools
-        return schemas_with(self._tools, custom) if custom else self._tools.all_schemas
+        """The schemas of the tools that the shop can use. They are the same in every call."""
+        shop = self._turn.shop
+        return schemas_with(self._tools, shop.custom_tools, ShopShape.of(shop))
 
     async def read_overview(self) -> ToolOutcome:
         """Read the basket and the products shown earlier. Nothing is journaled."""
@@ -186,7 +193,8 @@ class ToolCalls:
         has_orders = self._handles.has_orders
         tool = self._tools.find(request.name, state, has_orders)
         if tool is None:
-            raise UnknownTool(self._tools.why_not(request.name, state, has_orders))
+            error = WrongState if request.name in self._tools else UnknownTool
+            raise error(self._tools.why_not(request.name, state, has_orders))
         _check_readable(request)
         arguments = _parse_arguments(tool, request)
         assert isinstance(tool, StructuredTool)

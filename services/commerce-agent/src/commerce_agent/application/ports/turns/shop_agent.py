@@ -61,6 +61,17 @@ AnyHandle: TypeAlias = Handle | OrderHandle
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ShopFeatures:
+    """The optional features that a shop has set up. Tools for the others are not offered."""
+
+    labels: tuple[str, ...] = ()
+    """The names of the active labels, sorted."""
+    ai_makes_labels: bool = False
+    has_tickets: bool = False
+    has_vouchers: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class ShopInfo:
     """The shop details available to prompts and templates."""
 
@@ -91,6 +102,7 @@ class ShopInfo:
     opening_hours: BusinessHours = field(default_factory=BusinessHours)
     custom_tools: tuple[CustomTool, ...] = ()
     """The shop's own tools that are switched on."""
+    features: ShopFeatures = field(default_factory=ShopFeatures)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

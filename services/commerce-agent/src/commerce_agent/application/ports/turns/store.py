@@ -4,7 +4,7 @@ Losing a cached history is harmless.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from enum import StrEnum
 from typing import Protocol
@@ -16,6 +16,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HistoryMessage,
     JournalStep,
     PendingRecap,
+    ShopFeatures,
     ToolResultStep,
 )
 from commerce_agent.domain.entities.conversation import Conversation
@@ -113,6 +114,7 @@ class TurnSnapshot:
     now: datetime
     """The current time by the database's clock."""
     tenant: Tenant
+    features: ShopFeatures = field(default_factory=ShopFeatures)
     customer: CustomerInfo
     open_turn: OpenTurn | None
     waiting: tuple[PendingMessage, ...]

@@ -12,6 +12,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     DraftDiscardedStep,
     HistoryMessage,
     ModelResponseStep,
+    ShopFeatures,
     ShopInfo,
     Turn,
 )
@@ -248,7 +249,7 @@ def _build_turn(
         owner_epoch=conversation.owner_epoch,
         llm_config_name=snapshot.tenant.llm_config_name,
         state=conversation.state,
-        shop=shop_info(snapshot.tenant, snapshot.now, public_url),
+        shop=shop_info(snapshot.tenant, snapshot.now, public_url, snapshot.features),
         customer=snapshot.customer,
         history=history,
         handles=snapshot.handles,
@@ -258,7 +259,12 @@ def _build_turn(
     )
 
 
-def shop_info(tenant: Tenant, at: datetime | None = None, public_url: str = "") -> ShopInfo:
+def shop_info(
+    tenant: Tenant,
+    at: datetime | None = None,
+    public_url: str = "",
+    features: ShopFeatures | None = None,
+) -> ShopInfo:
     """Collect the shop details that prompts and templates may use."""
     profile, language = tenant.profile, tenant.language.value
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language, tenant.delivery)
@@ -285,4 +291,5 @@ def shop_info(tenant: Tenant, at: datetime | None = None, public_url: str = "") 
         checking_model=tenant.checking_model,
         payment_settings=tenant.payment_settings,
         custom_tools=tuple(tool for tool in tenant.custom_tools if tool.definition.active),
+        features=features or ShopFeatures(),
     )

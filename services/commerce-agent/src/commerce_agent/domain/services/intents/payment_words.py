@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.payments import switched_off
+from commerce_agent.domain.services.payments import PaymentMethodUnavailable, switched_off
 from commerce_agent.domain.value_objects.payments import (
     VIRTUAL_ACCOUNTS,
     PaymentMethod,
@@ -49,8 +49,12 @@ _STAND_INS: Final[dict[PaymentMethod, tuple[PaymentMethod, ...]]] = {
 
 
 def resolve_method(words: str, settings: PaymentSettings) -> PaymentMethod:
-    """Return the shop's method that the words ask for. Raises `PaymentMethodUnavailable`."""
-    named = _wanted(words)
+    """Return the shop's method for its value or a name. Raises `PaymentMethodUnavailable`."""
+    if not (named := _wanted(words)):
+        raise PaymentMethodUnavailable(
+            "Choose one of the shop's payment methods.",
+            choices=[each.value for each in settings.methods],
+        )
     stand_ins = [other for each in named for other in _STAND_INS.get(each, ())]
     banks = [m for m, bank in VIRTUAL_ACCOUNTS.items() if re.search(rf"(?i)\b{bank}\b", words)]
     for method in (*named, *stand_ins):

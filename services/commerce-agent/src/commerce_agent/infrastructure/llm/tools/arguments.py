@@ -12,20 +12,7 @@ class ToolArguments(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True)
 
 
-Handle = Annotated[
-    str,
-    Field(
-        max_length=12,
-        pattern=r"^[pP]\d{1,6}[a-zA-Z]{0,3}$",
-        description="Code that a tool has shown: p1 is a product, p1a a variant of it",
-    ),
-]
+Handle = Annotated[str, Field(max_length=12, pattern=r"^[pP]\d{1,6}[a-zA-Z]{0,3}$")]
+"""A code that was shown: p1 is a product, p1a a variant of it."""
 
-OrderNumber = Annotated[
-    str,
-    Field(
-        max_length=30,
-        pattern=r"^[A-Za-z0-9]{1,8}-\d{4}-\d{4,9}$",
-        description="Number that was shown, such as KB-2611-0042; without it the latest order",
-    ),
-]
+OrderNumber = Annotated[str, Field(max_length=30, pattern=r"^[A-Za-z0-9]{1,8}-\d{4}-\d{4,9}$")]

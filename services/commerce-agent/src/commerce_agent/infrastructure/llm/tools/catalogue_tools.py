@@ -11,17 +11,8 @@ from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArgume
 
 
 class SearchProducts(ToolArguments):
-    query: Annotated[
-        str,
-        Field(
-            max_length=200,
-            description="What they look for, in their words, with any budget, 'cheapest' or"
-            " 'best-selling'; empty to see what there is",
-        ),
-    ]
-    category: Annotated[str | None, Field(max_length=100, description="One that the shop has")] = (
-        None
-    )
+    query: Annotated[str, Field(max_length=200)]
+    category: Annotated[str | None, Field(max_length=100)] = None
 
 
 class OneProduct(ToolArguments):
@@ -39,24 +30,23 @@ def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def search_products(
         context: AgentContext, query: str, category: str | None = None
     ) -> ToolOutcome | None:
-        """Find products with current prices and stock. Use it before you say anything of a
-        product that <shop_data> does not list."""
+        """Find products, prices and stock. Put a budget, 'cheapest' or 'best-selling' in the query;
+        empty to browse."""
         return await executors["search_products"](context, query=query, category=category)
 
     @tool(args_schema=OneProduct)
     async def get_product_details(context: AgentContext, product: str) -> ToolOutcome | None:
-        """Read the full description and all variants of one product."""
+        """Full description and all variants."""
         return await executors["get_product_details"](context, product=product)
 
     @tool(args_schema=CheckStock)
     async def check_stock(context: AgentContext, product: str, **more: bool) -> ToolOutcome | None:
-        """Look up how many of a product or variant there are right now. Set notify if they ask to
-        be told when it is back."""
+        """Set notify if they want to hear when it is back."""
         return await executors["check_stock"](context, product=product, **more)
 
     @tool(args_schema=OneProduct)
     async def send_product_image(context: AgentContext, product: str) -> ToolOutcome | None:
-        """Send a photo of a product, or of one variant, with your reply."""
+        """Attach a photo to your reply."""
         return await executors["send_product_image"](context, product=product)
 
     return [search_products, get_product_details, check_stock, send_product_image]

@@ -13,6 +13,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.domain.value_objects.custom_tool import PREFIX, CustomTool
+from commerce_agent.infrastructure.llm.tools.offer import ShopShape, offered
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 
 MAX_CUSTOM_CALLS: Final = 4
@@ -20,12 +21,15 @@ MAX_CUSTOM_CALLS: Final = 4
 
 
 @lru_cache(maxsize=256)
-def schemas_with(registry: ToolRegistry, tools: tuple[CustomTool, ...]) -> list[dict[str, Any]]:
-    """Return the built-in schemas followed by the shop's.
+def schemas_with(
+    registry: ToolRegistry, tools: tuple[CustomTool, ...], shape: ShopShape | None = None
+) -> list[dict[str, Any]]:
+    """Return the built-in schemas that a shop of this shape can use, followed by its own.
 
     The list is cached because the model's binding to its tools is cached by the list's identity.
     """
-    return [*registry.all_schemas, *map(_schema, tools)]
+    built_in = offered(registry.all_schemas, shape) if shape else registry.all_schemas
+    return [*built_in, *map(_schema, tools)]
 
 
 def custom_results(steps: Sequence[JournalStep]) -> list[str]:

@@ -30,8 +30,7 @@ def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=NoArguments)
     async def get_customer_profile(context: AgentContext) -> ToolOutcome | None:
-        """Read what the shop knows of this customer: name, language, address, note. Use it before
-        you ask for something they may have told before."""
+        """Read the customer's saved details."""
         return await executors["get_customer_profile"](context)
 
     @tool(args_schema=UpdateCustomerProfile)
@@ -42,16 +41,16 @@ def customer_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         address: str | None = None,
         note: str | None = None,
     ) -> ToolOutcome | None:
-        """Keep what the customer has just said of themselves, and only that: what to call them, the
-        language they want, their address as they wrote it, or a lasting wish such as an allergy."""
+        """Save what they say of themselves. No arguments: read it."""
+        if (name, language, address, note) == (None, None, None, None):
+            return await executors["get_customer_profile"](context)
         return await executors["update_customer_profile"](
             context, name=name, language=language, address=address, note=note
         )
 
     @tool(args_schema=StopMessages)
     async def stop_messages(context: AgentContext, scope: str) -> ToolOutcome | None:
-        """Call it when the customer asks, in any words, to get no more messages: "marketing" if
-        they name offers, otherwise "all". Not for a question, an order or a delivery."""
+        """They want no more offers, or no messages at all."""
         return await executors["stop_messages"](context, scope=scope)
 
     return [get_customer_profile, update_customer_profile, stop_messages]

@@ -11,9 +11,7 @@ from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArgume
 
 
 class QuoteShipping(ToolArguments):
-    place: Annotated[
-        str, Field(min_length=1, max_length=500, description="District and city, or postal code")
-    ]
+    place: Annotated[str, Field(min_length=1, max_length=500)]
     product: Handle | None = None
     quantity: Annotated[int, Field(ge=1, le=100_000)] = 1
 
@@ -25,7 +23,7 @@ def delivery_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def quote_shipping(
         context: AgentContext, place: str, product: str | None = None, quantity: int = 1
     ) -> ToolOutcome | None:
-        """Tell whether the shop ships to a place and for what fee. It needs no basket."""
+        """The fee to a district and city. Needs no basket."""
         return await executors["quote_shipping"](
             context, place=place, product=product, quantity=quantity
         )

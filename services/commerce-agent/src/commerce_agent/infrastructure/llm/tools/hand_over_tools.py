@@ -13,11 +13,10 @@ HAND_OVER = "hand_over_to_human"
 
 
 class HandOverToHuman(ToolArguments):
-    reason: Annotated[str, Field(min_length=1, max_length=200, description="Why, in short")]
-    summary: Annotated[
-        str,
-        Field(min_length=1, max_length=1000, description="What the colleague must know to go on"),
-    ]
+    reason: Annotated[str, Field(min_length=1, max_length=200)]
+    summary: Annotated[str, Field(min_length=1, max_length=1000)]
+    reply: Annotated[str | None, Field(max_length=2000)] = None
+    """The model's last message to the customer. The runner reads it from the request."""
 
 
 def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -25,10 +24,9 @@ def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=HandOverToHuman)
     async def hand_over_to_human(
-        context: AgentContext, reason: str, summary: str
+        context: AgentContext, reason: str, summary: str, **_: str | None
     ) -> ToolOutcome | None:
-        """Give this conversation to a colleague, who answers from then on: when the customer asks
-        for a person, complains, is upset, or needs what no tool can do."""
+        """Give staff the chat: they want a person, complain, or need what no tool does."""
         return await executors[HAND_OVER](context, reason=reason, summary=summary)
 
     return [hand_over_to_human]

@@ -27,9 +27,7 @@ class NoArguments(ToolArguments):
 
 class CreateTicket(ToolArguments):
     subject: Annotated[str, Field(min_length=1, max_length=150)]
-    description: Annotated[
-        str, Field(min_length=1, max_length=2000, description="What happened and what they want")
-    ]
+    description: Annotated[str, Field(min_length=1, max_length=2000)]
 
 
 def label_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -39,30 +37,29 @@ def label_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def label_conversation(
         context: AgentContext, labels: list[str], reason: str = ""
     ) -> ToolOutcome | None:
-        """Mark this conversation for the shop's staff with labels that the shop has."""
+        """Label this chat for staff."""
         return await executors["label_conversation"](context, labels=labels, reason=reason)
 
     @tool(args_schema=NoArguments)
     async def get_available_labels(context: AgentContext) -> ToolOutcome | None:
-        """List the shop's labels and what each is for, before you label."""
+        """What each label is for."""
         return await executors["get_available_labels"](context)
 
     @tool(args_schema=RemoveLabel)
     async def remove_label(context: AgentContext, label: str) -> ToolOutcome | None:
-        """Take a label off this conversation that does not fit any more."""
+        """Take a label off this chat."""
         return await executors["remove_label"](context, label=label)
 
     @tool(args_schema=CreateTicket)
     async def create_ticket(
         context: AgentContext, subject: str, description: str
     ) -> ToolOutcome | None:
-        """Write down a problem that staff must see to later, such as a damaged parcel. The chat
-        goes on with you; to give it away use hand_over_to_human."""
+        """Record a problem for staff. You keep the chat."""
         return await executors["create_ticket"](context, subject=subject, description=description)
 
     @tool(args_schema=NoArguments)
     async def get_ticket_status(context: AgentContext) -> ToolOutcome | None:
-        """Look up this customer's tickets. Use it when they ask what became of a complaint."""
+        """List their tickets."""
         return await executors["get_ticket_status"](context)
 
     return [

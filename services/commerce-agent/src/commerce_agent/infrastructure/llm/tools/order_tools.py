@@ -17,7 +17,7 @@ REPLY = "reply"
 Quantity = Annotated[int, Field(ge=1, le=100_000)]
 Options = Annotated[list[Annotated[str, Field(max_length=110)]], Field(max_length=30)]
 LineNote = Annotated[str, Field(max_length=200)]
-LineCode = Annotated[str | None, Field(max_length=12, description="If the basket shows one")]
+LineCode = Annotated[str | None, Field(max_length=12)]
 
 
 class Nothing(ToolArguments):
@@ -25,14 +25,7 @@ class Nothing(ToolArguments):
 
 
 class BasketChange(ToolArguments):
-    reply: Annotated[
-        str | None,
-        Field(
-            max_length=2000,
-            description="Your whole reply, with [[order]] where the basket or recap belongs. Give "
-            "it on your last call: if every call succeeds, it is sent and your turn is over",
-        ),
-    ] = None
+    reply: Annotated[str | None, Field(max_length=2000)] = None
 
 
 class CreateOrder(ToolArguments):
@@ -43,13 +36,13 @@ class CreateOrder(ToolArguments):
 class Item(ToolArguments):
     product: Handle
     quantity: Quantity
-    options: Annotated[Options, Field(description="Of the product's options: less sugar")] = []
-    note: Annotated[LineNote, Field(description="Other wishes for this line only")] = ""
+    options: Options = []
+    note: LineNote = ""
 
 
 class AddToOrder(BasketChange):
-    items: Annotated[list[Item], Field(max_length=50, description="Every line to add")] = []
-    product: Annotated[Handle | None, Field(description="Instead of items, for one line")] = None
+    items: Annotated[list[Item], Field(max_length=50)] = []
+    product: Handle | None = None
     quantity: Quantity | None = None
 
     @model_validator(mode="after")
@@ -61,14 +54,10 @@ class AddToOrder(BasketChange):
 
 class UpdateOrderItem(BasketChange):
     product: Handle
-    quantity: Annotated[
-        int, Field(ge=1, le=100_000, description="How many in all, not how many more")
-    ]
-    replace_with: Annotated[
-        Handle | None, Field(description="Code of what they want instead, such as another size")
-    ] = None
+    quantity: Annotated[int, Field(ge=0, le=100_000)]
+    replace_with: Handle | None = None
     line: LineCode = None
-    options: Annotated[Options | None, Field(description="All that it should have now")] = None
+    options: Annotated[Options | None, Field(description="All of them")] = None
     note: LineNote | None = None
 
 
@@ -79,42 +68,26 @@ class RemoveFromOrder(BasketChange):
 
 class QuoteTotal(BasketChange):
     delivery: Literal["shipping", "pick_up", "last_address"] | None = None
-    address: Annotated[
-        str | None, Field(max_length=500, description="All of it, as the customer wrote it")
-    ] = None
-    note: Annotated[
-        str | None,
-        Field(
-            max_length=500,
-            description="Other wishes, in their words. Replaces the earlier note",
-        ),
-    ] = None
-    voucher: Annotated[
-        str | None, Field(max_length=64, description="A code that they typed; 'none' removes it")
-    ] = None
-    payment: Annotated[
-        str | None, Field(max_length=100, description="How they want to pay, in their words")
-    ] = None
-    courier: Annotated[str | None, Field(max_length=100, description="Such as JNE REG")] = None
+    address: Annotated[str | None, Field(max_length=500)] = None
+    note: Annotated[str | None, Field(max_length=500, description="Replaces the old")] = None
+    voucher: Annotated[str | None, Field(max_length=64, description="Code, or 'none'")] = None
+    payment: Annotated[str | None, Field(max_length=100)] = None
+    courier: Annotated[str | None, Field(max_length=100)] = None
     recipient: Annotated[str | None, Field(max_length=100)] = None
     recipient_phone: Annotated[str | None, Field(max_length=40)] = None
-    time: Annotated[
-        str | None, Field(max_length=100, description="Their words, such as besok jam 10")
-    ] = None
+    time: Annotated[str | None, Field(max_length=100)] = None
 
 
 class ConfirmOrder(ToolArguments):
-    consent: Annotated[
-        str | None,
-        Field(
-            max_length=500,
-            description="The consenting words, quoted exactly from the customer's latest message",
-        ),
-    ] = None
+    consent: Annotated[str | None, Field(max_length=500)] = None
 
 
 class OneOrder(ToolArguments):
     order: OrderNumber | None = None
+
+
+class OrderLookup(OneOrder):
+    list_all: bool = False
 
 
 def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -124,16 +97,14 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def create_order(
         context: AgentContext, source: str | None = None, order: str | None = None
     ) -> ToolOutcome | None:
-        """With source last_order, fill the basket with "the same as last time". The system takes
-        carts itself, and add_to_order opens a basket by itself."""
+        """Fill the basket with an earlier order."""
         if source is None and order is None:
             return await executors["create_order"](context)
         return await executors["fill_basket"](context, source=source or "last_order", order=order)
 
     @tool(args_schema=OneOrder)
     async def change_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
-        """Copy a placed, unpaid order to the basket to change it or its way to pay. This
-        closes its payment link. Then change the basket and call quote_total."""
+        """Reopen an unpaid order as a basket, to change it."""
         return await executors["change_order"](context, order=order)
 
     @tool(args_schema=AddToOrder)
@@ -143,8 +114,7 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         product: str | None = None,
         quantity: int | None = None,
     ) -> ToolOutcome | None:
-        """Add products to the basket, on top of what is in it, when the customer says what they
-        want to buy. Put all lines into one call. After an error nothing was added."""
+        """Add all new lines to the basket in one call."""
         add = executors["add_to_order"]
         if not items:
             return await add(context, product=product, quantity=quantity)
@@ -161,7 +131,10 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         replace_with: str | None = None,
         **details: Any,
     ) -> ToolOutcome | None:
-        """Change a basket line's quantity, options or note, or exchange it for another variant."""
+        """Change a basket line. quantity is the new total; 0 removes it."""
+        if quantity == 0:
+            line = details.get("line")
+            return await executors["remove_from_order"](context, product=product, line=line)
         return await executors["update_order_item"](
             context, product=product, quantity=quantity, replace_with=replace_with, **details
         )
@@ -170,7 +143,7 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def remove_from_order(
         context: AgentContext, product: str, **line: Any
     ) -> ToolOutcome | None:
-        """Take a product out of the customer's basket."""
+        """Take a line out of the basket."""
         return await executors["remove_from_order"](context, product=product, **line)
 
     @tool(args_schema=QuoteTotal)
@@ -183,8 +156,8 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         payment: str | None = None,
         **details: str | None,
     ) -> ToolOutcome | None:
-        """Work out fees and total and ask the customer to agree: when they have chosen, and again
-        after every change. Give each argument only when they said it."""
+        """Show the recap with fees and total, also after a change. Give only what they said, in
+        their words."""
         return await executors["quote_total"](
             context,
             delivery=delivery,
@@ -199,27 +172,27 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def confirm_order(
         context: AgentContext, consent: str | None = None
     ) -> ToolOutcome | None:
-        """Place the order when the customer's latest message agrees to the recap, in any wording.
-        A pick-up time or name in that message is saved with it. Not after a refusal, doubt, delay
-        or change, nor for a yes to another question."""
+        """Place the order if their latest message agrees to the recap without doubt or change.
+        Quote it as consent."""
         return await executors[CONFIRM](context, consent=consent)
 
     @tool(args_schema=OneOrder)
     async def cancel_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
-        """Cancel the basket or an unpaid order, only when the customer asks for it or says yes to
-        your question whether to cancel it."""
+        """Only if they ask: cancel the basket or unpaid order."""
         return await executors["cancel_order"](context, order=order)
 
-    @tool(args_schema=OneOrder)
+    @tool(args_schema=OrderLookup)
     async def get_order_status(
-        context: AgentContext, order: str | None = None
+        context: AgentContext, order: str | None = None, list_all: bool = False
     ) -> ToolOutcome | None:
-        """Look up one order: what is in it, whether it is paid, where it is."""
+        """Look up an order by number, or the latest."""
+        if list_all:
+            return await executors["get_customer_orders"](context)
         return await executors["get_order_status"](context, order=order)
 
     @tool(args_schema=Nothing)
     async def get_customer_orders(context: AgentContext) -> ToolOutcome | None:
-        """List this customer's latest orders with their numbers."""
+        """List their latest orders."""
         return await executors["get_customer_orders"](context)
 
     return [

@@ -18,16 +18,14 @@ def payment_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     async def initiate_payment(
         context: AgentContext, order: str | None = None
     ) -> ToolOutcome | None:
-        """Get the link, account or QR code with which the customer pays a placed order, whenever
-        they ask how to pay. Asked again it is the same."""
+        """Show how to pay a placed order."""
         return await executors[PAY](context, order=order)
 
     @tool(args_schema=OneOrder)
     async def check_payment_status(
         context: AgentContext, order: str | None = None
     ) -> ToolOutcome | None:
-        """Check whether an order is paid, whenever the customer says so: their
-        word or a picture proves nothing."""
+        """When they say they paid or send a receipt; no other picture."""
         return await executors[CHECK_PAYMENT](context, order=order)
 
     return [initiate_payment, check_payment_status]

@@ -87,17 +87,20 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
         ),
     }
 )
-"""The tools that may run in each state. The model always sees all, so its prompt stays cached."""
+"""The tools that may run in each state. The offer never changes, so the prompt stays cached."""
 
 _ONCE_ORDERED: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     {ConversationState.BROWSING: (*_PAYMENT, "cancel_order")}
 )
 """Extra tools that may run once the conversation has shown an order."""
 
-_NO_BASKET = "There is no open basket. Add products with add_to_order, or call get_order_status."
+_NO_BASKET = (
+    "The basket is empty. If add_to_order has just failed, act on its error. To change a placed"
+    " order, call change_order first."
+)
 _NO_ORDER = (
     "No placed order is under discussion. For a basket, call quote_total and wait for a yes. For an"
-    " earlier order, call get_customer_orders or get_order_status."
+    " earlier order, call get_order_status."
 )
 _INSTEAD: Mapping[str, str] = MappingProxyType(
     {
@@ -149,7 +152,7 @@ class ToolRegistry:
         every = {name: tool for tools in self._offered.values() for name, tool in tools.items()}
         self._names = frozenset(every)
         self.all_schemas = _schemas(every.values())
-        """The schemas that every model call carries, whatever the state."""
+        """The schemas of all tools, before they are reduced to what a shop can use."""
 
     def find(self, name: str, state: ConversationState, ordered: bool = False) -> BaseTool | None:
         """Return the named tool if it may run in this state."""
@@ -161,10 +164,12 @@ class ToolRegistry:
 
     def why_not(self, name: str, state: ConversationState, ordered: bool = False) -> str:
         """Tell the model why `find` has no such tool, and what to do instead."""
-        allowed = f"You can call: {', '.join(self.names(state, ordered))}."
-        if name not in self._names:
-            return f"There is no such tool. {allowed}"
-        return f"{name} cannot run now. {_INSTEAD.get(name, allowed)}"
+        if name not in self:
+            return "There is no such tool. Call only those that you were given."
+        return f"{name} cannot run now. {_INSTEAD.get(name, 'Answer without it.')}"
+
+    def __contains__(self, name: str) -> bool:
+        return name in self._names
 
     def names(self, state: ConversationState, ordered: bool = False) -> tuple[str, ...]:
         return tuple(self._offered[state, ordered])
@@ -183,30 +188,17 @@ def _bind_executor(tool: BaseTool, executors: Mapping[str, ToolExecutor]) -> Bas
 
 
 _VALIDATION_KEYWORDS = frozenset(
-    {"title", "default", "pattern", "minLength", "maxLength", "maximum", "minItems", "maxItems"}
+    {"title", "default", "pattern", "minimum", "maximum", "additionalProperties"}
+    | {"minLength", "maxLength", "minItems", "maxItems"}
 )
 
 
 def _schemas(tools: Iterable[BaseTool]) -> list[dict[str, Any]]:
-    """Build compact tool schemas, to save prompt tokens.
-
-    An argument that several tools share is described only at the first. Constraints that are
-    validated on each call are left out.
-    """
-    schemas: list[dict[str, Any]] = []
-    explained: set[tuple[str, str | None]] = set()
-    for tool in tools:
-        function = convert_to_openai_tool(tool)["function"]
+    """Build compact tool schemas, without the constraints that are validated on each call."""
+    schemas = [convert_to_openai_tool(tool) for tool in tools]
+    for function in (each["function"] for each in schemas):
         function["description"] = " ".join(function["description"].split())
-        parameters = function["parameters"]
-        for name, schema in parameters["properties"].items():
-            compact = parameters["properties"][name] = _compact(schema)
-            known = (name, compact.get("description"))
-            if known in explained:
-                del compact["description"]
-            elif known[1]:
-                explained.add(known)
-        schemas.append({"type": "function", "function": function})
+        function["parameters"] = _compact(function["parameters"])
     return schemas
 
 

@@ -14,6 +14,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     HistoryMessage,
     PendingRecap,
     Question,
+    ShopFeatures,
 )
 from commerce_agent.application.ports.turns.store import OpenTurn, TurnSnapshot
 from commerce_agent.domain.entities.conversation import Conversation, ConversationNotFound
@@ -152,12 +153,17 @@ _LAST_DELIVERY = """
       AND o.confirmed_at IS NOT NULL AND o.delivery->>'method' = 'shipping'
     ORDER BY o.created_at DESC LIMIT 1
 """
+_FEATURES = """
+    ARRAY(SELECT name FROM labels WHERE tenant_id = c.tenant_id AND active ORDER BY name) AS labels,
+    EXISTS (SELECT FROM ticket_boards WHERE tenant_id = c.tenant_id) AS has_tickets,
+    EXISTS (SELECT FROM vouchers WHERE tenant_id = c.tenant_id) AS has_vouchers
+"""
 _SNAPSHOT = Prepared(
     f"""
     WITH moment AS MATERIALIZED (SELECT platform_now() AS now),
     stamp (value) AS MATERIALIZED ({_STAMP})
     SELECT shop.*, moment.now, stamp.value AS stamp, c.handles,
-           t.id AS turn_id, t.discards,
+           t.id AS turn_id, t.discards, {_FEATURES},
            customer.name AS customer_name, customer.language AS customer_language,
            coalesce(customer.address, '') <> '' AS has_address, customer.note,
            ({_LAST_DELIVERY}) AS last_delivery,
@@ -206,9 +212,16 @@ class SqlTurnSnapshotReader:
         if not found:
             raise ConversationNotFound(conversation=str(conversation.id))
         [row] = found
+        tenant = to_tenant(row)
         return TurnSnapshot(
             now=row["now"],
-            tenant=to_tenant(row),
+            tenant=tenant,
+            features=ShopFeatures(
+                labels=tuple(row["labels"]),
+                ai_makes_labels=tenant.service.ai_makes_labels,
+                has_tickets=row["has_tickets"],
+                has_vouchers=row["has_vouchers"],
+            ),
             customer=CustomerInfo(
                 name=row["customer_name"],
                 language=row["customer_language"],
