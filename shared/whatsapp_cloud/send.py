@@ -105,15 +105,18 @@ def location_content(latitude: float, longitude: float, title: str) -> dict[str,
     return _content("location", point | ({"name": title} if title else {}))
 
 
-def choices_content(text: str, choices: Choices) -> dict[str, Any]:
-    """Build reply buttons if the choices fit, otherwise a list."""
+def choices_content(
+    text: str, choices: Choices, *, header: Mapping[str, Any] | None = None
+) -> dict[str, Any]:
+    """Build reply buttons if the choices fit, otherwise a list. Buttons may have a media header."""
     rows = [_row(option) for option in choices.options]
     action: dict[str, Any]
     if choices.fit_buttons:
         kind, action = "button", {"buttons": [{"type": "reply", "reply": row} for row in rows]}
     else:
         kind, action = "list", {"button": choices.list_label, "sections": [{"rows": rows}]}
-    return _content("interactive", {"type": kind, "body": {"text": text}, "action": action})
+    content = {"type": kind, "body": {"text": text}, "action": action}
+    return _content("interactive", content | ({"header": header} if header else {}))
 
 
 def template_content(template: str, language: str, components: list[Any]) -> dict[str, Any]:

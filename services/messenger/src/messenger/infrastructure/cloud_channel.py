@@ -97,6 +97,8 @@ class CloudChannel:
             raise MediaNotSupported(f"a caption may have {_MAX_CAPTION_LENGTH} characters")
         filename = PurePosixPath(str(media.get("filename") or media.get("path") or kind)).name
         source = await self._source(send, kind, media, filename)
+        if kind == "image" and send.choices is not None and send.choices.fit_buttons:
+            return choices_content(caption, send.choices, header=media_content(kind, source))
         return media_content(kind, source, caption=caption, filename=filename)
 
     async def _source(

@@ -85,6 +85,10 @@ class AgentContext:
     """Where the customer's latest shipped order went."""
     has_price_list: bool = False
     """Read with the turn, so that tools need no lookup for other customers."""
+    blocks: tuple[Block, ...] = ()
+    """The blocks that this turn's reply has so far."""
+    parting_words: str = ""
+    """The model's checked words that came with a hand-over."""
     ask_consent: AskConsent = always_unsure
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
 

@@ -32,6 +32,8 @@ class HandOverTools:
             reason=reason,
             summary=summary,
             effect=context.effect(),
+            words=context.parting_words,
+            language=context.language if context.parting_words else None,
         )
         return ToolOutcome(result=result, committed=True)
 

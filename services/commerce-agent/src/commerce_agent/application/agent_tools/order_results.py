@@ -207,6 +207,13 @@ def placed(context: AgentContext, order: Order) -> ToolOutcome:
     return replace(outcome, blocks=(*outcome.blocks, Block(name=BASKET_BLOCK, text="")))
 
 
+def unsent_confirmation(context: AgentContext, order: Order) -> Block | None:
+    """Return the block that confirms an unpaid order in this turn's reply, if there is one."""
+    owed = (each for each in context.blocks if each.name == order.number and each.is_owed)
+    is_waiting = order.status is OrderStatus.CONFIRMED and not (order.called_off or order.proof_at)
+    return next(owed, None) if is_waiting else None
+
+
 def cancelled(context: AgentContext, order: Order) -> ToolOutcome:
     return _outcome(
         context,
@@ -249,7 +256,8 @@ def one_order(context: AgentContext, order: Order) -> ToolOutcome:
         block = Block(name=BASKET_BLOCK, text=basket_text(order, context.language), is_owed=False)
     else:
         text = order_text(order, context.language)
-        block = Block(name=str(order.number), text=text, is_owed=False)
+        status = Block(name=str(order.number), text=text, is_owed=False)
+        block = unsent_confirmation(context, order) or status
     return _outcome(context, {"order": order_data(context, order)}, [order], block, state=state)
 
 

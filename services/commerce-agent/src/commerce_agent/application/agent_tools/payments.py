@@ -11,7 +11,7 @@ from commerce_agent.application.agent_tools.context import (
     error_result,
 )
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
-from commerce_agent.application.agent_tools.order_results import order_fact
+from commerce_agent.application.agent_tools.order_results import order_fact, unsent_confirmation
 from commerce_agent.application.ports.payments.gateway import (
     AccountRefused,
     ProviderRefused,
@@ -26,9 +26,10 @@ from commerce_agent.application.services.payments.proof_filing import take_claim
 from commerce_agent.application.services.payments.status_sync import PaymentConflict
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
-from commerce_agent.domain.services.customer_texts.orders import clock_text
+from commerce_agent.domain.services.customer_texts.orders import clock_text, placed_text
 from commerce_agent.domain.services.customer_texts.payment_methods import (
     fallback_text,
+    staff_will_help_line,
     unavailable_line,
 )
 from commerce_agent.domain.services.customer_texts.payments import (
@@ -57,8 +58,11 @@ from shared.kernel.errors import DomainError, Unavailable
 from shared.kernel.money import Money
 
 _NO_LINK_NOTE: Final = (
-    "There is no payment link. The order stands and staff have been notified: tell the customer"
-    " that the team will let them know how to pay."
+    "There is no payment link. The order stands, and the block says that staff will help them pay."
+)
+_PLACED_NOTE: Final = (
+    "The block confirms the order and says all that is needed. Write its mark, and add only an"
+    " answer to anything else they asked."
 )
 _FALLBACK_NOTE: Final = (
     "There is no link or code now. The order stands, and the block says what the customer can do."
@@ -100,7 +104,9 @@ class PaymentTools:
         if target.proof_at is not None and target.status is not OrderStatus.CONFIRMED:
             return await self.check_payment_status(context, order=order)
         if (instructions := _instructions(context, target)) is not None:
-            return _direct_payment(context, target, instructions)
+            amount = format_money(target.due_now, context.language)
+            data: dict[str, object] = {"payment": target.payment_method, "amount": amount}
+            return _with_way(context, target, data, instructions)
         try:
             payment = await self.payments.start(
                 context.tenant_id, target.id, effect=context.effect()
@@ -109,8 +115,9 @@ class PaymentTools:
             await self.payments.ask_staff_to_collect(
                 context.tenant_id, target.id, context.conversation_id, effect=context.effect()
             )
-            result = error_result(error.code, _NO_LINK_NOTE)
-            return ToolOutcome(result=result, facts=(STAFF_NOTIFIED,))
+            outcome = _without_way(context, target, {}, staff_will_help_line(context.language))
+            result = error_result(error.code, _NO_LINK_NOTE, block=_mark(target))
+            return replace(outcome, result=result, facts=(STAFF_NOTIFIED,))
         except (ProviderUnavailable, PaymentConflict, ProviderRefused, AccountRefused) as error:
             return await self._fall_back(context, target, error)
         if payment.unconfirmed is not None:  # the link would invite a second payment
@@ -146,6 +153,7 @@ class PaymentTools:
             context.handles.show_order(each.id, each.number or "")
         note = _PROOF_NOTE if has_proof else _UNCONFIRMED_NOTE
         is_owed = is_unconfirmed or filed is not None
+        block = Block(name=f"payment {current.number}", text=text, is_owed=is_owed)
         outcome = _outcome(
             context,
             current,
@@ -156,7 +164,7 @@ class PaymentTools:
                 **({"note": note} if is_unconfirmed else {}),
                 **_money(context, status.payments),
             },
-            Block(name=f"payment {current.number}", text=text, is_owed=is_owed),
+            block if is_owed else unsent_confirmation(context, current) or block,
             state=ConversationState.COMPLETED if is_paid and not has_proof else None,
             more=tuple(_money_facts(status.payments)),
             others=others,
@@ -178,9 +186,8 @@ class PaymentTools:
         settings = context.payment_settings.for_order(order.delivery, total)
         offer = PaymentOffer(settings=settings, alternatives=tuple(methods))
         text = fallback_text(order, offer, context.language, is_outage=is_outage)
-        block = Block(name=f"payment {order.number}", text=text)
         data: dict[str, object] = {"payment": error.code, "note": _FALLBACK_NOTE}
-        outcome = _outcome(context, order, data, block, state=ConversationState.PAYMENT)
+        outcome = _without_way(context, order, data, text)
         return outcome if methods else replace(outcome, facts=(STAFF_NOTIFIED,))
 
     async def _file_claim(self, context: AgentContext) -> list[Order] | None:
@@ -211,43 +218,59 @@ def _instructions(context: AgentContext, order: Order) -> PaymentInstructions | 
     )
 
 
-def _instructions_block(
-    context: AgentContext, order: Order, instructions: PaymentInstructions
-) -> Block:
-    """Say first that a file is being checked, so that nobody who has paid pays again."""
-    checking = [proof_text([order], context.language)] if order.proof_at else []
-    return Block(name=f"payment {order.number}", text="\n\n".join((*checking, instructions.text)))
+def _confirmation(context: AgentContext, order: Order, steps: str = "") -> str:
+    zone, language = context.timezone, context.language
+    return placed_text(order, language, timezone=zone, now=context.now, steps=steps)
 
 
-def _direct_payment(
-    context: AgentContext, order: Order, instructions: PaymentInstructions
+def _with_way(
+    context: AgentContext,
+    order: Order,
+    data: dict[str, object],
+    way: PaymentInstructions,
+    *,
+    notice: str = "",
+    url: str = "",
 ) -> ToolOutcome:
-    outcome = _outcome(
-        context,
-        order,
-        {"payment": order.payment_method, "amount": format_money(order.due_now, context.language)},
-        _instructions_block(context, order, instructions),
-        state=ConversationState.PAYMENT,
-    )
-    return replace(outcome, images=(instructions.image,) if instructions.image else ())
+    """Say how to pay: within the order's confirmation if that is still to be sent."""
+    if unsent := unsent_confirmation(context, order):
+        text = _confirmation(context, order, f"{notice}\n{way.steps}".strip())
+        block, data = replace(unsent, text=text), data | {"note": _PLACED_NOTE}
+    else:  # a file that is being checked comes first, so that nobody who has paid pays again
+        checking = proof_text([order], context.language) if order.proof_at else ""
+        text = "\n\n".join(filter(None, (checking, notice, way.text)))
+        block = Block(name=f"payment {order.number}", text=text)
+    outcome = _outcome(context, order, data, block, state=ConversationState.PAYMENT, url=url)
+    return replace(outcome, images=(way.image,) if way.image else ())
+
+
+def _without_way(
+    context: AgentContext, order: Order, data: dict[str, object], text: str
+) -> ToolOutcome:
+    """Say why the order cannot be paid now, likewise."""
+    block = Block(name=f"payment {order.number}", text=text)
+    if unsent := unsent_confirmation(context, order):
+        block = replace(unsent, text=f"{_confirmation(context, order)}\n\n{text}")
+    return _outcome(context, order, data, block, state=ConversationState.PAYMENT)
 
 
 def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
     closes_at = clock_text(payment.closes_at, timezone=context.timezone, now=context.now)
-    instructions, method = _how_to_pay(context, order, payment), order.payment_method
-    if method and method.has_provider_code and payment.code_method is None:
-        instructions = replace(
-            instructions, text=f"{unavailable_line(method, context.language)}\n{instructions.text}"
-        )
-    outcome = _outcome(
+    method = order.payment_method
+    has_no_code = method and method.has_provider_code and payment.code_method is None
+    return _with_way(
         context,
         order,
         {"amount": format_money(payment.amount, context.language), "closes_at": closes_at},
-        _instructions_block(context, order, instructions),
-        state=ConversationState.PAYMENT,
+        _how_to_pay(context, order, payment),
+        notice=unavailable_line(method, context.language) if has_no_code else "",
         url=payment.url,
     )
-    return replace(outcome, images=(instructions.image,) if instructions.image else ())
+
+
+def _mark(order: Order) -> str:
+    """Return the mark of the order's payment block, which also places its confirmation."""
+    return f"[[payment {order.number}]]"
 
 
 def _money(context: AgentContext, payments: Sequence[Payment]) -> dict[str, object]:
@@ -293,7 +316,7 @@ def _outcome(
     assert order.number is not None
     context.handles.show_order(order.id, order.number)
     return ToolOutcome(
-        result=as_result({"order": order.number, **data, "block": block.mark}),
+        result=as_result({"order": order.number, **data, "block": _mark(order)}),
         facts=(link_fact(url),) if url else (),
         known=TurnFacts(orders=tuple(map(order_fact, (*others, order))), amounts=more),
         handles=context.handles.take_new(),

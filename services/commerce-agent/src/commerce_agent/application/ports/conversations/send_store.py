@@ -53,7 +53,7 @@ class EchoedSend:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class UnannouncedOrder:
-    """An unpaid order that was placed in a chat where no message has named it yet."""
+    """An unpaid or free order that was placed in a chat where no message has named it yet."""
 
     order_id: OrderId
     placed_at: datetime

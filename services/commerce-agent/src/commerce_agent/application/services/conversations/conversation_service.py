@@ -181,8 +181,12 @@ class ConversationService:
         summary: str,
         team: str | None = None,
         effect: EffectKey | None = None,
+        words: str = "",
+        language: str | None = None,
     ) -> str:
         """Hand over to staff and notify the customer, unless staff own the conversation already.
+
+        ``words`` and ``language`` are as in `hand_over_to_staff`.
 
         Returns:
             The tool's result.
@@ -197,9 +201,8 @@ class ConversationService:
                 return uow.replayed
             conversation = await uow.conversations.get(conversation_id)
             if conversation.owner is not Owner.PERSON:
-                await hand_over_to_staff(
-                    uow, conversation, HandOver(reason=reason, summary=summary, team=team)
-                )
+                cause = HandOver(reason=reason, summary=summary, team=team)
+                await hand_over_to_staff(uow, conversation, cause, words=words, language=language)
             await uow.commit(
                 None
                 if effect is None

@@ -4,9 +4,8 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
-from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.store import TurnOutcome
-from commerce_agent.application.services.notifications.orders import announce_placed
+from commerce_agent.application.services.notifications.orders import announce_placed, send_notice
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
@@ -56,11 +55,17 @@ def _return_note(conversation: Conversation, *, actor: str, at: datetime, zone: 
 
 
 async def hand_over_to_staff(
-    uow: UnitOfWork, conversation: Conversation, handover: HandOver
+    uow: UnitOfWork,
+    conversation: Conversation,
+    handover: HandOver,
+    *,
+    words: str = "",
+    language: str | None = None,
 ) -> None:
-    """Make staff the owner, end the open turn and notify the customer.
+    """Make staff the owner, end the open turn and notify the customer in one message.
 
-    Pending messages are left to staff. The caller commits.
+    The model's checked ``words``, in ``language``, replace the fixed opening. Pending messages are
+    left to staff. The caller commits.
     """
     at = await uow.now()
     conversation.hand_over(handover, at=at)
@@ -72,17 +77,15 @@ async def hand_over_to_staff(
     )
     await uow.turns.end_open(conversation.id, TurnOutcome.HANDED_OVER)
     tenant = await uow.tenants.get(conversation.tenant_id)
-    language = await language_for(uow, conversation)
-    await announce_placed(uow, conversation, language)
+    language = language or await language_for(uow, conversation)
     opens = tenant.business_hours.next_opening(at)
     if opens > at:
         local_opening = opens.astimezone(ZoneInfo(tenant.timezone))
-        line = away_line(language, local_opening, tenant.service.away)
+        line = away_line(language, local_opening, tenant.service.away, words=words)
     else:
-        line = hand_over_line(language, tenant.hours_text())
-    await uow.sends.add(
-        conversation, [MessagePart(body=line)], kind=SendKind.NOTICE, reply_id=reply_id
-    )
+        line = hand_over_line(language, tenant.hours_text(), words=words)
+    if not await announce_placed(uow, conversation, language, then=line, reply_id=reply_id):
+        await send_notice(uow, conversation, line, [], reply_id=reply_id)
 
 
 async def _auto_assign(uow: UnitOfWork, conversation: Conversation, *, at: datetime) -> None:

@@ -10,6 +10,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.channels import RestoreGap
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
+from commerce_agent.application.services.conversations.message_parts import text_parts, with_images
 from commerce_agent.application.services.notifications.send import (
     current_instructions,
     customer_values,
@@ -237,6 +238,8 @@ def _is_still_true(
         return order.status is OrderStatus.CONFIRMED or order.status.is_paid
     if occasion is NotificationKind.EXPIRED:
         return order.status is OrderStatus.EXPIRED
+    if occasion is NotificationKind.PAID and order.asked_in and not order.total.amount:
+        return bool(payments or order.replaces)  # else its confirmation has said everything
     if occasion is NotificationKind.PAID:
         return not order.status.holds_stock  # a recorded payment may have been reversed since
     if occasion is NotificationKind.SHIPPED and (order.is_paid_at_hand_over or order.is_pick_up):
@@ -300,35 +303,44 @@ def _money_note(order: Order, payments: Sequence[Payment], language: str) -> str
     )
 
 
-async def announce_placed(uow: UnitOfWork, conversation: Conversation, language: str) -> None:
-    """Send number, total and way to pay of each order placed in this chat and not yet announced.
+async def announce_placed(
+    uow: UnitOfWork,
+    conversation: Conversation,
+    language: str,
+    *,
+    then: str = "",
+    reply_id: ReplyId | None = None,
+) -> bool:
+    """Confirm each order placed in this chat and not yet announced. Returns whether there was one.
 
-    The notification answers the customer's own confirmation, so it ignores quiet hours and
-    opt-outs. The caller holds the conversation's lock and commits.
+    ``then`` ends the same message, and is sent only with a confirmation. The notification answers
+    the customer's own yes, so it ignores quiet hours and opt-outs. The caller holds the
+    conversation's lock and commits.
     """
+    texts, images = [], []
     for each in await uow.sends.unannounced_orders(conversation):
         if each.is_queued and conversation.owner is Owner.AI:
             continue  # a queued reply is dropped only when the owner changes
         order = await uow.orders.get(each.order_id)
         tenant, now = await uow.tenants.get(order.tenant_id), await uow.now()
-        text, images = placed_text(order, language, timezone=tenant.timezone, now=now), []
         payments = await uow.payments.of_order(order.id)
-        if instructions := current_instructions(tenant, order, payments, language, now):
-            text = f"{text}\n\n{instructions.text}"
-            images = [instructions.image] if instructions.image else []
-        await send_notice(uow, conversation, text, images)
+        how = current_instructions(tenant, order, payments, language, now)
+        steps = how.steps if how else ""
+        texts.append(placed_text(order, language, timezone=tenant.timezone, now=now, steps=steps))
+        images += [how.image] if how and how.image else []
+    if texts:
+        await send_notice(uow, conversation, "\n\n".join((*texts, then)), images, reply_id=reply_id)
+    return bool(texts)
 
 
 async def send_notice(
-    uow: UnitOfWork, conversation: Conversation, text: str, images: list[str]
+    uow: UnitOfWork,
+    conversation: Conversation,
+    text: str,
+    images: list[str],
+    *,
+    reply_id: ReplyId | None = None,
 ) -> None:
     """Queue a text and the images at these media store paths."""
-    await uow.sends.add(
-        conversation,
-        [
-            MessagePart(body=text),
-            *(MessagePart(media={"type": "image", "path": path}) for path in images),
-        ],
-        kind=SendKind.NOTICE,
-        reply_id=ReplyId(new_id()),
-    )
+    parts, reply_id = with_images(text_parts(text), images), reply_id or ReplyId(new_id())
+    await uow.sends.add(conversation, parts, kind=SendKind.NOTICE, reply_id=reply_id)

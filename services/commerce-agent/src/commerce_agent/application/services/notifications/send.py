@@ -6,6 +6,7 @@ from datetime import datetime
 
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.payments.stores import qr_image_path
+from commerce_agent.application.services.conversations.message_parts import text_parts, with_images
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, RecipientOptedOut
@@ -21,7 +22,6 @@ from commerce_agent.domain.services.customer_texts.payments import (
     payment_instructions,
 )
 from commerce_agent.domain.services.customer_texts.system import language_of
-from commerce_agent.domain.services.text.splitting import split_message
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.value_objects.ids import ReplyId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
@@ -80,7 +80,7 @@ async def notify(
 
     Pass a deterministic ``reply_id`` to recognise the notification later. ``fallback`` is the
     template to send instead if the 24-hour window is closed. ``image`` is the media store path of
-    a picture that follows the text.
+    a picture that goes with the text.
 
     Raises:
         RecipientOptedOut: the customer has opted out of notifications.
@@ -88,9 +88,9 @@ async def notify(
     """
     parts = split_into_parts(text)
     parts[-1] = replace(parts[-1], choices=choices)
-    parts[0] = replace(parts[0], fallback=fallback)
     if image and (await service_window(uow, conversation)).is_open:
-        parts.append(MessagePart(media={"type": "image", "path": image}))
+        parts = with_images(parts, [image])
+    parts[0] = replace(parts[0], fallback=fallback)
     respect_opt_out(await uow.customers.get(conversation.customer_id))
     sent = await uow.sends.add(
         conversation,
@@ -110,7 +110,7 @@ def respect_opt_out(customer: Customer) -> None:
 
 def split_into_parts(text: str) -> list[MessagePart]:
     """Convert text to WhatsApp markup and split it into message parts. Raises `NothingToSend`."""
-    parts = [MessagePart(body=body) for body in split_message(to_whatsapp(text))]
+    parts = text_parts(to_whatsapp(text))
     if not parts:
         raise NothingToSend
     return parts

@@ -1,11 +1,10 @@
 """Commits a draft as the turn's reply, provided that the conversation has not changed."""
 
-from dataclasses import replace
-
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.ports.turns.shop_agent import Draft
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
+from commerce_agent.application.services.conversations.message_parts import text_parts, with_images
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.tasks import turn_task
@@ -13,13 +12,12 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import HandOver
 from commerce_agent.domain.repositories.conversation_repository import Lease, ReplyCommitContext
 from commerce_agent.domain.services.text.blocks import insert_blocks
-from commerce_agent.domain.services.text.splitting import split_message
+from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
 from commerce_agent.domain.services.turn_rules import FAILED_TURNS_BEFORE_HAND_OVER
 from commerce_agent.domain.value_objects.ids import ReplyId
-from commerce_agent.domain.value_objects.replies import Block
 from shared.channels.choices import MAX_BODY_LENGTH
-from shared.kernel.ids import new_id
+from shared.kernel.ids import ChannelId, new_id
 from shared.messaging.port import Claim
 
 
@@ -39,7 +37,7 @@ async def commit_reply(
         ClaimLost: another worker took over the task.
         EmptyDraft: the draft is empty.
     """
-    parts = _message_parts(draft)
+    parts = await _message_parts(uow, draft, reading.turn.channel_id)
     commit_context = await uow.conversations.begin_commit(
         lease,
         owner_epoch=reading.owner_epoch,
@@ -107,26 +105,24 @@ async def _link_recaps(uow: UnitOfWork, draft: Draft, reply_id: ReplyId) -> None
                 order.record_recap_reply(reply_id, block.question.recap)
 
 
-def _message_parts(draft: Draft) -> list[MessagePart]:
-    text = insert_blocks(to_whatsapp(draft.text), draft.blocks)
-    texts = [MessagePart(body=body) for body in split_message(text)]
-    for block in draft.blocks:
-        _attach_choices(texts, block)
-    images = [MessagePart(media={"type": "image", "path": path}) for path in draft.images]
-    if not texts and not images:
+async def _message_parts(uow: UnitOfWork, draft: Draft, channel_id: ChannelId) -> list[MessagePart]:
+    """Pack a draft into one message, or into the fewest that the channel's limits allow."""
+    words = to_whatsapp(draft.text)
+    text = insert_blocks(words, draft.blocks)
+    if not text and not draft.images:
         raise EmptyDraft
-    return [*texts, *images]
-
-
-def _attach_choices(parts: list[MessagePart], block: Block) -> None:
-    """Put a block's buttons on the part with its last line. A part too long for them is split."""
-    if block.choices is None:
-        return
-    ending = block.text.strip().rpartition("\n")[2]
-    for index, part in reversed(list(enumerate(parts))):
-        if (start := part.body.rfind(ending)) >= 0:
-            cut = part.body.rfind("\n", 0, start) + 1 if len(part.body) > MAX_BODY_LENGTH else 0
-            parts[index] = replace(part, body=part.body[cut:], choices=block.choices)
-            if cut:
-                parts.insert(index, MessagePart(body=part.body[:cut].rstrip()))
-            return
+    shown = (each for each in draft.blocks if each.choices and each.text.strip() in text)
+    asking = max(shown, key=lambda each: text.rfind(each.text.strip()), default=None)
+    if asking is None or asking.choices is None:
+        return with_images(text_parts(text), draft.images)
+    longest, before = MAX_BODY_LENGTH, ""
+    if len(text) > longest and not (await uow.channels.get(channel_id)).capabilities.buttons:
+        longest = MAX_PART_LENGTH - len(asking.choices.as_text(""))
+    if len(text) > longest:  # the buttons keep their whole block if it fits, else its last line
+        others = [each for each in draft.blocks if each is not asking]
+        before, text = insert_blocks(words, others), asking.text.strip()
+        if len(text) > longest:
+            start, _, text = text.rpartition("\n")
+            before = f"{before}\n\n{start}"
+    parts = [*text_parts(before), MessagePart(body=text, choices=asking.choices)]
+    return with_images(parts, draft.images)

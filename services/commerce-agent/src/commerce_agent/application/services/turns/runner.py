@@ -26,10 +26,11 @@ from commerce_agent.application.services.turns.journal import TurnJournal, lock_
 from commerce_agent.application.services.turns.lease import HeldLease, TurnDeadlineExceeded
 from commerce_agent.application.services.turns.limits import hand_over_for_model
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.system import please_wait_line
 from commerce_agent.domain.services.turn_rules import model_retry_delay
-from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
+from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim, Postpone
@@ -138,17 +139,8 @@ class TurnRun:
                 log.warning("turn_handed_over", cause=cause, **self._conversation_ids())
                 return
             now = await uow.now()
-            if conversation.state is ConversationState.PAYMENT:
-                await announce_placed(uow, conversation, await language_for(uow, conversation))
-            await acknowledge_proofs(uow, conversation, await language_for(uow, conversation))
-            if conversation.delay(cause=cause, at=now):
-                line = please_wait_line(await language_for(uow, conversation))
-                await uow.sends.add(
-                    conversation,
-                    [MessagePart(body=line)],
-                    kind=SendKind.HOLDING,
-                    reply_id=ReplyId(new_id()),
-                )
+            is_new_incident = conversation.delay(cause=cause, at=now)
+            await _say_what_is_known(uow, conversation, asks_to_wait=is_new_incident)
             since = conversation.incident_since or now
             await uow.conversations.release_lease(self.lease)
             await uow.commit()
@@ -158,3 +150,16 @@ class TurnRun:
         raise Postpone(
             model_retry_delay(incident_since=since, now=now, asked=error.retry_after, rng=self.rng)
         )
+
+
+async def _say_what_is_known(
+    uow: UnitOfWork, conversation: Conversation, *, asks_to_wait: bool
+) -> None:
+    """Confirm an order or a proof whose reply has to wait, in one message with the holding line."""
+    language = await language_for(uow, conversation)
+    line = please_wait_line(language) if asks_to_wait else ""
+    if await announce_placed(uow, conversation, language, then=line):
+        line = ""
+    if not await acknowledge_proofs(uow, conversation, language, then=line) and line:
+        parts = [MessagePart(body=line)]
+        await uow.sends.add(conversation, parts, kind=SendKind.HOLDING, reply_id=ReplyId(new_id()))

@@ -48,6 +48,8 @@ _TEXTS: Final = {
         "ask": "Balas *YA* atau *{code}* untuk memesan.",
         "placed": "✅ Pesanan *{number}* sudah kami catat.\nTotal: {total}",
         "hold": "Barangnya kami simpan sampai {until}.",
+        "how": "💳 *Cara bayar*",
+        "nothing_due": "Tidak ada yang perlu dibayar. Pesanannya segera kami siapkan.",
         "order": "📦 Pesanan *{number}*: {status}",
         "order_short": "*{number}* – {total} – {status}",
         "tracking": "Nomor resi: {tracking}",
@@ -90,6 +92,8 @@ _TEXTS: Final = {
         "ask": "Reply *YES* or *{code}* to order.",
         "placed": "✅ We have your order *{number}*.\nTotal: {total}",
         "hold": "We keep it for you until {until}.",
+        "how": "💳 *How to pay*",
+        "nothing_due": "There is nothing to pay. We are getting it ready.",
         "order": "📦 Order *{number}*: {status}",
         "order_short": "*{number}* – {total} – {status}",
         "tracking": "Tracking number: {tracking}",
@@ -203,19 +207,30 @@ def recap_text(
     return "\n\n".join(filter(None, parts))
 
 
-def placed_text(order: Order, language: str, *, timezone: str, now: datetime) -> str:
-    """Format an order confirmation: number, total and end of the stock reservation."""
+def placed_text(
+    order: Order, language: str, *, timezone: str, now: datetime, steps: str = ""
+) -> str:
+    """Format an order confirmation: number, total, deadline and, with ``steps``, how to pay.
+
+    The steps of a payment in advance state the deadline themselves.
+    """
     words = _words(language)
-    text = words["placed"].format(number=order.number, total=format_money(order.total, language))
-    details = detail_lines(order.delivery, language) if order.delivery else ()
-    notes = (*_dues(order, language), *_replaces(order, language), *ready_lines(order, language))
-    text = "\n".join((text, *notes, *details))
+    lines = [
+        words["placed"].format(number=order.number, total=format_money(order.total, language)),
+        *_dues(order, language),
+        *_replaces(order, language),
+        *ready_lines(order, language),
+        *(detail_lines(order.delivery, language) if order.delivery else ()),
+    ]
     if order.note:
-        text = f"{text}\n{words['note'].format(note=order.note)}"
-    if order.expires_at is None or order.payment_method is PaymentMethod.COD:
-        return text
-    until = clock_text(order.expires_at, timezone=timezone, now=now)
-    return f"{text}\n{words['hold'].format(until=until)}"
+        lines.append(words["note"].format(note=order.note))
+    if order.status.is_paid:
+        lines.append(words["nothing_due"])
+    elif order.expires_at and order.payment_method is not PaymentMethod.COD:
+        until = clock_text(order.expires_at, timezone=timezone, now=now)
+        if not steps or order.is_paid_at_hand_over:
+            lines.append(words["hold"].format(until=until))
+    return "\n".join((*lines, "", words["how"], steps) if steps else lines)
 
 
 def order_text(order: Order, language: str) -> str:

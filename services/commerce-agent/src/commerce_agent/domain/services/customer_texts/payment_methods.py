@@ -140,6 +140,11 @@ def fallback_text(order: Order, offer: PaymentOffer, language: str, *, is_outage
     return f"{first} {words['later']}\n{rest}" if is_outage else f"{first}\n{rest}"
 
 
+def staff_will_help_line(language: str) -> str:
+    """Format the line that says that staff will tell the customer how to pay."""
+    return _words(language)["staff"]
+
+
 def payment_head(order: Order, amount: Money, language: str) -> str:
     """Format the line that asks for an amount: the deposit, the rest or the total."""
     key = (

@@ -169,6 +169,11 @@ class PaymentInstructions:
     image: str | None = None
     """The media store path of the QRIS code, static or from a provider."""
 
+    @property
+    def steps(self) -> str:
+        """The text without its first line, which names the order and the amount."""
+        return self.text.partition("\n")[2]
+
 
 def payment_instructions(
     order: Order, settings: PaymentSettings, language: str, *, timezone: str, now: datetime

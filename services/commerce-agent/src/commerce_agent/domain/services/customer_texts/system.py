@@ -13,6 +13,14 @@ _HAND_OVER: Final = {
     "id": "Baik, Kak. Percakapan ini kami teruskan ke tim kami; mereka akan membalas di sini.",
     "en": "Thank you. We are passing this on to our team; they will answer you right here.",
 }
+_AFTER_WORDS: Final = {
+    "id": "Tim kami akan membalas di sini.",
+    "en": "Our team will answer you right here.",
+}
+_AWAY_AFTER_WORDS: Final = {
+    "id": "Sekarang di luar jam layanan; tim kami akan membalas di sini mulai {when}.",
+    "en": "Our team is away at the moment and will answer you right here from {when}.",
+}
 _HOURS: Final = {
     "id": "Jam layanan kami: {hours}.",
     "en": "Our hours are: {hours}.",
@@ -23,11 +31,9 @@ _AWAY: Final = {
     "en": "Thank you. We are passing this on to our team. They are away at the moment and will"
     " answer you right here from {when}.",
 }
-_LATER: Final = {
-    "id": "Terima kasih, Kak, pesannya sudah kami terima. Sekarang di luar jam layanan; tim kami"
-    " akan membalas di sini mulai {when}.",
-    "en": "Thank you, we have your message. Our team is away at the moment and will answer you"
-    " right here from {when}.",
+_RECEIVED: Final = {
+    "id": "Terima kasih, Kak, pesannya sudah kami terima.",
+    "en": "Thank you, we have your message.",
 }
 _WHEN: Final = {"id": ("EEEE, d MMMM 'pukul' HH.mm", "id_ID"), "en": ("EEEE, d MMMM, HH:mm", "en")}
 _RESOLVED: Final = {
@@ -71,24 +77,25 @@ def please_resend_line(language: str) -> str:
     return _PLEASE_RESEND[language]
 
 
-def hand_over_line(language: str, hours: str = "") -> str:
-    """Return the hand-over message, with the shop's hours if known."""
-    if not hours:
-        return _HAND_OVER[language]
-    return f"{_HAND_OVER[language]} {_HOURS[language].format(hours=hours)}"
+def hand_over_line(language: str, hours: str = "", *, words: str = "") -> str:
+    """Return the hand-over message, after the model's own ``words`` and with the shop's hours."""
+    line = f"{words}\n\n{_AFTER_WORDS[language]}" if words else _HAND_OVER[language]
+    return f"{line} {_HOURS[language].format(hours=hours)}" if hours else line
 
 
-def away_line(language: str, opens: datetime, away: str = "") -> str:
+def away_line(language: str, opens: datetime, away: str = "", *, words: str = "") -> str:
     """Return the hand-over message for use outside business hours.
 
     ``opens`` is the next opening in the shop's time zone; ``away`` is the shop's extra text.
     """
-    return f"{_AWAY[language].format(when=_when(language, opens))} {away}".strip()
+    line = (_AWAY_AFTER_WORDS if words else _AWAY)[language].format(when=_when(language, opens))
+    return f"{words}\n\n{line} {away}".strip()
 
 
 def out_of_hours_line(language: str, opens: datetime, away: str = "") -> str:
     """Return the out-of-hours reply for a conversation that staff already own."""
-    return f"{_LATER[language].format(when=_when(language, opens))} {away}".strip()
+    line = _AWAY_AFTER_WORDS[language].format(when=_when(language, opens))
+    return f"{_RECEIVED[language]} {line} {away}".strip()
 
 
 def resolved_line(language: str, number: int, subject: str) -> str:

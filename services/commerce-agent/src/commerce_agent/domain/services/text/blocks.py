@@ -26,9 +26,8 @@ def latest_blocks(blocks: Iterable[Block]) -> tuple[Block, ...]:
 
 def unknown_placeholders(text: str, blocks: Sequence[Block]) -> tuple[str, ...]:
     """Return the placeholders that match no block."""
-    known = {_normalize_name(block.name) for block in blocks}
     names = (match[1] for match in _PLACEHOLDER.finditer(text))
-    return tuple(f"[[{name}]]" for name in names if _normalize_name(name) not in known)
+    return tuple(f"[[{name}]]" for name in names if _find(name, blocks) is None)
 
 
 def strip_placeholders(text: str) -> str:
@@ -51,15 +50,22 @@ def insert_blocks(text: str, blocks: Sequence[Block]) -> str:
 
     An optional block appears only at its placeholder. Unknown placeholders are removed.
     """
-    remaining = {_normalize_name(block.name): block for block in blocks}
+    remaining = {block.name: block for block in blocks}
 
     def put(match: re.Match[str]) -> str:
-        block = remaining.pop(_normalize_name(match[1]), None)
+        named = _find(match[1], blocks)
+        block = named and remaining.pop(named.name, None)
         return f"\n\n{block.text}\n\n" if block else "\n\n"
 
     parts = [_PLACEHOLDER.sub(put, text)]
     parts += [block.text for block in remaining.values() if block.is_owed]
     return _GAPS.sub("\n\n", "\n\n".join(parts)).strip()
+
+
+def _find(name: str, blocks: Sequence[Block]) -> Block | None:
+    """Find a placeholder's block. ``payment N`` also names the confirmation of order ``N``."""
+    known, name = {_normalize_name(block.name): block for block in blocks}, _normalize_name(name)
+    return known.get(name) or known.get(name.removeprefix("payment "))
 
 
 def _normalize_name(name: str) -> str:

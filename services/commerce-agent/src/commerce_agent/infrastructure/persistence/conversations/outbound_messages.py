@@ -99,7 +99,8 @@ _UNANNOUNCED = text(
         FROM sends s
         WHERE s.tenant_id = o.tenant_id AND s.conversation_id = :conversation
           AND s.state <> 'cancelled' AND strpos(s.body, o.number) > 0) AS naming
-    WHERE o.tenant_id = :tenant AND o.customer_id = :customer AND o.status = 'confirmed'
+    WHERE o.tenant_id = :tenant AND o.customer_id = :customer
+      AND (o.status = 'confirmed' OR (o.status = 'paid' AND o.total = 0))
       AND naming.total = naming.queued
       AND EXISTS (SELECT FROM sends r WHERE r.tenant_id = o.tenant_id AND r.reply_id = o.asked_in
                   AND r.conversation_id = :conversation)
