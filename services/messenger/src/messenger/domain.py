@@ -13,6 +13,8 @@ from shared.channels.choices import Choices
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
+MEDIA_NOT_SUPPORTED = "media_not_supported"
+
 _MAX_YIELD = timedelta(seconds=10)
 
 
@@ -77,6 +79,11 @@ class OutgoingMessage:
     @property
     def is_template(self) -> bool:
         return self.media is not None and self.attachment is None
+
+    @property
+    def has_text_of_its_own(self) -> bool:
+        """True for a reply or notification whose caption is needed even without the picture."""
+        return self.kind in ("ai", "notice") and self.attachment is not None and bool(self.body)
 
     @property
     def is_broadcast(self) -> bool:

@@ -8,7 +8,7 @@ becomes ``unknown`` and is never resent without a check.
 
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from random import Random
 from uuid import UUID
@@ -19,6 +19,7 @@ from messenger.application.bulkhead import ChannelBulkhead
 from messenger.application.metrics import SEND_SECONDS, SENDS
 from messenger.application.ports import Channel, Channels, SendRepository
 from messenger.domain import (
+    MEDIA_NOT_SUPPORTED,
     ClaimOutcome,
     OutgoingMessage,
     Pace,
@@ -174,12 +175,18 @@ class SendHandler:
         channel: Channel,
         number: int,
         reserved_id: str | None,
+        lost: SendRefused | None = None,
     ) -> None:
+        """Send a claimed message. ``lost`` is why it goes without its picture."""
         try:
             span = call_span(f"send {send.channel_kind}", {"ai_platform.send.id": str(send.id)})
             with SEND_SECONDS.labels(send.channel_kind).time(), span:
                 native_id = await channel.send(send, reserved_id)
         except SendRefused as error:
+            if error.code == MEDIA_NOT_SUPPORTED and send.has_text_of_its_own:
+                # refused before any call to the provider
+                await self._call(claim, replace(send, media=None), channel, number, None, error)
+                return
             await self._end(claim, send, number, SendState.FAILED, error=error)
             if isinstance(error, AccountProblem):
                 await self._report_state(send, "failed", error)
@@ -192,7 +199,7 @@ class SendHandler:
         except SendUnknown as error:
             await self._mark_unknown(send, number, error.detail)
         else:
-            await self._end(claim, send, number, SendState.SENT, native_id=native_id)
+            await self._end(claim, send, number, SendState.SENT, native_id=native_id, error=lost)
 
     async def _not_claimed(self, send: OutgoingMessage, outcome: str) -> None:
         """Handle a claim that ended the message or found it held by another worker."""

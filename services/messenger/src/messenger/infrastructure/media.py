@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from mimetypes import guess_type
 from typing import Any, Final
 
-from messenger.domain import OutgoingMessage
+from messenger.domain import MEDIA_NOT_SUPPORTED, OutgoingMessage
 from shared.channels.errors import NotSent, SendRefused
 from shared.channels.json_fields import number
 from shared.kernel.errors import Unavailable
@@ -16,7 +16,7 @@ JPEG: Final = "image/jpeg"
 
 
 class MediaNotSupported(SendRefused):
-    code = "media_not_supported"
+    code = MEDIA_NOT_SUPPORTED
     message = "This kind of attachment cannot be sent."
 
 

@@ -10,6 +10,7 @@ from sqlalchemy.dialects.postgresql import INTERVAL, JSONB
 
 from messenger.domain import (
     EVENTS,
+    MEDIA_NOT_SUPPORTED,
     ChannelStateChanged,
     ClaimOutcome,
     ClaimResult,
@@ -147,7 +148,7 @@ class SqlSendRepository:
             "error_code": error_code,
             "error_detail": error_detail,
         }
-        if state is SendState.FAILED:
+        if state is SendState.FAILED or error_code == MEDIA_NOT_SUPPORTED:  # or only its picture
             return await retry_on_contention(lambda: self._fail(claim, send, values))
         values |= {
             "conversation": send.conversation_id,
@@ -171,7 +172,7 @@ class SqlSendRepository:
             at = await tx.connection.scalar(sql.END, _key(send) | values)
             if at is None:
                 return False
-            tx.record(_event(send, SendState.FAILED, at, values["error_code"]))
+            tx.record(_event(send, SendState(values["state"]), at, values["error_code"]))
             await report_undelivered(tx, send.id, at=at)
             task = {"task": claim.id, "generation": claim.generation, "lease": claim.lease_id}
             await tx.connection.execute(sql.FINISH_TASK, task)

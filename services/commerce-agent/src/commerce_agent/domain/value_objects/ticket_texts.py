@@ -55,6 +55,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         " has arrived, record it on their order; make the order first if there is none. Then tell"
         " the customer the result.",
     ),
+    "proof_possible": (
+        "Order %(number)s: expired, but the customer had sent a file",
+        "The AI did not take the file for a payment proof. Look at it in the chat. If the money has"
+        " arrived, record it on the order.",
+    ),
     "proof_unchecked": (
         "Order %(number)s: a payment proof has waited for a day",
         "The order does not expire, and its items stay reserved, until someone checks the proof."

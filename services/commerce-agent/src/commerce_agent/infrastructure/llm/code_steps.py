@@ -1,6 +1,7 @@
-"""The steps of a turn that code takes without the model: carts, proofs and safety questions."""
+"""The steps of a turn that code takes without the model, such as placing an order after a yes."""
 
 from collections.abc import Sequence
+from itertools import dropwhile
 from typing import Final
 
 import orjson
@@ -16,7 +17,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH
 from commerce_agent.domain.services.intents.safety import is_safety_question
-from commerce_agent.domain.services.reply_check.payment_claims import presents_payment, says_paid
+from commerce_agent.domain.services.intents.staff_request import asks_for_staff, hand_over_reason
 from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
     describes_file,
@@ -25,7 +26,17 @@ from commerce_agent.domain.services.text.message_text import (
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import SEARCH_KNOWLEDGE
-from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT
+from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
+from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT, PAY
+
+CONFIRM_STEP: Final = ModelResponseStep(
+    text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),)
+)
+"""Places the order after a plain yes."""
+PAYMENT_STEP: Final = ModelResponseStep(
+    text="", tool_calls=(ToolRequest(id="placed", name=PAY, args={}),)
+)
+"""Finds out how to pay the order that was just placed."""
 
 
 def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
@@ -51,28 +62,47 @@ def has_file(steps: Sequence[JournalStep], history: Sequence[HistoryMessage]) ->
     return any(map(describes_file, (*previous, *pending)))
 
 
-def _is_claim(message: CustomerMessageStep) -> bool:
-    text = without_quote(message.text)
-    if describes_file(text):
-        return message.content_type == PAYMENT_PROOF or presents_payment(text.partition("]")[2])
-    return says_paid(text)
-
-
-def proof_step(
-    steps: Sequence[JournalStep], history: Sequence[HistoryMessage] = ()
-) -> ModelResponseStep | None:
+def proof_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:
     """Return the status check whose block tells the customer that staff will look at the proof."""
-    has_proof = has_file(steps, history) and any(map(_is_claim, view.customer_messages(steps)))
+    has_proof = any(each.content_type == PAYMENT_PROOF for each in view.customer_messages(steps))
     is_due = has_proof and not view.called_tool_since_last_message(steps, CHECK_PAYMENT)
     return _CHECK_STEP if is_due else None
 
 
 def is_answered_by_block(steps: Sequence[JournalStep]) -> bool:
-    """Check that the customer sent nothing but proofs, so that the reply needs no model."""
+    """Check that the customer sent only a plain yes or only proofs, and blocks tell the result."""
+    exchanges = view.exchanges(steps)
+    since_yes = list(dropwhile(lambda each: each.spoken != CONFIRM_STEP, exchanges))
+    if since_yes:
+        return all(
+            not each.heard and each.done and all(done.blocks for done in each.done.values())
+            for each in since_yes
+        )
     return all(
         each.content_type == PAYMENT_PROOF and not each.words
         for each in view.customer_messages(steps)
     ) and any(each.is_owed for each in view.blocks(steps))
+
+
+_STAFF_REQUESTED: Final = {"id": "Pelanggan minta staf", "en": "The customer asks for staff"}
+
+
+def staff_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep | None:
+    """Return a hand-over if the customer asked for staff or used one of the shop's set words."""
+    texts = [without_quote(each.text) for each in view.customer_messages(steps)]
+    reason = hand_over_reason(texts, turn.shop.hand_over_words, turn.shop.language)
+    if asks_for_staff(texts):
+        reason = _STAFF_REQUESTED.get(turn.shop.language, _STAFF_REQUESTED["id"])
+    if reason is None or view.called_tool_since_last_message(steps, HAND_OVER):
+        return None
+    return hand_over_step(steps, reason)
+
+
+def hand_over_step(steps: Sequence[JournalStep], reason: str) -> ModelResponseStep:
+    """Build the step that hands the conversation over, with the customer's words as its summary."""
+    texts = [without_quote(each.text) for each in view.customer_messages(steps)]
+    text = " ".join(" / ".join(texts).split())[-300:]
+    return _call("staff", HAND_OVER, reason=reason, summary=f"{reason}: {text}")
 
 
 _REASON: Final = {

@@ -32,7 +32,6 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.domain.services.customer_texts.orders import reply_to_tap
 from commerce_agent.domain.services.customer_texts.system import please_type_line
 from commerce_agent.domain.services.intents.language import choose_language
-from commerce_agent.domain.services.intents.staff_request import asks_for_staff, hand_over_reason
 from commerce_agent.domain.services.reply_check.evidence import Problem
 from commerce_agent.domain.services.reply_check.fallback_replies import (
     FallbackReason,
@@ -42,15 +41,19 @@ from commerce_agent.domain.services.text.blocks import (
     insert_blocks,
     strip_placeholder,
 )
-from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.services.text.whatsapp_markup import to_whatsapp
+from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel
 from commerce_agent.infrastructure.llm.code_steps import (
+    CONFIRM_STEP,
+    PAYMENT_STEP,
     cart_step,
+    hand_over_step,
     is_answered_by_block,
     proof_step,
     safety_step,
+    staff_step,
 )
 from commerce_agent.infrastructure.llm.conversation_messages import ImageDataUrls, build_messages
 from commerce_agent.infrastructure.llm.draft_check import NO_VERDICT, DraftCheck, is_bare_refusal
@@ -58,7 +61,7 @@ from commerce_agent.infrastructure.llm.model_results import agent_error, with_us
 from commerce_agent.infrastructure.llm.prompts import PROMPT_VERSION
 from commerce_agent.infrastructure.llm.tool_calls import ToolCalls
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
-from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
+from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import PAY
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from llm_worker.application.dto.processing_dto import Attempt
@@ -89,16 +92,8 @@ _MAX_INPUT_IMAGES = 4
 _MAX_IMAGE_BYTES = 3_500_000
 """The largest image, in bytes, that every provider accepts after base64 encoding."""
 
-_CONFIRM_ORDER_STEP = ModelResponseStep(
-    text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),)
-)
-"""A synthetic model step that confirms the order once the customer has agreed."""
-_PAYMENT_LINK_STEP = ModelResponseStep(
-    text="", tool_calls=(ToolRequest(id="placed", name=PAY, args={}),)
-)
-"""A synthetic model step that requests the payment link once the order is placed."""
-
-_STAFF_REQUESTED = {"id": "Pelanggan minta staf", "en": "The customer asks for staff"}
+_PARTING_CHECK_TIME = timedelta(seconds=5)
+"""The longest that checking the model's words may delay a hand-over."""
 
 _NO_SAFE_ANSWER = {
     "id": "AI tidak punya jawaban yang pasti",
@@ -236,7 +231,7 @@ class _AgentRun:
             if (step := self._step_by_code(last)) is not None:
                 await self._journal.spoken(step)
             elif last is not None and (pending := last.pending()):
-                await self._run_tool(*pending[0])
+                await self._run_tool(last.spoken, *pending[0])
             else:
                 return
 
@@ -256,25 +251,27 @@ class _AgentRun:
     def _step_by_code(self, last: view.Exchange | None) -> ModelResponseStep | None:
         """Return the tool call that code makes next. Only a hand-over precedes pending calls."""
         steps = self._journal.steps
-        if step := self._staff_request():
+        if step := staff_step(self._turn, steps):
             return step
         if last is not None and last.pending():
             return None
         turn = self._turn
-        if step := safety_step(turn, steps) or cart_step(steps) or proof_step(steps, turn.history):
+        if step := safety_step(turn, steps) or cart_step(steps) or proof_step(steps):
             return step
         if last is not None and last.is_waiting_draft:
             return None
         if self._calls.agreed and not view.called_tool_since_last_message(steps, CONFIRM):
-            return _CONFIRM_ORDER_STEP
-        return _PAYMENT_LINK_STEP if last is not None and view.has_placed(last) else None
+            return CONFIRM_STEP
+        return PAYMENT_STEP if last is not None and view.has_placed(last) else None
 
     def _reply_by_code(self, last: view.Exchange | None) -> Draft | None:
         """Return the reply of a turn that needs no model call, or may make no more."""
         if last is None and self._has_only_unheard_messages():
             return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
         if last is not None and is_answered_by_block(self._journal.steps):
-            return Draft(text="", blocks=self._blocks(), prompt_version=PROMPT_VERSION)
+            blocks, images = self._blocks(), view.images(self._journal.steps)
+            if any(each.is_owed for each in blocks):
+                return Draft(text="", blocks=blocks, images=images, prompt_version=PROMPT_VERSION)
         if last is None and (line := self._reply_to_tap()):
             return Draft(text=line, prompt_version=PROMPT_VERSION)
         return self._fallback_draft(FallbackReason.CAPS) if self._is_over_limit() else None
@@ -285,31 +282,28 @@ class _AgentRun:
         tapped = unconfirming_tap(asked, list(view.customer_messages(self._journal.steps)))
         return tapped and reply_to_tap(tapped, asked.question if asked else None, self._language)
 
-    def _staff_request(self) -> ModelResponseStep | None:
-        """Return a synthetic hand-over step if the customer asked for staff or used a set word."""
-        steps = self._journal.steps
-        texts = [without_quote(each.text) for each in view.customer_messages(steps)]
-        reason = hand_over_reason(texts, self._turn.shop.hand_over_words, self._turn.shop.language)
-        if asks_for_staff(texts):
-            reason = _STAFF_REQUESTED.get(self._turn.shop.language, _STAFF_REQUESTED["id"])
-        if reason is None or view.called_tool_since_last_message(steps, HAND_OVER):
-            return None
-        return self._hand_over_step(reason)
-
-    def _hand_over_step(self, reason: str) -> ModelResponseStep:
-        """Build a synthetic step that hands the conversation over."""
-        texts = [without_quote(each.text) for each in view.customer_messages(self._journal.steps)]
-        text = " ".join(" / ".join(texts).split())[-300:]
-        args = {"reason": reason, "summary": f"{reason}: {text}"}
-        return ModelResponseStep(
-            text="", tool_calls=(ToolRequest(id="staff", name=HAND_OVER, args=args),)
-        )
-
-    async def _run_tool(self, call: int, request: ToolRequest) -> None:
-        if view.tool_calls(self._journal.steps) < MAX_TOOL_CALLS:
-            await self._calls.execute_call(call, request)
-        else:  # still needs a result: a turn with pending calls cannot take a new message
+    async def _run_tool(self, response: ModelResponseStep, call: int, request: ToolRequest) -> None:
+        if view.tool_calls(self._journal.steps) >= MAX_TOOL_CALLS:
+            # still needs a result: a turn with pending calls cannot take a new message
             await self._calls.refuse(call, request)
+            return
+        words = await self._parting_words(response, request) if request.name == HAND_OVER else ""
+        await self._calls.execute_call(call, request, words)
+
+    async def _parting_words(self, response: ModelResponseStep, request: ToolRequest) -> str:
+        """Return the model's text for a hand-over if it passes the check. There is no repair."""
+        reply = request.args.get(REPLY)
+        text = (reply.strip() if isinstance(reply, str) else "") or response.text
+        if not any(map(str.isalnum, text)) or is_bare_refusal(text):
+            return ""
+        blocks = self._blocks()
+        shown = replace(self._overview, facts=(*self._overview.facts, STAFF_NOTIFIED))
+        draft = replace(response, text=text, tool_calls=())
+        left = min(self._time_left() / 2, _PARTING_CHECK_TIME)
+        if await self._check.problems(draft, blocks, shown, left):
+            return ""
+        # nobody would take a yes to a recap, and the hand-over itself confirms a placed order
+        return insert_blocks(to_whatsapp(text), [each for each in blocks if not each.is_owed])
 
     def _has_only_unheard_messages(self) -> bool:
         messages = view.customer_messages(self._journal.steps)
@@ -359,24 +353,14 @@ class _AgentRun:
             return fallback  # the hand-over has failed
         reasons = _NOT_CHECKED if is_unchecked else _NO_SAFE_ANSWER
         reason = reasons.get(self._turn.shop.language, reasons["id"])
-        await self._journal.spoken(self._hand_over_step(reason))
+        await self._journal.spoken(hand_over_step(self._journal.steps, reason))
         return None
 
     def _time_left(self) -> timedelta:
         return self._turn.deadline - timedelta(seconds=self._monotonic() - self._started_at)
 
     def _blocks(self) -> tuple[Block, ...]:
-        """Return the turn's blocks. An order that a notification has announced is optional."""
-        steps = self._journal.steps
-        sent = "\n".join(each.text for each in self._turn.history if each.by == "ai")
-        confirmed = (done for done in view.tool_result_steps(steps) if done.request.name == CONFIRM)
-        placed = {each.name for done in confirmed for each in done.blocks if not each.question}
-        return tuple(
-            replace(each, is_owed=False)
-            if each.name in placed and f"*{each.name}*" in sent
-            else each
-            for each in view.blocks(steps)
-        )
+        return view.reply_blocks(self._journal.steps, self._turn.history)
 
     def _with_repeated_recap_last(self, text: str, blocks: Sequence[Block]) -> str:
         """Make a recap that is shown for the second time the end of the reply.
@@ -471,7 +455,7 @@ class _AgentRun:
         owed = tuple(block for block in self._blocks() if block.is_owed)
         text = "" if owed else fallback_reply(fault, self._language)
         results = view.tool_result_steps(self._journal.steps)
-        qr_codes = view.images([each for each in results if each.request.name == PAY])
+        qr_codes = view.images([each for each in results if owed and each.request.name == PAY])
         return Draft(
             text=text, blocks=owed, images=qr_codes, fault=fault, prompt_version=PROMPT_VERSION
         )
@@ -483,7 +467,8 @@ def _unchecked_draft(last: view.Exchange | None) -> ModelResponseStep | None:
         return None
     if last.is_waiting_draft:
         return last.spoken
-    return ModelResponseStep(text=text) if (text := view.prepared_reply(last)) else None
+    text = view.prepared_reply(last)
+    return replace(last.spoken, text=text, tool_calls=()) if text else None
 
 
 def _data_url(image: bytes) -> str | None:

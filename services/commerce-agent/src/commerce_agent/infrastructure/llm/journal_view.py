@@ -1,13 +1,14 @@
 """Pure queries over a turn's journal steps, used by the agent loop."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from commerce_agent.application.ports.turns.shop_agent import (
     Block,
     CustomerMessageStep,
     DraftDiscardedStep,
     DraftRejectedStep,
+    HistoryMessage,
     JournalStep,
     ModelResponseStep,
     ToolRequest,
@@ -98,6 +99,22 @@ def blocks(steps: Sequence[JournalStep]) -> tuple[Block, ...]:
     return latest_blocks(block for done in tool_result_steps(steps) for block in done.blocks)
 
 
+def reply_blocks(
+    steps: Sequence[JournalStep], history: Sequence[HistoryMessage]
+) -> tuple[Block, ...]:
+    """Return `blocks`. A confirmation that a notification has sent meanwhile is optional."""
+    confirmed = (done for done in tool_result_steps(steps) if done.request.name == CONFIRM)
+    placed = {each.name for done in confirmed for each in done.blocks if not each.question}
+    sent = {
+        name
+        for name in placed
+        if any(each.by == "ai" and f"*{name}*" in each.text for each in history)
+    }
+    return tuple(
+        replace(each, is_owed=False) if each.name in sent else each for each in blocks(steps)
+    )
+
+
 def images(steps: Sequence[JournalStep]) -> tuple[str, ...]:
     """Return the images for this turn's reply, without duplicates."""
     paths = (path for done in tool_result_steps(steps) for path in done.images)
@@ -126,14 +143,14 @@ def has_placed(exchange: Exchange) -> bool:
 def prepared_reply(exchange: Exchange) -> str:
     """Return the reply that came with the last tool call, if it is still valid.
 
-    It was written before the results, so it holds only if every call changed the basket or showed
-    the recap, the reply check has not rejected it, and the customer has not written since.
+    It was written before the results, so it holds only if every call succeeded and has a block to
+    send, the reply check has not rejected it, and the customer has not written since.
     """
     calls = exchange.spoken.tool_calls
     is_open = not (exchange.heard or exchange.checked or exchange.discarded)
     reply = calls[-1].args.get(REPLY) if calls and is_open else None
     has_succeeded = all(
-        done.state is not None and done.blocks and not done.result.startswith('{"error"')
+        any(each.is_owed for each in done.blocks) and not done.result.startswith('{"error"')
         for done in exchange.done.values()
     )
     return reply.strip() if isinstance(reply, str) and has_succeeded else ""

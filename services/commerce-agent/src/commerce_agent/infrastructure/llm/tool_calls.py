@@ -136,8 +136,8 @@ class ToolCalls:
         """The recap that the customer's pending messages confirm, if any."""
         return confirmed_recap(self._turn.asked, list(view.customer_messages(self._journal.steps)))
 
-    async def execute_call(self, call: int, request: ToolRequest) -> None:
-        """Execute a tool call and journal its result.
+    async def execute_call(self, call: int, request: ToolRequest, parting_words: str = "") -> None:
+        """Execute a tool call and journal its result. ``parting_words`` go with a hand-over.
 
         A domain error, an outage and a timeout become error results, so that the turn goes on.
 
@@ -145,7 +145,7 @@ class ToolCalls:
             Fenced: this worker has lost the conversation's lease.
             DatabaseUnavailable, Contended: nothing was journaled.
         """
-        change = _EffectRecorder(self._journal, request, call)
+        change = _EffectRecorder(self._journal, request, call, parting_words)
         try:
             async with asyncio.timeout(TOOL_TIMEOUT_SECONDS):
                 outcome = await self._run(request, change)
@@ -248,14 +248,17 @@ class ToolCalls:
             last_delivery=turn.customer.last_delivery,
             has_price_list=turn.customer.has_price_list,
             ask_consent=self._ask_consent,
+            blocks=view.reply_blocks(self._journal.steps, turn.history),
+            parting_words=change.parting_words,
         )
 
 
 class _EffectRecorder:
     """Builds the `Effect` that journals a tool's result in the tool's own transaction."""
 
-    def __init__(self, journal: Journal, request: ToolRequest, call: int) -> None:
+    def __init__(self, journal: Journal, request: ToolRequest, call: int, words: str = "") -> None:
         self._journal, self._request, self._call = journal, request, call
+        self.parting_words = words
         self.step: ToolResultStep | None = None
 
     def key(self) -> EffectKey:

@@ -2,12 +2,13 @@
 
 from dataclasses import dataclass
 from datetime import timedelta
+from hashlib import sha256
 from typing import Any, Final
 from uuid import UUID
 
 from commerce_agent.application.ports.channels import ChannelFiles, FileGone
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
-from commerce_agent.application.services.payments.proof_filing import take_proof
+from commerce_agent.application.services.payments.proof_filing import DIGEST, take_proof
 from commerce_agent.application.tasks import removal_task, schedule_transcription
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
@@ -101,6 +102,8 @@ class AttachmentDownloader:
         async with self.uow(claim.tenant_id) as uow:
             if "path" in metadata and await _file_as_proof(uow, message_id, data, metadata):
                 metadata[PAYMENT_PROOF] = True
+            elif "path" in metadata and found.proof_from and found.caption:
+                metadata[DIGEST] = sha256(data).hexdigest()  # the model may yet take it for one
             if not await _record_download(uow, message_id, metadata):
                 if "path" in metadata:
                     await uow.tx.enqueue(removal_task(metadata["path"]))

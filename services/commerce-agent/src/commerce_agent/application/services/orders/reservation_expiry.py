@@ -12,7 +12,7 @@ from commerce_agent.application.services.payments.escalations import (
     escalate_to_staff,
     resolve_failed_expiry,
 )
-from commerce_agent.application.services.payments.proof_filing import watch_proof
+from commerce_agent.application.services.payments.proof_filing import report_unfiled, watch_proof
 from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import expiry_task, notification_task
@@ -91,6 +91,7 @@ class ReservationExpiry:
                 else:
                     order.expire(at=at)
                     await uow.stock.release(order)
+                    await report_unfiled(uow, order)
                 if not order.holds_stock:
                     await resolve_failed_expiry(uow, order, at=at)
             if order is not None:

@@ -234,6 +234,11 @@ async def escalate_unfiled_proof(
     await _reopen(uow, await open_ticket(uow, draft, opened_by=OPENED_BY))
 
 
+async def escalate_possible_proof(uow: UnitOfWork, order: Order) -> None:
+    """Open a ticket for an expired order whose customer sent a file that was not filed."""
+    await _open_for_order(uow, order, "proof_possible")
+
+
 async def escalate_unchecked_proof(uow: UnitOfWork, order: Order) -> None:
     """Open or reopen the ticket for a proof that has kept its order reserved for too long."""
     await _reopen(uow, await _open_for_order(uow, order, "proof_unchecked"))

@@ -15,6 +15,7 @@ from commerce_agent.application.ports.conversations.message_store import (
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
 from commerce_agent.application.services.payments.applications import lock_orders
 from commerce_agent.application.services.payments.escalations import (
+    escalate_possible_proof,
     escalate_sold_out_proof,
     escalate_unchecked_proof,
     escalate_unfiled_proof,
@@ -27,16 +28,19 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofFile, ProofStatus
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.payment_deadlines import hold_for
-from commerce_agent.domain.services.reply_check.payment_claims import presents_payment, says_paid
 from commerce_agent.domain.services.text.message_text import (
     FILE_TYPES,
     PAYMENT_PROOF,
     as_typed,
     is_payment_proof,
 )
+from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId, ReplyId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.ids import ConversationId
+
+DIGEST: Final = "sha256"
+"""The key of a stored file's hash, by which staff are warned of a receipt that is used twice."""
 
 _PROOF_TYPES: Final = ("image/jpeg", "image/png", "image/webp", "application/pdf")
 _LATE_PROOF_WINDOW: Final = timedelta(days=1)
@@ -56,27 +60,39 @@ async def take_proof(
     path: str,
     mimetype: str,
 ) -> bool:
-    """File a photo or PDF if an order waits for one, or if the customer says that it is a payment.
+    """File a photo or PDF if an order waits for one. Returns whether staff will check it.
 
-    Returns whether staff will check it. The caller commits.
+    While the AI has the chat, the model decides about a file with a caption. The caller commits.
     """
     if attachment.proof_from is None or mimetype not in _PROOF_TYPES:
         return False
-    recent = await uow.messages.recent_from_customer(attachment.conversation_id, _CLAIM_WINDOW)
-    claims = [
-        text
-        for each in _from_previous(recent, [message_id])
-        if each.content_type not in FILE_TYPES and says_paid(text := _text(each))
-    ]
-    caption = f"{attachment.filename or ''}\n{attachment.caption}".strip()
-    return await _file(
-        uow,
-        ProofFile(message_id, path, mimetype, sha256(data).hexdigest()),
-        attachment.proof_from,
-        attachment.conversation_id,
-        words="\n".join((caption, *claims)),
-        is_claim=bool(claims) or presents_payment(caption),
-    )
+    caption, chat = attachment.caption.strip(), attachment.conversation_id
+    if caption and caption != attachment.filename:  # some phones repeat a document's name
+        waiting = await uow.messages.recent_from_customer(chat, None)
+        is_for_ai = (await uow.conversations.get(chat)).owner is Owner.AI
+        if is_for_ai and any(each.id == message_id for each in waiting):
+            return False
+    recent = await uow.messages.recent_from_customer(chat, _CLAIM_WINDOW)
+    beside = (_text(each) for each in _from_previous(recent, [message_id]))
+    file = ProofFile(message_id, path, mimetype, sha256(data).hexdigest())
+    words = "\n".join((attachment.filename or "", caption, *beside))
+    return await _file(uow, file, attachment.proof_from, chat, words=words, is_claim=False)
+
+
+async def take_unjudged(uow: UnitOfWork, conversation: Conversation) -> None:
+    """File the unanswered files that no model could judge, if an order waits for a proof."""
+    for each in await uow.messages.recent_from_customer(conversation.id, None):
+        if _is_unfiled(each):
+            await _file_stored(
+                uow, each, conversation.customer_id, conversation.id, _text(each), is_claim=False
+            )
+
+
+async def report_unfiled(uow: UnitOfWork, order: Order) -> None:
+    """Tell staff of a file that came for an order that has now expired: it may be a receipt."""
+    since = order.confirmed_at if order.needs_proof and order.proof_at is None else None
+    if since and await uow.payment_proofs.has_unfiled(order.customer_id, since=since):
+        await escalate_possible_proof(uow, order)
 
 
 async def take_claim(
@@ -103,24 +119,28 @@ async def take_claim(
     if not any(is_payment_proof(each.content) for each in files):
         words = "\n".join(map(_text, messages))
         for each in files:
-            stored = each.content.get("file", {})
-            if stored.get("mimetype") not in _PROOF_TYPES or "path" not in stored:
+            if _is_unfiled(each):
+                await _file_stored(uow, each, customer_id, conversation_id, words, is_claim=True)
+            else:
                 await escalate_unfiled_proof(uow, customer_id, conversation_id)
-                continue
-            file = ProofFile(each.id, stored["path"], stored["mimetype"], digest="")
-            if await _file(uow, file, customer_id, conversation_id, words=words, is_claim=True):
-                await uow.messages.keep_file(each.id, {**stored, PAYMENT_PROOF: True})
     return list(dict.fromkeys(each.order_id for each in await uow.payment_proofs.of_messages(ids)))
 
 
-async def acknowledge_proofs(uow: UnitOfWork, conversation: Conversation, language: str) -> None:
-    """Say once that staff are checking a file whose reply has to wait for the model."""
+async def acknowledge_proofs(
+    uow: UnitOfWork, conversation: Conversation, language: str, *, then: str = ""
+) -> bool:
+    """Say once that staff are checking a file whose reply has to wait. Returns whether it did.
+
+    ``then`` ends the same message.
+    """
+    await take_unjudged(uow, conversation)
     waiting = await uow.messages.recent_from_customer(conversation.id, None)
     proof = next((each for each in waiting if is_payment_proof(each.content)), None)
     if proof is None or await uow.sends.has(reply_id := ReplyId(uuid5(proof.id, PAYMENT_PROOF))):
-        return
-    parts = [MessagePart(body=checking_line([], language))]
+        return False
+    parts = [MessagePart(body=f"{checking_line([], language)}\n\n{then}".strip())]
     await uow.sends.add(conversation, parts, kind=SendKind.HOLDING, reply_id=reply_id)
+    return True
 
 
 async def watch_proof(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
@@ -164,6 +184,28 @@ def _from_previous(
 
 def _text(message: PendingMessage) -> str:
     return as_typed(message.content_type, message.body, message.content)
+
+
+def _is_unfiled(message: PendingMessage) -> bool:
+    """Check for a stored photo or PDF that is not filed as a proof."""
+    stored = message.content.get("file", {})
+    is_readable = "path" in stored and stored.get("mimetype") in _PROOF_TYPES
+    return is_readable and message.content_type in FILE_TYPES and not stored.get(PAYMENT_PROOF)
+
+
+async def _file_stored(
+    uow: UnitOfWork,
+    message: PendingMessage,
+    customer_id: CustomerId,
+    conversation_id: ConversationId,
+    words: str,
+    *,
+    is_claim: bool,
+) -> None:
+    stored = message.content["file"]
+    file = ProofFile(message.id, stored["path"], stored["mimetype"], stored.get(DIGEST, ""))
+    if await _file(uow, file, customer_id, conversation_id, words=words, is_claim=is_claim):
+        await uow.messages.keep_file(message.id, {**stored, PAYMENT_PROOF: True})
 
 
 async def _file(

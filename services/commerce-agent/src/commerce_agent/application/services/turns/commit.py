@@ -5,6 +5,7 @@ from commerce_agent.application.ports.turns.shop_agent import Draft
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.conversations.message_parts import text_parts, with_images
+from commerce_agent.application.services.payments.proof_filing import take_unjudged
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.tasks import turn_task
@@ -49,6 +50,8 @@ async def commit_reply(
     may_wait = commit_context.inbox_is_behind and not reading.last_draft
     if may_wait and await has_unstored_messages(uow, conversation, now=commit_context.now):
         return False
+    if draft.fault is not None:
+        await take_unjudged(uow, conversation)
     if draft.fault is not None and conversation.fail() >= FAILED_TURNS_BEFORE_HAND_OVER:
         failed = HandOver(reason="failed_turns", summary=f"No good answer: {draft.fault}")
         await hand_over_to_staff(uow, conversation, failed)

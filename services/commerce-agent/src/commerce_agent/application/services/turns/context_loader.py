@@ -24,7 +24,6 @@ from commerce_agent.application.services.turns.limits import TurnLimits
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease, LeaseTaken
-from commerce_agent.domain.services.reply_check.payment_claims import presents_payment
 from commerce_agent.domain.services.text.message_text import TRANSCRIPT
 from commerce_agent.domain.value_objects.conversation_state import ConversationState, Owner
 from shared.kernel.ids import ConversationId
@@ -183,7 +182,7 @@ def _is_proof_pending(snapshot: TurnSnapshot) -> bool:
     """Check whether a file that may be a payment proof is still being downloaded."""
     return _is_image_pending(snapshot, ("image", "document")) and (
         any(each.needs_proof for each in snapshot.tenant.payment_settings.methods)
-        or any(presents_payment(each.body or "") for each in snapshot.waiting)
+        or any(each.body for each in snapshot.waiting)  # the words may say that it is a receipt
     )
 
 

@@ -25,7 +25,7 @@ from commerce_agent.application.services.turns.context_loader import TurnContext
 from commerce_agent.application.services.turns.journal import TurnJournal, lock_and_check_lease
 from commerce_agent.application.services.turns.lease import HeldLease, TurnDeadlineExceeded
 from commerce_agent.application.services.turns.limits import hand_over_for_model
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.system import please_wait_line

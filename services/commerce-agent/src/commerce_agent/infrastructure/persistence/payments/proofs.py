@@ -29,6 +29,16 @@ from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 
 _IS_WAITING = text("payment_proofs.status = 'waiting'")
+_UNFILED = text(
+    """
+    SELECT 1 FROM conversations c
+    JOIN messages m ON m.tenant_id = c.tenant_id AND m.conversation_id = c.id
+    WHERE c.tenant_id = :tenant AND c.customer_id = :customer AND m.received_at >= :since
+      AND m.direction = 'in' AND m.content_type IN ('image', 'document') AND m.revoked_at IS NULL
+      AND m.content->'file'->'payment_proof' IS NULL
+    LIMIT 1
+    """
+)
 _MAX_ORDERS = 20
 _ORDER = (proofs.c.id, proofs.c.order_id)
 
@@ -60,6 +70,10 @@ class SqlPaymentProofStore:
             .limit(_MAX_ORDERS)
         )
         return list(await self._connection.scalars(query))
+
+    async def has_unfiled(self, customer_id: CustomerId, *, since: datetime) -> bool:
+        values = {"tenant": self._tenant_id, "customer": customer_id, "since": since}
+        return await self._connection.scalar(_UNFILED, values) is not None
 
     async def move(self, source: OrderId, target: OrderId) -> None:
         await self._connection.execute(
