@@ -45,7 +45,7 @@ async def test_44_only_one_valid_voucher_that_the_customer_typed_counts(
 async def test_45_a_price_that_moves_on_the_way_is_never_agreed_to_unseen(
     open_shop: OpenShop,
 ) -> None:
-    async with open_shop(a_sale(*[says("Baik Kak")] * 3)) as chat_env:
+    async with open_shop(a_sale()) as chat_env:
         await recap_sent(chat_env)
         price = 25_000
         for now in (90_000, 10_000):
@@ -80,7 +80,7 @@ async def test_46_a_yes_to_no_proposal_places_nothing(open_shop: OpenShop, yes: 
 
 
 async def test_46_a_second_yes_places_no_second_order(open_shop: OpenShop) -> None:
-    model = a_sale(says("Makasih"), asks(CONFIRM), says("Sudah kami catat, Kak."))
+    model = a_sale(asks(CONFIRM), says("Sudah kami catat, Kak."))
     async with open_shop(model) as chat_env:
         await recap_sent(chat_env)
         await ask(chat_env, "ya")

@@ -40,7 +40,7 @@ class Chat:
 
     async def place(self):
         await self.recap()
-        await self.say("ya", says("Terima kasih!"))
+        await self.say("ya")
 
     async def status(self):
         return (await order(self.chat_env))["status"]

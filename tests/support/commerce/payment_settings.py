@@ -1,11 +1,13 @@
 """Payment settings for tests, and a customer's proof without a chat."""
 
 from dataclasses import replace
+from hashlib import sha256
 
 from commerce_agent.application.ports.channels import FileReference
 from commerce_agent.application.ports.conversations.message_store import PendingAttachment
 from commerce_agent.application.services.payments.methods import PaymentSettingsService
-from commerce_agent.application.services.payments.proof_filing import take_proof
+from commerce_agent.application.services.payments.proof_filing import _file, take_proof
+from commerce_agent.domain.entities.payment_proof import ProofFile
 from commerce_agent.domain.value_objects.payments import (
     BankAccount,
     CodRule,
@@ -27,8 +29,10 @@ async def offer_every_method(uow, tenant_id, **changes):
     await PaymentSettingsService(uow).save(tenant_id, replace(EVERY_METHOD, **changes))
 
 
-async def send_proof(uow, tenant_id, customer_id, data=b"photo", *, caption="", path="proof.png"):
-    """Returns whether the file was taken as a proof."""
+async def send_proof(
+    uow, tenant_id, customer_id, data=b"photo", *, caption="", path="proof.png", claimed=False
+):
+    """Returns whether the file was taken as a proof. ``claimed``: the model saw a receipt in it."""
     attachment = PendingAttachment(
         channel_id=new_id(),
         conversation_id=new_id(),
@@ -38,8 +42,12 @@ async def send_proof(uow, tenant_id, customer_id, data=b"photo", *, caption="", 
         caption=caption,
     )
     async with uow(tenant_id) as work:
-        taken = await take_proof(
-            work, new_id(), attachment, data=data, path=path, mimetype="image/png"
-        )
+        if claimed:
+            file = ProofFile(new_id(), path, "image/png", sha256(data).hexdigest())
+            taken = await _file(work, file, customer_id, new_id(), words=caption, is_claim=True)
+        else:
+            taken = await take_proof(
+                work, new_id(), attachment, data=data, path=path, mimetype="image/png"
+            )
         await work.commit()
     return taken

@@ -11,7 +11,7 @@ NOT_YET = "Pembayarannya belum masuk, Kak."
 
 async def test_an_unpaid_order_is_known_without_a_lookup(open_shop: OpenShop) -> None:
     waiting = "Pesanannya sudah dibuat, tinggal dibayar Rp50.000."
-    async with open_shop(a_sale(says("Makasih"), says(ARRIVED), says(waiting))) as chat_env:
+    async with open_shop(a_sale(says(ARRIVED), says(waiting))) as chat_env:
         await ordered(chat_env)
         assert await ask(chat_env, "gimana pesananku?") == [waiting]
 
@@ -19,7 +19,7 @@ async def test_an_unpaid_order_is_known_without_a_lookup(open_shop: OpenShop) ->
 async def test_only_a_recent_payment_can_be_confirmed_without_a_lookup(
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
-    model = a_sale(says("Makasih"), says(ARRIVED), says(ARRIVED), says(NOT_YET))
+    model = a_sale(says(ARRIVED), says(ARRIVED), says(NOT_YET))
     async with open_shop(model) as chat_env:
         await paid_for(chat_env, provider)
         assert await ask(chat_env, "uangnya gimana?") == [ARRIVED]

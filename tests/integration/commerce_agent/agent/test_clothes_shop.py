@@ -25,5 +25,5 @@ async def test_uniforms_in_mixed_sizes_reach_the_minimum_and_need_no_stock(chat)
     assert "Rp900.000" in recap
     assert "Rp450.000" in recap
 
-    await chat.say("ya", says("Terima kasih!"))
+    await chat.say("ya")
     assert (await order(env))["status"] == "confirmed"

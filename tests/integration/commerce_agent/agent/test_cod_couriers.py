@@ -50,7 +50,7 @@ async def test_the_cheapest_for_cod_collects_cash_and_its_fee_is_charged(shop, b
     recap = await shop.say("termurah", quote(courier="termurah"), RECAP)
     assert ("JNE Reguler" in recap, "Cara bayar: COD" in recap) == (True, True)
 
-    await shop.say("ya", says("Terima kasih!"))
+    await shop.say("ya")
     [(status, total)] = await shop.chat_env.db.fetch("SELECT status, total FROM orders")
     assert (status, total) == ("confirmed", 50_000 + 20_000 + 2_800)
 

@@ -22,7 +22,7 @@ async def test_after_another_reply_a_bare_yes_gets_the_recap_again(chat, reply, 
 
     assert (await chat.status(), chat.error["code"]) == ("draft", "not_agreed")
     assert again.endswith(("untuk memesan.", "to order."))
-    await chat.say("ya", says("Terima kasih!"))
+    await chat.say("ya")
     assert await chat.status() == "confirmed"
 
 
@@ -67,7 +67,7 @@ async def test_a_yes_that_names_or_quotes_the_recap_counts_after_other_messages(
     if how == "code":
         await chat.say(f"ya {code.lower()}", says("Terima kasih!"))
     else:
-        await chat.say("ya", says("Terima kasih!"), quoting="OUT1")
+        await chat.say("ya", quoting="OUT1")
 
     assert await chat.status() == "confirmed"
 

@@ -46,7 +46,7 @@ async def test_a_quote_that_went_stale_after_the_recap_is_renewed_and_asked_agai
     assert "Rp18.000" in recap
     await shop.chat_env.db.execute("UPDATE variants SET weight_grams = 800")
 
-    again = await shop.say("ya", says("[[order]]"))
+    again = await shop.say("ya")
 
     assert ("Rp36.000" in again, await shop.status()) == (True, "draft")
 
@@ -88,7 +88,7 @@ async def test_a_time_with_the_yes_is_on_the_agreed_day_and_in_the_hash(shop, re
 
 async def test_a_returning_customer_is_offered_their_last_address(chat):
     await chat.say("2 es kopi ke Jl. Braga 10", asks(SEARCH), asks(ADD, QUOTE), says("[[order]]"))
-    await chat.say("ya", says("Terima kasih!"))
+    await chat.say("ya")
 
     offer = await chat.say("2 lagi", asks(ADD), says("[[order]]"))
     recap = await chat.say("alamat sama", quote(delivery="last_address"), says("[[order]]"))

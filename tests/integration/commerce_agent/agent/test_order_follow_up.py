@@ -13,10 +13,12 @@ from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from shared.persistence.migrations import versions
 from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.consent import consent
 from tests.support.commerce.sales import order
 from tests.support.fakes.scripted_model import asks, says
 
 HAND_OVER = ("hand_over_to_human", {"reason": "asks", "summary": "Asks for a person"})
+YES = "sip, bungkus buat saya"
 
 
 async def announcements(chat_env):
@@ -46,8 +48,11 @@ async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, 
     await chat.recap()
     await chat.chat_env.db.execute("UPDATE conversations SET failed_turns = $1", failed_turns)
 
-    reply = await chat.say("ya", *answers)
+    before = len(await chat.chat_env.bubbles())
 
+    reply = await chat.say(YES, consent(YES), *answers)
+
+    assert len(await chat.chat_env.bubbles()) == before + 1
     assert "sudah kami catat" in reply
     assert "https://pay.test/" in reply
     chat.model.script(says("Terima kasih!"))
@@ -57,16 +62,16 @@ async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, 
 async def test_looking_the_order_up_does_not_hide_it(chat):
     await chat.recap()
     lookups = asks(("get_order_status", {}), ("check_payment_status", {}))
-    reply = await chat.say("ya", lookups, says("Baik"))
-    assert (await order(chat.chat_env))["number"] in reply
+    reply = await chat.say(YES, consent(YES), lookups, says("Baik"))
+    assert ("sudah kami catat" in reply, reply.count("https://pay.test/")) == (True, 1)
 
 
 @pytest.mark.parametrize("event", ["take-over", "deleted"])
 async def test_the_order_is_announced_when_the_reply_is_never_made(chat, event):
     chat_env, thinking, go_on = chat.chat_env, asyncio.Event(), asyncio.Event()
     await chat.recap()
-    chat.model.script(lambda _: thinking.set() or go_on, says("Terima kasih!"))
-    [yes] = await chat_env.hears("ya")
+    chat.model.script(consent(YES), lambda _: thinking.set() or go_on, says("Terima kasih!"))
+    [yes] = await chat_env.hears(YES)
     turn = chat_env.thinking(await chat_env.claim("conversation.turn"))
     await thinking.wait()
 
@@ -86,7 +91,6 @@ async def test_the_order_is_announced_when_the_reply_is_never_made(chat, event):
 async def test_the_order_is_announced_when_its_queued_reply_is_dropped(chat):
     chat_env = chat.chat_env
     await chat.recap()
-    chat.model.script(says("Terima kasih!"))
     await chat_env.hears("ya")
     await chat_env.drain()
     await chat_env.db.jump(4)

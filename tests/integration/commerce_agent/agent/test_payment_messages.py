@@ -13,7 +13,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from shared.kernel.money import Money
 from tests.support.commerce.agent import OpenShop, ask
-from tests.support.commerce.sales import a_sale, checked, ordered, paid_for, recap_sent, results
+from tests.support.commerce.sales import a_sale, checked, ordered, paid_for, results
 from tests.support.fakes.memory_provider import MemoryGateways, MemoryProvider
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 
@@ -23,7 +23,7 @@ def _block(seen: Sequence[BaseMessage]) -> AIMessage:
 
 
 def a_question_after_a_sale() -> ScriptedModel:
-    return a_sale(says("Makasih"), asks(("check_payment_status", {})), _block)
+    return a_sale(asks(("check_payment_status", {})), _block)
 
 
 async def test_each_refund_is_told_once_with_what_went_back(
@@ -77,7 +77,7 @@ async def test_cancellation_during_a_provider_outage_completes_later_and_notifie
     open_shop: OpenShop, provider: MemoryProvider
 ) -> None:
     cancel = asks(("cancel_order", {}))
-    async with open_shop(a_sale(says("Makasih"), cancel, says("Baik Kak"))) as chat_env:
+    async with open_shop(a_sale(cancel, says("Baik Kak"))) as chat_env:
         await ordered(chat_env)
         provider.away = True
         answer = "\n".join(await ask(chat_env, "batalkan pesanannya ya"))
@@ -98,7 +98,7 @@ async def test_cancellation_during_a_provider_outage_completes_later_and_notifie
 async def test_nobody_whose_payment_is_being_confirmed_is_told_that_nothing_was_paid(
     open_shop: OpenShop, tool: str
 ) -> None:
-    async with open_shop(a_sale(says("Makasih"), asks((tool, {})), says("Baik Kak"))) as chat_env:
+    async with open_shop(a_sale(asks((tool, {})), says("Baik Kak"))) as chat_env:
         await ordered(chat_env)
         await chat_env.db.execute("UPDATE payments SET unconfirmed_at = platform_now()")
 
@@ -125,7 +125,7 @@ async def test_without_a_payment_account_the_customer_is_answered_and_staff_get_
 
         answer = "\n".join(await ask(chat_env, "ya"))
 
-        assert "Cara bayarnya akan dikabari oleh tim kami" in answer
+        assert "Tim kami sudah diberi tahu dan akan membantu pembayarannya" in answer
         [ticket] = await chat_env.db.fetch("SELECT subject, conversation_id FROM tickets")
         assert ticket["subject"].endswith("tell the customer how to pay")
         assert ticket["conversation_id"] == (await chat_env.conversation())["id"]
@@ -135,8 +135,8 @@ async def test_without_a_payment_account_the_model_may_say_that_staff_were_told(
     open_shop: OpenShop, gateways: MemoryGateways
 ) -> None:
     reply = "Soal cara bayar sudah saya teruskan ke tim ya."
-    async with open_shop(a_sale(says(reply))) as chat_env:
+    async with open_shop(a_sale(asks(("initiate_payment", {})), says(reply))) as chat_env:
         gateways.accounts.clear()
-        await recap_sent(chat_env)
+        await ordered(chat_env)
 
-        assert reply in "\n".join(await ask(chat_env, "ya"))
+        assert reply in "\n".join(await ask(chat_env, "bayarnya gimana?"))

@@ -28,19 +28,23 @@ async def test_a_yes_that_names_another_method_places_nothing(open_shop):
 
 
 async def test_the_qr_code_is_sent_although_the_model_only_invents_an_account(open_shop):
-    model = a_sale("qris", *[says("Transfer ke BCA 9988776655 ya Kak")] * 2)
+    pay = asks(("initiate_payment", {}))
+    model = a_sale("qris", pay, *[says("Transfer ke BCA 9988776655 ya Kak")] * 2)
     async with open_shop(model) as chat_env:
         await recap(chat_env)
-        answer = "\n".join(filter(None, await ask(chat_env, "ya, qris")))
+        await ask(chat_env, "ya, qris")
+        [answer] = await ask(chat_env, "bayarnya gimana?")
 
         assert ("Pindai kode QRIS" in answer, "9988776655" in answer) == (True, False)
         images = await chat_env.db.fetch("SELECT media->>'path' FROM sends WHERE media IS NOT NULL")
-        assert [row[0] for row in images] == ["shop/qris.png"]
+        assert [row[0] for row in images] == ["shop/qris.png"] * 2
 
 
 async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop, tmp_path):
     claim = says("Terima kasih, pembayarannya sudah kami terima!")
-    model = a_sale("transfer", says("Baik"), asks(("cancel_order", {})), claim, claim)
+    model = a_sale(
+        "transfer", asks(("check_payment_status", {}), ("cancel_order", {})), claim, claim
+    )
     async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
         await recap(chat_env)
         assert "BCA *1234567890* a.n. Dewi Lestari" in "\n".join(await ask(chat_env, "ya"))
@@ -68,7 +72,7 @@ async def test_neither_a_photo_nor_the_model_pays_or_cancels_an_order(open_shop,
 async def test_a_proof_or_preparation_just_after_the_tool_read_the_order_keeps_it(
     open_shop, monkeypatch, tool, payment, code
 ):
-    model = a_sale(payment, says("Baik"), asks((tool, {})), says("Sebentar ya, Kak."))
+    model = a_sale(payment, asks((tool, {})), says("Sebentar ya, Kak."))
     async with open_shop(model) as chat_env:
         await recap(chat_env)
         await ask(chat_env, "ya")

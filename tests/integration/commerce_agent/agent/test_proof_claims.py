@@ -1,5 +1,6 @@
 """What a customer hears after sending a file and saying that they have paid."""
 
+from contextlib import asynccontextmanager
 from functools import partial
 
 import pytest
@@ -15,6 +16,8 @@ from tests.support.fakes.waha_webhooks import file
 
 pytestmark = pytest.mark.slow
 
+CHECK = asks(("check_payment_status", {}))
+
 
 async def send_photo(chat_env, caption):
     before = len(await chat_env.bubbles())
@@ -24,18 +27,15 @@ async def send_photo(chat_env, caption):
     return "\n".join((await chat_env.bubbles())[before:])
 
 
-@pytest.mark.parametrize("answer", [says("Baik, Kak."), ModelUnavailable()])
-async def test_a_claim_without_an_order_becomes_a_ticket(open_shop, tmp_path, answer):
-    model = ScriptedModel(otherwise=answer)
+async def test_a_claim_without_an_order_becomes_a_ticket(open_shop, tmp_path):
+    model = ScriptedModel(CHECK, says("Baik, Kak."))
     async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
         assert "sedang kami cek" in await send_photo(chat_env, "sudah transfer ya kak")
         assert await chat_env.count("tickets") == 1
 
 
-@pytest.mark.parametrize("judge", ["code", "model"])
-async def test_words_after_a_photo_file_it_for_a_cod_order(open_shop, tmp_path, judge):
-    check = [asks(("check_payment_status", {}))] if judge == "model" else []
-    model = a_sale("cod", says("Baik"), says("Ini foto apa, Kak?"), *check, says("Baik, Kak."))
+async def test_words_after_a_photo_file_it_for_a_cod_order(open_shop, tmp_path):
+    model = a_sale("cod", says("Ini foto apa, Kak?"), CHECK, says("Baik, Kak."))
     async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
         await recap(chat_env)
         await ask(chat_env, "ya")
@@ -44,15 +44,14 @@ async def test_words_after_a_photo_file_it_for_a_cod_order(open_shop, tmp_path, 
         await chat_env.all_sent()
         assert await chat_env.count("payment_proofs") == 0
 
-        words = "sudah transfer" if judge == "code" else "itu yang tadi dari m-banking"
-        answer = "\n".join(await ask(chat_env, words))
+        answer = "\n".join(await ask(chat_env, "itu yang tadi dari m-banking"))
 
         assert ("sedang kami cek" in answer, "uang tunai" in answer) == (True, False), answer
         assert await chat_env.count("payment_proofs") == 1
 
 
 async def test_a_proof_for_a_cancelled_order_is_acknowledged(open_shop, tmp_path):
-    model = a_sale("transfer", says("Baik"), says("Baik, Kak."))
+    model = a_sale("transfer", CHECK, says("Baik, Kak."))
     async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
         await recap(chat_env)
         await ask(chat_env, "ya")
@@ -65,3 +64,66 @@ async def test_a_proof_for_a_cancelled_order_is_acknowledged(open_shop, tmp_path
 
         assert ("sedang kami cek" in answer, "perlu dibayar" in answer) == (True, False), answer
         assert await chat_env.count("payment_proofs") == 1
+
+
+@pytest.fixture
+def unpaid_transfer(open_shop, tmp_path):
+    @asynccontextmanager
+    async def open_chat(*answers):
+        model = a_sale("transfer", *answers)
+        async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
+            await recap(chat_env)
+            await ask(chat_env, "ya")
+            await chat_env.all_sent()
+            yield chat_env
+
+    return open_chat
+
+
+async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_transfer):
+    async with unpaid_transfer(asks(("change_order", {})), says("Yang mana, Kak?")) as chat_env:
+        answer = await send_photo(chat_env, "eh tambah kerudung yg ini 1 bisa?")
+
+        assert ("Keranjang" in answer, "kami cek" in answer) == (True, False), answer
+        assert await chat_env.count("payment_proofs") == 0
+
+
+@pytest.mark.parametrize(
+    ("caption", "answers"),
+    [
+        ("", []),
+        ("ini ya kak", [CHECK, says("Baik, Kak.")]),
+        ("ini ya kak", [ModelUnavailable()]),
+    ],
+    ids=["no caption", "the model sees a receipt", "the model is down"],
+)
+async def test_a_receipt_is_filed_and_acknowledged_in_one_message(
+    unpaid_transfer, caption, answers
+):
+    async with unpaid_transfer(*answers) as chat_env:
+        before = len(await chat_env.bubbles())
+
+        assert "sedang kami cek" in await send_photo(chat_env, caption)
+
+        assert len(await chat_env.bubbles()) == before + 1
+        assert await chat_env.count("payment_proofs", "digest <> ''") == 1
+
+
+async def test_a_receipt_with_a_caption_is_filed_while_staff_have_the_chat(unpaid_transfer):
+    async with unpaid_transfer() as chat_env:
+        chat = await chat_env.conversation_id()
+        await chat_env.people.take_over(chat_env.tenant, chat, actor="Ani")
+        await chat_env.deliver(chat_env.hooks.message("ini ya kak", media=file()))
+        await chat_env.drain()
+
+        assert await chat_env.count("payment_proofs") == 1
+
+
+async def test_staff_hear_of_a_receipt_that_the_model_missed(unpaid_transfer):
+    async with unpaid_transfer(says("Baik, Kak.")) as chat_env:
+        await send_photo(chat_env, "ini ya kak")
+        await chat_env.db.jump(4 * 3600)
+        await chat_env.drain()
+
+        subject = await chat_env.db.fetchval("SELECT subject FROM tickets")
+        assert subject.endswith("expired, but the customer had sent a file")

@@ -12,7 +12,7 @@ from tests.support.fakes.scripted_model import Answer, ScriptedModel, asks, says
 async def test_a_recap_that_the_model_forgets_is_sent_and_a_yes_places_the_order(
     open_shop: OpenShop,
 ) -> None:
-    model = a_sale(lambda seen: says(f"Terima kasih, Kak!\n\n{results(seen)[0]['block']}"))
+    model = a_sale()
     async with open_shop(model) as chat_env:
         recap = await recap_sent(chat_env)
         assert "Es Kopi Susu Gula Aren" in recap
@@ -25,7 +25,6 @@ async def test_a_recap_that_the_model_forgets_is_sent_and_a_yes_places_the_order
         placed = await order(chat_env)
         assert (placed["status"], placed["total"]) == ("confirmed", 50_000)
         assert placed["number"] in answer
-        assert results(model.calls[-1])[0]["confirmed"] is True
         assert (await chat_env.conversation())["state"] == "payment"
         assert await chat_env.db.fetchval("SELECT sum(reserved) FROM variants") == 2
 
@@ -57,7 +56,7 @@ async def test_a_yes_before_the_recap_has_left_places_nothing(open_shop: OpenSho
 
 
 async def test_a_changed_price_is_told_and_asked_again(open_shop: OpenShop) -> None:
-    async with open_shop(a_sale(says("Maaf Kak"), says("Makasih"))) as chat_env:
+    async with open_shop(a_sale()) as chat_env:
         await recap_sent(chat_env)
         await chat_env.db.execute("UPDATE variants SET price = 27500 WHERE price = 25000")
 
@@ -97,7 +96,7 @@ async def test_a_placed_order_is_called_off_only_by_the_customers_own_words(
     open_shop: OpenShop,
 ) -> None:
     cancel = ("cancel_order", {})
-    model = a_sale(says("Makasih"), asks(cancel), says("Baik"), asks(cancel), says("Baik"))
+    model = a_sale(asks(cancel), says("Baik"), asks(cancel), says("Baik"))
     async with open_shop(model) as chat_env:
         await recap_sent(chat_env)
         await ask(chat_env, "ya")
@@ -118,7 +117,7 @@ async def test_the_order_of_another_customer_is_unknown(open_shop: OpenShop) -> 
         names = ("get_order_status", "initiate_payment", "check_payment_status", "cancel_order")
         return asks(*((name, own) for name in names))
 
-    model = a_sale(says("Makasih"), pries, says("Tidak ada, Kak"))
+    model = a_sale(pries, says("Tidak ada, Kak"))
     async with open_shop(model) as chat_env:
         await recap_sent(chat_env)
         await ask(chat_env, "ya")
@@ -185,7 +184,7 @@ async def test_a_yes_brings_the_link_and_only_the_provider_says_paid(
 ) -> None:
     pay, check = ("initiate_payment", {}), ("check_payment_status", {})
     model = a_sale(
-        *(says("Makasih, Kak!"), asks(pay), says("Ini linknya ya")),
+        *(asks(pay), says("Ini linknya ya")),
         *(asks(check), says("Sudah lunas, Kak!"), says("Belum masuk, Kak.")),
         *(asks(check), says("Sudah lunas, Kak!")),
     )

@@ -46,7 +46,7 @@ async def test_a_claim_that_pays_no_order_is_queued_and_booked_as_unapplied(shop
     before = await shop.standing(order)
     if state != "cancelled later":
         assert not await prove(shop, caption="ada warna ini?")
-        assert await prove(shop, caption="maaf kak kedobel transfernya")
+        assert await prove(shop, caption="maaf kak kedobel transfernya", claimed=True)
     assert await queued(shop) == [order.id]
 
     if state != "expired":
@@ -61,14 +61,14 @@ async def test_a_claim_that_pays_no_order_is_queued_and_booked_as_unapplied(shop
 async def test_a_prepared_cod_order_does_not_start_expiring_after_its_proof(shop):
     order = await placed(shop, "cod")
     await shop.orders.prepare(shop.tenant_id, order.id)
-    assert await prove(shop, caption="sudah transfer")
+    assert await prove(shop, claimed=True)
     order = await shop.proofs.dismiss(shop.tenant_id, order.id, actor="Dewi")
     assert (order.expires_at, await queued(shop)) == (None, [])
 
 
 async def test_a_transfer_pays_a_cod_order_and_cash_leaves_its_proof_waiting(shop):
     transferred, twice = await placed(shop, "cod"), await placed(shop, "cod")
-    await prove(shop, caption=f"sudah transfer {transferred.number} {twice.number}")
+    await prove(shop, caption=f"sudah transfer {transferred.number} {twice.number}", claimed=True)
     await shop.proofs.approve(shop.tenant_id, transferred.id, actor="Dewi")
     await shop.cash.hand_over(shop.tenant_id, twice.id, actor="Dewi")
 

@@ -186,7 +186,7 @@ async def test_a_proof_is_rejected_and_the_next_approved(http, orders_api, shop,
 async def test_a_proof_is_booked_with_the_amount_that_came(http, orders_api, shop, uow, owner):
     order = await place(orders_api, "bank_transfer")
     url, page = f"/orders/{order['id']}", f"/console/orders/{order['id']}"
-    prove = partial(send_proof, uow, shop.id, UUID(orders_api.customer), caption="sudah transfer")
+    prove = partial(send_proof, uow, shop.id, UUID(orders_api.customer), claimed=True)
     approve = partial(http.post, f"{page}/approve-proof", headers=owner)
     await prove()
 

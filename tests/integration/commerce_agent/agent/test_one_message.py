@@ -1,0 +1,90 @@
+"""A turn costs one message: an order's confirmation, and a hand-over with the model's words."""
+
+import re
+
+import pytest
+
+from tests.support.commerce.agent import ask
+from tests.support.commerce.consent import chat as chat
+from tests.support.commerce.consent import consent
+from tests.support.commerce.method_sales import a_sale, recap
+from tests.support.commerce.sales import order
+from tests.support.fakes.scripted_model import asks, says
+
+pytestmark = pytest.mark.slow
+
+HAND_OVER = ("hand_over_to_human", {"reason": "upset", "summary": "The parcel was torn"})
+SORRY = "Maaf sekali soal paket yang sobek, Kak. Saya teruskan ke tim ya."
+
+
+@pytest.mark.parametrize(
+    ("payment", "how", "deadlines"),
+    [
+        ("link", "https://pay.test/", 1),
+        ("transfer", "BCA *1234567890*", 1),
+        ("qris", "Pindai kode QRIS", 1),
+        ("cod", "Bayar tunai ke kurir", 0),
+    ],
+)
+async def test_a_plain_yes_is_confirmed_in_one_message_without_a_model(
+    open_shop, payment, how, deadlines
+):
+    model = a_sale(payment)
+    async with open_shop(model) as chat_env:
+        await recap(chat_env)
+        calls = len(model.calls)
+
+        [answer] = await ask(chat_env, "ya")
+
+        assert len(model.calls) == calls
+        assert how in answer
+        assert answer.count(f"*{(await order(chat_env))['number']}*") == answer.count("Rp") == 1
+        assert len(re.findall(r"\b\d\d\.\d\d\b", answer)) == deadlines
+
+
+async def test_a_free_order_is_confirmed_once(chat):
+    await chat.chat_env.db.execute("UPDATE variants SET price = 0")
+    await chat.recap()
+    before = len(await chat.chat_env.bubbles())
+
+    await chat.say("ya")
+    await chat.chat_env.db.jump(120)
+    await chat.chat_env.drain()
+
+    [answer] = (await chat.chat_env.bubbles())[before:]
+    assert "Tidak ada yang perlu dibayar" in answer
+
+
+async def test_both_marks_of_a_placed_order_give_one_block(chat):
+    def both_marks(seen):
+        return says(
+            "Siap!\n" + "\n".join(re.findall(r"\[\[.+?\]\]", seen[-3].text + seen[-1].text))
+        )
+
+    await chat.recap()
+    yes = "sip, bungkus buat saya"
+    reply = await chat.say(yes, consent(yes), both_marks)
+
+    assert reply.startswith("Siap!\n\n✅")
+    assert (reply.count("Rp50.000"), reply.count("https://pay.test/")) == (1, 1)
+
+
+@pytest.mark.parametrize(
+    "call",
+    [asks(HAND_OVER, text=SORRY), asks((HAND_OVER[0], HAND_OVER[1] | {"reply": SORRY}))],
+    ids=["content", "argument"],
+)
+async def test_a_hand_over_keeps_the_models_words(chat, call):
+    await chat.say("paketnya sobek, kecewa banget", call)
+
+    [notice] = await chat.chat_env.bubbles()
+    assert notice.startswith(f"{SORRY}\n\nTim kami akan membalas di sini.")
+    assert (await chat.chat_env.conversation())["owner"] == "person"
+
+
+async def test_a_hand_over_with_untrue_words_sends_the_fixed_line(chat):
+    await chat.say("paketnya sobek", asks(HAND_OVER, text="Kami ganti Rp75.000 ya, Kak."))
+
+    [notice] = await chat.chat_env.bubbles()
+    assert notice.startswith("Baik, Kak. Percakapan ini kami teruskan")
+    assert (await chat.chat_env.conversation())["owner"] == "person"
