@@ -1,64 +1,53 @@
-"""Verifies that the customer agreed to the shop's last question, when a model claims it."""
+"""Decides whether the customer agreed to the recap, or to cancelling."""
 
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from itertools import takewhile
 from typing import Final
 
-from commerce_agent.application.agent_tools.context import AgentContext
+from commerce_agent.application.agent_tools.context import AgentContext, Consent
 from commerce_agent.application.agent_tools.free_text import is_harmless
+from commerce_agent.application.agent_tools.order_results import BASKET_BLOCK
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.ports.turns.shop_agent import (
+    Block,
     CustomerMessageStep,
     HistoryMessage,
     PendingRecap,
     Question,
 )
-from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.services.customer_texts.orders import confirm_button_id, is_recap_button
-from commerce_agent.domain.services.intents.cancellation import (
-    accepts_cancelling,
-    asks_to_cancel,
-    empties_basket,
-    objects_of_request,
+from commerce_agent.domain.entities.order import RECAP_TTL, Order
+from commerce_agent.domain.services.customer_texts.consent import PLAIN_YES_LINES
+from commerce_agent.domain.services.customer_texts.orders import (
+    confirm_button_id,
+    is_recap_button,
+    recap_buttons,
 )
-from commerce_agent.domain.services.intents.consent import (
-    Objection,
-    Terms,
-    details,
-    find_objection,
-    has_yes,
-    is_quote,
-    other_words,
-    refers_to_order,
-    unquoted_remarks,
-)
-from commerce_agent.domain.services.intents.order_confirmation import agrees, requests_cancellation
+from commerce_agent.domain.services.customer_texts.system import language_of
+from commerce_agent.domain.services.intents import cancellation, consent, shop_questions
+from commerce_agent.domain.services.intents.order_confirmation import agrees
 from commerce_agent.domain.services.intents.payment_words import names_other_method, without_method
-from commerce_agent.domain.services.intents.shop_questions import (
-    RECAP_SIGN,
-    after_recap,
-    asks_something_else,
-)
-from commerce_agent.domain.services.intents.thanks import is_courtesy
 from commerce_agent.domain.services.text.message_text import quoted_text, without_quote
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Conflict
 
-_SAME_REPLY_WINDOW: Final = timedelta(seconds=1)
-"""Messages stored within this interval are parts of one reply."""
+_MAX_PLAIN_YES_LINES: Final = 2
+"""How often one recap's customer is asked for a plain yes before staff take over."""
 
 
 def confirmed_recap(
-    asked: PendingRecap | None, heard: Sequence[CustomerMessageStep]
+    asked: PendingRecap | None,
+    heard: Sequence[CustomerMessageStep],
+    history: Sequence[HistoryMessage] = (),
 ) -> Question | None:
     """Return the recap if the messages are an unconditional yes to it. Code places that order."""
-    if asked is not None:
-        heard = [_confirm_tap_as_code(asked, each) for each in heard]
-    if asked is None or not replies_to_recap(asked, heard):
+    if asked is None:
         return None
+    heard = [_confirm_tap_as_code(asked, each) for each in heard]
     text = unquoted_customer_text(heard)
-    if names_other_method(text, asked.payment_method):
+    if names_other_method(text, asked.payment_method) or not _is_open(asked, history, heard):
         return None
     text = without_method(text, asked.payment_method)
     is_yes = agrees(text, asked.question.recap.code, asked.delivery, asked.address)
@@ -87,37 +76,21 @@ def replies_to_recap(asked: PendingRecap, heard: Sequence[CustomerMessageStep]) 
 def returns_to_recap(
     asked: PendingRecap, history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]
 ) -> bool:
-    """Check that the messages speak of the order, and the shop has asked nothing since the recap.
-
-    Anything that staff wrote counts as a question: people often leave out the question mark.
-    """
-    shop = [each for each in history if each.by in ("ai", "staff")]
-    recaps = [at for at, each in enumerate(shop) if each.by == "ai" and RECAP_SIGN in each.text]
-    since = shop[recaps[-1] :] if recaps else []
-    rest = after_recap("\n".join(each.text for each in since), asked.question.recap.code)
-    if rest is None or asks_something_else(rest) or any(each.by == "staff" for each in since):
-        return False
-    return _may_answer(asked, heard) and refers_to_order(unquoted_customer_text(heard))
+    """Check that the messages speak of the order, and the shop's last reply asks nothing else."""
+    return (
+        _from_recap(asked, history) is not None
+        and not shop_questions.asks_something_else(_last_reply(history, heard))
+        and _may_answer(asked, heard)
+        and consent.refers_to_order(unquoted_customer_text(heard))
+    )
 
 
 def agrees_to_cancel(
     history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]
 ) -> bool:
-    """Check that the shop's last message asks whether to cancel, and the customer says yes."""
-    messages = [each for each in history if each.by != "platform"]
-    if not heard or not messages or messages[-1].by == "customer":
-        return False
-    last = messages[-1]
-    reply = "\n".join(
-        each.text
-        for each in messages
-        if each.by == last.by and last.at - each.at < _SAME_REPLY_WINDOW
-    )
-    for each in heard:
-        quote = quoted_text(each.text).rsplit(" ", 1)[0]  # its last word may be cut off
-        if each.at <= last.at or (each.reply_to is not None and not is_quote(quote, reply)):
-            return False
-    return asks_to_cancel(reply) and accepts_cancelling(unquoted_customer_text(heard))
+    """Check that the shop's last reply asks whether to cancel, and the customer says yes."""
+    is_asked = cancellation.asks_to_cancel(_last_reply(history, heard))
+    return is_asked and cancellation.accepts_cancelling(unquoted_customer_text(heard))
 
 
 def unquoted_customer_text(heard: Sequence[CustomerMessageStep]) -> str:
@@ -147,15 +120,46 @@ def _may_answer(recap: PendingRecap, messages: Sequence[CustomerMessageStep]) ->
     )
 
 
-_ADVICE: Final = {
-    Objection.REFUSAL: "The customer's message contains a refusal or a negation. Ask what they "
-    "want. If it is only a wish for the order, pass it to quote_total as note.",
-    Objection.DOUBT: "The customer's message contains a question, a condition or a doubt. Answer "
-    "it; if they still want to order, call quote_total to ask again.",
-    Objection.POSTPONEMENT: "The customer wants to decide later. Say that the basket is kept.",
-    Objection.CHANGE: "The customer's message may change items, delivery or total. Make the "
-    "change or ask about it, then call quote_total for a new recap.",
-}
+def _is_open(
+    asked: PendingRecap, history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]
+) -> bool:
+    """Check that the messages answer the recap, or a later question whether to order."""
+    return replies_to_recap(asked, heard) or (
+        shop_questions.asks_to_order(_last_reply(history, heard))
+        and _may_answer(asked, [replace(each, reply_to=None) for each in heard])
+        and _from_recap(asked, history) is not None
+    )
+
+
+def _last_reply(history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]) -> str:
+    """Return the shop's last reply, if the messages were written after it and quote no other."""
+    messages = [each for each in reversed(history) if each.by != "platform"]
+    parts = list(takewhile(lambda each: each.by != "customer", messages))
+    reply = "\n".join(each.text for each in reversed(parts) if _is_part(each, parts[0]))
+    for each in heard if parts else ():
+        quote = quoted_text(each.text).rsplit(" ", 1)[0]  # its last word may be cut off
+        if each.at <= parts[0].at or (each.reply_to and not consent.is_quote(quote, reply)):
+            return ""
+    return reply
+
+
+def _is_part(message: HistoryMessage, last: HistoryMessage) -> bool:
+    return message.by == last.by and last.at - message.at < timedelta(seconds=1)
+
+
+def _from_recap(asked: PendingRecap, history: Sequence[HistoryMessage]) -> tuple[str, str] | None:
+    """Return the recap as it was sent and what the shop wrote since; ``None`` if staff wrote.
+
+    Staff may have asked or agreed anything, often without a question mark.
+    """
+    shop = [each for each in history if each.by in ("ai", "staff")]
+    starts = [at for at, each in enumerate(shop) if shop_questions.RECAP_SIGN in each.text]
+    sent = shop[starts[-1] :] if starts else []
+    text = "\n".join(each.text for each in sent)
+    since = shop_questions.after_recap(text, asked.question.recap.code)
+    if since is None or any(each.by == "staff" for each in sent):
+        return None
+    return text.removesuffix(since)[text.index(shop_questions.RECAP_SIGN) :].strip(), since.strip()
 
 
 class NotAgreed(Conflict):
@@ -173,95 +177,103 @@ class AnswersSomethingElse(NotAgreed):
     )
 
 
+class UnclearConsent(AnswersSomethingElse):
+    message = (
+        "Not placed yet: the block asks for a plain yes. If the customer asked or changed "
+        "something, deal with that. Otherwise reply with only the block."
+    )
+
+
 @dataclass(frozen=True, slots=True)
 class ProposedConsent:
-    """The model recognises a yes in free wording; these checks decide whether it counts."""
+    """The model recognises a yes in free wording; code and the checking model decide on it."""
 
     search: CatalogueSearch | None = None
-    """Without it, every unknown word is taken for a product, and the customer is asked again."""
+    """Without it, every unknown word of a request to cancel is taken for a product."""
 
     async def verify(
         self, context: AgentContext, asked: PendingRecap, order: Order, quote: str | None
     ) -> str:
-        """Return what the customer added to their yes, such as a pick-up time, as a note.
-
-        Without a ``quote`` the message must contain a yes that code recognises by itself.
+        """Verify a yes, and return a time or a name that came with it. Calls the checking model.
 
         Raises:
-            AnswersSomethingElse: it may be a yes, but not to the recap.
+            AnswersSomethingElse: it may be a yes, so the customer is to be asked again.
             NotAgreed: any other reason; the message tells the model what to do instead.
         """
-        text, terms = context.said, _terms(asked, order)
-        if quote and not is_quote(quote, text):
-            raise NotAgreed(
-                "Not placed: consent must be copied exactly from the customer's latest message."
-            )
-        if agrees_to_cancel(context.history, context.heard):
-            raise NotAgreed("Not placed: this yes answers the question about cancelling.")
-        if names_other_method(text, asked.payment_method):
-            raise NotAgreed(
-                "Not placed: the customer names another way to pay than the recap. Call "
-                "quote_total with their words as payment.",
-                reason=Objection.CHANGE.value,
-            )
-        objection = find_objection(text, terms)
-        if objection is None and await self._changes_order(context, terms):
-            objection = Objection.CHANGE
-        if objection is not None:
-            raise NotAgreed(f"Not placed. {_ADVICE[objection]}", reason=objection.value)
-        is_only_polite = is_courtesy(text) and not agrees(text, terms.code)
-        if is_only_polite or not (quote or has_yes(text, terms)):
-            raise NotAgreed(
-                "Not placed: no yes was found. If the customer's latest message agrees to the "
-                "recap, call again with those words as consent. Otherwise ask them."
-            )
-        if unquoted_remarks(text, quote or "", terms):
-            raise NotAgreed(
-                "Not placed: the message says more than the quoted consent. Only if all of it "
-                "agrees to the recap, call again with the whole message as consent. Otherwise ask."
-            )
-        messages = context.heard
-        if not (
-            replies_to_recap(asked, messages) or returns_to_recap(asked, context.history, messages)
-        ):
+        text, heard, history = context.said, context.heard, context.history
+        _require_no_veto(context, asked, quote)
+        terms = (asked.question.recap.code, asked.delivery, asked.address)
+        is_open = _is_open(asked, history, heard)
+        if not is_open and not (_may_answer(asked, heard) and _from_recap(asked, history)):
             raise AnswersSomethingElse
-        return ", ".join(
-            each
-            for each in details(text, terms)
-            if is_harmless(each, context.written, currency=context.currency)
-        )
+        is_for_order = is_open or returns_to_recap(asked, history, heard)
+        is_elsewhere = shop_questions.changes_subject(_last_reply(history, heard))
+        if not is_open and is_elsewhere and agrees(text, *terms):
+            raise AnswersSomethingElse
+        recap, since = _from_recap(asked, history) or ("", "")
+        verdict = await context.ask_consent(recap, since, text) if recap else Consent.UNSURE
+        if verdict is Consent.NO:
+            raise NotAgreed(
+                "Not placed: this is not a yes to the recap as it stands. Answer what they said."
+            )
+        is_known = consent.agrees_with_details(without_method(text, asked.payment_method), *terms)
+        if verdict is Consent.YES or (is_known and is_for_order):
+            return ", ".join(
+                each
+                for each in consent.time_and_name(text)
+                if is_harmless(each, context.written, currency=context.currency)
+            )
+        lines = (each.format(code=terms[0]) for each in PLAIN_YES_LINES.values())
+        if sum(map(since.count, lines)) >= _MAX_PLAIN_YES_LINES:
+            raise NotAgreed(
+                "Not placed, and the customer was asked twice for a plain yes. Do not ask again: "
+                "if they want to order, call hand_over_to_human.",
+                reason="still_unclear",
+            )
+        raise UnclearConsent
 
     async def wants_cancelled(self, context: AgentContext, order: Order) -> bool:
         """Check that the customer asks to cancel this whole order, or says yes to that question."""
         if agrees_to_cancel(context.history, context.heard):
             return True
-        if not (empties_basket if order.is_open else requests_cancellation)(context.said):
+        asks = cancellation.empties_basket if order.is_open else cancellation.requests_cancellation
+        if not asks(context.said):
             return False
-        words = objects_of_request(context.said)  # "donatnya ga jadi" is about one line
-        return not await self._names_product(context, words, _only_product(order))
-
-    async def _changes_order(self, context: AgentContext, terms: Terms) -> bool:
-        """Check for a pin, an image, or a word of the catalogue: "oke, sama donatnya"."""
-        if any(each.content_type != "text" for each in context.heard):
-            return True
-        return await self._names_product(context, other_words(context.said, terms), terms.product)
-
-    async def _names_product(self, context: AgentContext, words: list[str], excluded: str) -> bool:
+        words = cancellation.objects_of_request(context.said)  # "donatnya ga jadi" is one line
         if not words or self.search is None:
-            return bool(words)
-        return await self.search.names_product(context.tenant_id, words, besides=excluded)
+            return not words
+        only = order.lines[0].name if len(order.lines) == 1 else ""
+        return not await self.search.names_product(context.tenant_id, words, besides=only)
 
 
-def _only_product(order: Order) -> str:
-    return order.lines[0].name if len(order.lines) == 1 else ""
+def plain_yes_line(context: AgentContext, asked: PendingRecap, order: Order) -> Block | None:
+    """Return the line that asks for a plain yes, or ``None`` if the recap must be shown again."""
+    is_current = order.asked_in is not None and order.recap == asked.question.recap
+    is_fresh = order.shown_at is not None and context.now - order.shown_at <= RECAP_TTL
+    if not (is_current and is_fresh and _from_recap(asked, context.history)):
+        return None
+    text = PLAIN_YES_LINES[language_of(context.language, None)].format(code=order.recap.code)
+    buttons = recap_buttons(asked.question, context.language)
+    return Block(name=BASKET_BLOCK, text=text, question=asked.question, choices=buttons)
 
 
-def _terms(asked: PendingRecap, order: Order) -> Terms:
-    quantity = [order.lines[0].quantity] if len(order.lines) == 1 else []
-    return Terms(
-        code=asked.question.recap.code,
-        delivery=asked.delivery,
-        address=asked.address,
-        product=_only_product(order),
-        numbers=frozenset([order.total.amount, order.due_now.amount, *quantity]),
-    )
+def _require_no_veto(context: AgentContext, asked: PendingRecap, quote: str | None) -> None:
+    """Raise `NotAgreed` for the facts that rule out a yes, whatever the words mean."""
+    text, method = context.said, asked.payment_method
+    if quote and not consent.is_quote(quote, text):
+        raise NotAgreed(
+            "Not placed: consent must be copied exactly from the customer's latest message."
+        )
+    if agrees_to_cancel(context.history, context.heard):
+        raise NotAgreed("Not placed: this yes answers the question about cancelling.")
+    if any(each.content_type in ("image", "location") for each in context.heard):
+        raise NotAgreed("Not placed: deal with the picture or pin first, then call quote_total.")
+    has_transfer = PaymentMethod.BANK_TRANSFER in context.payment_settings.methods
+    if method is not None and not (method.is_paid_at_hand_over or has_transfer):
+        text = without_method(text, PaymentMethod.BANK_TRANSFER)  # "tf" then just means to pay
+    if names_other_method(text, method):
+        raise NotAgreed(
+            "Not placed: the customer names another way to pay than the recap. Call quote_total "
+            "with it as payment.",
+            reason="change",
+        )

@@ -11,8 +11,9 @@ from commerce_agent.application.agent_tools.confirmation import (
     AnswersSomethingElse,
     NotAgreed,
     ProposedConsent,
+    plain_yes_line,
 )
-from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome
+from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, error_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders
 from commerce_agent.application.agent_tools.delivery import DeliveryTools
 from commerce_agent.application.agent_tools.destination import (
@@ -44,6 +45,8 @@ from commerce_agent.domain.entities.order import (
 )
 from commerce_agent.domain.entities.order_errors import BelowMinimum
 from commerce_agent.domain.entities.voucher import VoucherRefused
+from commerce_agent.domain.services.intents.consent import is_quote
+from commerce_agent.domain.services.intents.order_confirmation import unknown_words
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
@@ -210,14 +213,16 @@ class OrderTools:
         return await self._show(context, draft.id, courier=courier)
 
     async def confirm_order(
-        self, context: AgentContext, *, consent: str | None = None
+        self, context: AgentContext, *, consent: str | None = None, note: str | None = None
     ) -> ToolOutcome | None:
         """Place the order that the customer agreed to, or show the recap again if it is outdated.
 
-        ``consent`` quotes the customer's words where they are more than a plain yes.
+        ``consent`` quotes the customer's words where they are more than a plain yes, and ``note``
+        is a wish that came with them.
 
         Raises:
             NotAgreed: the customer has not agreed to the current recap.
+            UnsafeFreeText: the note is not the customer's.
             NotForSale, TooManyUnpaidOrders: it cannot be placed now.
         """
         asked = context.asked
@@ -227,9 +232,11 @@ class OrderTools:
         if not order.is_open:
             raise OrderNotOpen(status=order.status.value)
         try:
-            is_plain_yes = context.agreed is not None
-            note = "" if is_plain_yes else await self.consent.verify(context, asked, order, consent)
-            time = time_in(context, order, note)
+            wish = details = ""
+            if context.agreed is None:
+                wish = _wish(context, note or "")
+                details = await self.consent.verify(context, asked, order, consent)
+            time = time_in(context, order, details) or time_in(context, order, wish)
             if time and not fits_recap(context, order, time):
                 return await self.quote_total(context, time=time.isoformat())
             is_requoted = _was_only_quoted_again(context, asked, order)
@@ -239,13 +246,16 @@ class OrderTools:
                 order.recap if is_requoted else asked.question.recap,
                 in_chat=True,
                 asked_in=asked.reply_id if is_requoted else None,
-                note=note,
+                note=wish or details,
                 effect=context.change(partial(order_results.placed, context)),
                 scheduled_for=time,
             )
         except OutOfStock as error:
             return order_results.insufficient_stock(order, error)
         except AnswersSomethingElse as error:
+            if line := plain_yes_line(context, asked, order):
+                result = error_result(error.code, error.detail, block=line.mark)
+                return ToolOutcome(result=result, blocks=(line,))
             ask_again = partial(order_results.recap_after_refusal, context, error)
             return await self._show(context, order.id, to_outcome=ask_again)
         except (RecapOutdated, VoucherRefused, BelowMinimum):
@@ -341,6 +351,12 @@ class OrderTools:
 def _require_customer_may_cancel(order: Order) -> None:
     if order.proof_at or order.paid or order.unpaid_progress or order.is_free_and_in_shop:
         raise OnlyStaffCancel
+
+
+def _wish(context: AgentContext, note: str) -> str:
+    """Return a note that came with a yes, unless it is the yes itself. Raises `UnsafeFreeText`."""
+    is_yes = not unknown_words(note) or is_quote(context.said, note)
+    return "" if is_yes else validate_free_text(context, note)
 
 
 def _was_only_quoted_again(context: AgentContext, asked: PendingRecap, order: Order) -> bool:

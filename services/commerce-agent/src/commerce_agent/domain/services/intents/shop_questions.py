@@ -15,9 +15,17 @@ _OFFER: Final = re.compile(
 )
 """Chat messages often leave out the question mark."""
 _QUESTION_WORDS: Final = frozenset(
-    "apa apakah kah does shall should can may would like want to me are so".split()  # noqa: SIM905
+    "apa apakah kah tadi dengan does shall should can may would like want to me your are so".split()  # noqa: SIM905
 )
 _PAYMENT_CHOICE: Final = re.compile(r"\b(?:qris|transfer|tf)\b", re.IGNORECASE)
+_ORDER_WORD: Final = r"\b(?:(?:di)?(?:pes[ae]n|order)|memesan|check ?out)\w*"
+_ORDERING: Final = re.compile(_ORDER_WORD, re.IGNORECASE)
+_GOING_ON: Final = re.compile(
+    r"(?i)\b(?:(?:di)?(?:lanjut|proses|konfirmasi)\w*|jadi|gas|proceed|go ahead|place|confirm)\b"
+)
+_BEFORE_ORDERING: Final = re.compile(rf"(?i)[^\w\s.!?'*](?=[\w ]*{_ORDER_WORD})")
+"""A comma, dash or emoji between an answer and the question: "Tidak melar, lanjut pesan?"."""
+_OTHER_OBJECT: Final = re.compile(r"(?i)\w apa\b|\b(?:itu|that)\b")
 
 
 def questions(text: str) -> list[str]:
@@ -32,9 +40,28 @@ def asks_something_else(text: str) -> bool:
     "Sudah sesuai, Kak?" only repeats the recap's question: it consists of words of assent.
     """
     return any(
-        set(unknown_words(each)) - _QUESTION_WORDS or _PAYMENT_CHOICE.search(each)
+        set(unknown_words(_ORDERING.sub(" ", _GOING_ON.sub(" ", each)))) - _QUESTION_WORDS
+        or _PAYMENT_CHOICE.search(each)
         for each in questions(text)
     )
+
+
+def asks_to_order(text: str) -> bool:
+    """Check that a text asks only whether to go on with the order: "Lanjut pesan, Kak?".
+
+    One of the two words is not enough. "Mau pesan?" may be about a product that was just described,
+    and "Mau saya proses?" about a change.
+    """
+    text = _BEFORE_ORDERING.sub(". ", text)
+    last = "".join(questions(text)[-1:])
+    is_about_order = _ORDERING.search(last) and _GOING_ON.search(last)
+    return bool(is_about_order) and not (_OTHER_OBJECT.search(last) or asks_something_else(text))
+
+
+def changes_subject(text: str) -> bool:
+    """Check that the last question cannot be about ordering: "Mau tambah kerudung?"."""
+    last = "".join(questions(text)[-1:])
+    return asks_something_else(last) and not (_ORDERING.search(last) or _GOING_ON.search(last))
 
 
 def after_recap(text: str, code: str) -> str | None:
