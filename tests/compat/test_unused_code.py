@@ -46,3 +46,16 @@ async def test_put_in_basket_adds_one_line():
     await service.put_in_basket(orders, "shop", "customer", product_id=1, variant_id=2, quantity=3)
 
     orders.put_all_in_basket.assert_awaited_once_with("shop", "customer", [(1, 2, 3)], effect=None)
+
+
+def test_the_word_rules_for_consent_still_find_objections_and_details():
+    old = import_module("commerce_agent.domain.services.intents.consent")
+    terms, yes = old.Terms(code="KR47", delivery="pick_up"), "oke kak, saya ambil jam 4 ya"
+    texts = (yes, "ga jadi", "oke nanti dulu", "oke jadi 3", "ok but why")
+
+    assert [old.find_objection(each, terms) for each in texts] == [
+        None, "refusal", "postponement", "change", "doubt",
+    ]  # fmt: skip
+    assert (old.has_yes(yes, terms), old.details(yes, terms)) == (True, ["saya ambil jam 4 ya"])
+    assert old.unquoted_remarks("oke, saya cek saldo", "oke", terms) == ["saya cek saldo"]
+    assert old.other_words("oke, sama donatnya", terms) == ["sama", "donatnya"]

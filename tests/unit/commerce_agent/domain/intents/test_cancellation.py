@@ -67,7 +67,7 @@ def test_only_the_last_question_counts(message, asks):
 @pytest.mark.parametrize(
     "text",
     ["iya", "iya tolong", "boleh kak", "yes please", "iya, maaf ya kak", "ya, salah pesan soalnya",
-     "yes, sorry about that", "please do", "👍", "ok go ahead"],
+     "yes, sorry about that", "please do", "👍", "ok go ahead", "iya kak uangnya kepake"],
 )  # fmt: skip
 def test_a_yes_accepts(text):
     assert accepts_cancelling(text)

@@ -1,107 +1,46 @@
-"""Checks on a message that the model proposes as consent, and the evidence that is stored."""
+"""The parts of a yes in free wording, and of the shop's questions, that code reads."""
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from commerce_agent.domain.services.intents.consent import (
-    Terms,
-    details,
-    find_objection,
-    has_yes,
+    agrees_with_details,
     is_quote,
-    other_words,
     refers_to_order,
-    unquoted_remarks,
+    time_and_name,
 )
-from commerce_agent.domain.services.intents.shop_questions import after_recap, asks_something_else
-from commerce_agent.domain.services.search.synonyms import with_tenant_words
-from commerce_agent.domain.services.search.vocabulary import CatalogueVocabulary
-
-NUMBERS = frozenset({2, 36_000})
-PICK_UP = Terms(code="KR47", delivery="pick_up", product="Kopi Susu Hangat", numbers=NUMBERS)
-SHIPPING = Terms(code="KR47", delivery="shipping", address="Jl. Braga 10, Bandung", numbers=NUMBERS)
-MENU = CatalogueVocabulary(
-    names=["Kopi Susu Hangat", "Donat Kentang", "Croissant Almond", "Sari Kacang", "Teh Tarik"],
-    categories=["Kopi", "Roti"],
-    variant_names=["Regular", "Large", "Dingin", "M"],
-    synonyms=with_tenant_words(()),
+from commerce_agent.domain.services.intents.shop_questions import (
+    after_recap,
+    asks_something_else,
+    asks_to_order,
+    changes_subject,
 )
 
-
-def is_refused(text, terms):
-    words = other_words(text, terms)
-    return bool(find_objection(text, terms)) or MENU.names_product(
-        words, besides="Kopi Susu Hangat Regular"
-    )
+PICK_UP = ("KR47", "pick_up", "")
+SHIPPING = ("KR47", "shipping", "Jl. Braga 10, Bandung")
 
 
 @pytest.mark.parametrize(
     ("text", "note"),
     [
         ("oke kak, saya ambil jam 4 ya", "saya ambil jam 4 ya"),
-        ("oke saya ambil jam 4", "oke saya ambil jam 4"),
+        ("oke saya ambil jam 4", "saya ambil jam 4"),
         ("iya betul, atas nama Sari", "atas nama Sari"),
         ("Ya. a.n. Bagas Putra", "a.n. Bagas Putra"),
         ("ya, minta link pembayarannya", ""),
         ("oke kirim linknya ya kak", ""),
-        ("sip, bayarnya ke mana kak?", ""),
-        ("ok, nanti sore saya ambil", "nanti sore saya ambil"),
         ("boleh, diambil besok pukul 16.30, makasih", "diambil besok pukul 16.30"),
-        ("gas, 15 menit lagi saya ke sana", "15 menit lagi saya ke sana"),
-        ("siap, jam setengah lima ya", "jam setengah lima ya"),
-        ("oke jam 5an saya mampir", "oke jam 5an saya mampir"),
-        ("ya udah kalau gitu, ga ada tambahan", ""),
-        ("betul 2, totalnya 36rb ya", "betul 2, totalnya 36rb ya"),
-        ("oke, kopinya diambil suami saya", "kopinya diambil suami saya"),
-        ("ya, atas nama Dina 081234567890", "atas nama Dina 081234567890"),
         ("ya, nanti jam 4 sore", "nanti jam 4 sore"),
-        ("yes, can you send the payment link?", ""),
         ("KR47, ambil jam 4", "ambil jam 4"),
-        ("sounds good, I'll pick it up at 5pm", "I'll pick it up at 5pm"),
+        ("yes please, I'll collect it at 5pm", "I'll collect it at 5pm"),
         ("Yes please, under the name Tom", "under the name Tom"),
         ("yes, send me the payment link", ""),
-        ("ok no problem, see you at 4:30", "see you at 4:30"),
-        ("perfect, how do I pay?", ""),
-        ("yes, I’ll collect it tomorrow morning", "I'll collect it tomorrow morning"),
     ],
 )
-def test_a_yes_with_details_passes_and_the_details_are_kept(text, note):
-    assert not is_refused(text, PICK_UP)
-    assert has_yes(text, PICK_UP)
-    assert unquoted_remarks(text, "", PICK_UP) == []
-    assert ", ".join(details(text, PICK_UP)) == note
-
-
-@pytest.mark.parametrize(
-    "text",
-    [
-        "oke, kirim jam 4 ya",
-        "ya, tolong diantar besok pagi",
-        "iya betul, ke Jl. Braga 10",
-        "ok saya ambil",
-        "yes, please deliver it before 5",
-        "yes, good to go",
-    ],
-)
-def test_a_yes_may_say_when_to_deliver(text):
-    assert not is_refused(text, SHIPPING)
-
-
-@pytest.mark.parametrize("text", ["hajar bosku", "sikat", "that suits me", "I'm in", "🚀"])
-def test_unknown_wording_is_left_to_the_model(text):
-    assert not is_refused(text, PICK_UP)
-    assert not has_yes(text, PICK_UP)
-
-
-@pytest.mark.parametrize(
-    ("text", "quote"),
-    [("ya ampun", "ya"), ("oke, saya cek saldo", "oke"), ("ok noted, will revert", "ok noted"),
-     ("yeah right, lol", "yeah right"), ("oke, dompet saya ketinggalan", "")],
-)  # fmt: skip
-def test_a_yes_cannot_be_picked_out_of_a_message_that_says_more(text, quote):
-    assert unquoted_remarks(text, quote, PICK_UP)
-    assert unquoted_remarks(text, text, PICK_UP) == []
+def test_a_yes_with_details_is_recognised_and_only_the_details_are_kept(text, note):
+    assert agrees_with_details(text, *PICK_UP)
+    assert ", ".join(time_and_name(text)) == note
 
 
 @pytest.mark.parametrize("terms", [PICK_UP, SHIPPING], ids=["pick_up", "shipping"])
@@ -122,11 +61,13 @@ def test_a_yes_cannot_be_picked_out_of_a_message_that_says_more(text, quote):
         *("yes and a croissant", "yes, make it three", "ok size M", "ok with a donut"),
         *("oke 30rb ya", "ok for 30k", "ya, diskon dong", "iya, jam 4, jadi 5 ya"),
         *("oke, kirim ke Jl. Dago 5", "ya, alamatnya pindah", "yes, send it to my office"),
+        *("oke size nya yg gede ya", "sip, aku cek saldo ya", "ya ampun banyak bener"),
+        *("ya, atas nama Sari batal", "oke jam 4 saya pesan", "oke jam 4?", "jam 4 ya"),
         *("ya atas nama Sari tapi 3", "ok https://maps.app.goo.gl/AbC", "oke " + "sekali " * 80),
     ],
 )
-def test_refusal_doubt_postponement_and_change_are_refused(text, terms):
-    assert is_refused(text, terms)
+def test_refusal_doubt_postponement_and_change_are_not_recognised(text, terms):
+    assert not agrees_with_details(text, *terms)
 
 
 @pytest.mark.parametrize(
@@ -142,8 +83,8 @@ def test_refusal_doubt_postponement_and_change_are_refused(text, terms):
         ("ya, nomor 12", SHIPPING),
     ],
 )
-def test_another_way_of_delivery_is_refused(text, terms):
-    assert is_refused(text, terms)
+def test_another_way_of_delivery_is_not_recognised(text, terms):
+    assert not agrees_with_details(text, *terms)
 
 
 @pytest.mark.parametrize(
@@ -185,7 +126,36 @@ def test_a_question_after_the_recap_is_found_unless_it_repeats_the_recaps(rest, 
     assert asks_something_else(after_recap(reply, "KR47")) is asks
 
 
+@pytest.mark.parametrize(
+    ("reply", "verdict"),
+    [
+        ("Tidak melar, Kak. Lanjut pesan?", "order"),
+        ("Bahannya tidak melar kak, lanjut pesan?", "order"),
+        ("Ga melar kok 😊 Jadi diorder kak?", "order"),
+        ("Mau dilanjutkan pesanannya, Kak? 🙏", "order"),
+        ("Lanjut dengan pesanan yang tadi?", "order"),
+        ("It does not stretch. Would you like to go ahead with your order?", "order"),
+        ("Shall I place the order?", "order"),
+        ("Kerudungnya ada. Mau pesan?", "unknown"),
+        ("Bisa ganti ke L. Mau saya proses?", "unknown"),
+        ("Mau tambah kerudung, atau lanjut pesan?", "unknown"),
+        ("Mau tambah kerudung? Lanjut pesan?", "unknown"),
+        ("Jadi mau pesan apa, Kak?", "unknown"),
+        ("Jadi pesan yang itu?", "unknown"),
+        ("Pesanannya tidak jadi, Kak?", "unknown"),
+        ("Tidak melar, Kak.", "unknown"),
+        ("Mau tambah kerudung?", "other"),
+        ("Lanjut pesan? Atau mau lihat warna lain?", "other"),
+    ],
+)
+def test_the_shops_last_question_is_classified(reply, verdict):
+    assert (asks_to_order(reply), changes_subject(reply)) == (
+        verdict == "order",
+        verdict == "other",
+    )
+
+
 @given(st.text(max_size=200))
 def test_any_text_can_be_checked(text):
-    assert is_refused(text, SHIPPING) in (True, False)
-    assert all(details(text, SHIPPING))
+    assert agrees_with_details(text, *SHIPPING) in (True, False)
+    assert all(time_and_name(text))

@@ -27,7 +27,7 @@ from commerce_agent.domain.services.customer_texts.orders import (
 )
 from commerce_agent.domain.services.customer_texts.system import language_of
 from commerce_agent.domain.services.intents import cancellation, consent, shop_questions
-from commerce_agent.domain.services.intents.order_confirmation import agrees
+from commerce_agent.domain.services.intents.order_confirmation import agrees, requests_cancellation
 from commerce_agent.domain.services.intents.payment_words import names_other_method, without_method
 from commerce_agent.domain.services.text.message_text import quoted_text, without_quote
 from commerce_agent.domain.value_objects.payments import PaymentMethod
@@ -236,7 +236,7 @@ class ProposedConsent:
         """Check that the customer asks to cancel this whole order, or says yes to that question."""
         if agrees_to_cancel(context.history, context.heard):
             return True
-        asks = cancellation.empties_basket if order.is_open else cancellation.requests_cancellation
+        asks = cancellation.empties_basket if order.is_open else requests_cancellation
         if not asks(context.said):
             return False
         words = cancellation.objects_of_request(context.said)  # "donatnya ga jadi" is one line

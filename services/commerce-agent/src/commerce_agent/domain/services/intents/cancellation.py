@@ -3,32 +3,14 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.intents.order_confirmation import agrees, unknown_words
+from commerce_agent.domain.services.intents.order_confirmation import (
+    agrees,
+    requests_cancellation,
+    unknown_words,
+)
 from commerce_agent.domain.services.intents.shop_questions import RECAP_SIGN, questions
 from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
-_CANCEL_PHRASE: Final = re.compile(
-    r"\b(?:(?:di|mem|nge)?batal\w*|(?:di)?cancel\w*|call (?:it|this|that) off"
-    r"|(?:tidak|tak|ga+k?|ngga+k?|engga+k?|tdk|gk|g) ?jadi(?! (?:di)?(?:kirim|antar|anter))"
-    r"|forget (?:it|the order)"
-    r"|(?:don'?t|do not) want (?:it|the order|this))\b"
-)
-_NEGATED_CANCEL: Final = re.compile(
-    r"\b(?:jangan|jgn|bukan|belum|(?:tidak|tdk|tak|ga+k?|e?ngga+k?|gk)(?: ?(?:usah|mau|jadi))?"
-    r"|\w+n't|dont|not|never|no need)(?: (?!jadi|deh|want it)\w+){0,3}"
-    r" (?:di|mem|nge)?(?:batal|cancel)"
-)
-_SENTENCE: Final = re.compile(r"[^.!?\n]+[.!?]*")
-_ABOUT_CANCELLING: Final = re.compile(
-    r"\b(?:kalau|kalo|klo|jika|misal\w*|kenapa|kok|gimana|bagaimana|apa(?:kah)?|mungkin|if|unless"
-    r"|why|what|how|when|whether|maybe|might|policy)\b(?! (?:be)?gitu)"
-)
-"""Before the word for cancelling, these make it a topic or a possibility instead of a request."""
-_CONDITION = re.compile(r"\b(?:kalau|kalo|klo|jika|if|unless)\b(?! (?:bisa|possible|you can))")
-_ASKS_WHETHER: Final = re.compile(
-    r"\?|\b(?:bisa|can i|may i|cancellation)\b|\bboleh\b.*\b(?:n?g?ga+k?|tidak|kah)\b(?! jadi)"
-)
-_POLITE = re.compile(r"\b(?:tolong|mohon|minta|aja|saja|please|pls|(?:can|could|would) you)\b")
 _EMPTIES: Final = re.compile(
     r"\b(?:(?:di)?kosong(?:kan|in)|hapus(?:kan|in)? (?:aja |saja )?(?:semua|keranjang|pesanan)\w*"
     r"|(?:ulang|mulai)\w* (?:lagi )?dari awal|reset"
@@ -50,21 +32,6 @@ _RESERVATION: Final = re.compile(
 _WHOLE: Final = re.compile(r"\b(?:semua|pesanan|order|keranjang|all\b|everything|basket|cart)")
 _REQUEST_WORD: Final = re.compile(r"\w*(?:batal|cancel)\w*")
 _EITHER: Final = re.compile(r"\b(?:atau|or)\b")
-
-
-def requests_cancellation(text: str) -> bool:
-    """Check for an explicit request to cancel. A question about cancelling is not one."""
-    message = re.sub(r"[^\S\n]+", " ", visible_text(text).lower())
-    return not _NEGATED_CANCEL.search(message) and any(map(_is_request, _SENTENCE.findall(message)))
-
-
-def _is_request(sentence: str) -> bool:
-    match = _CANCEL_PHRASE.search(sentence)
-    if match is None or _ABOUT_CANCELLING.search(sentence[: match.start()].rpartition(",")[2]):
-        return False
-    if _CONDITION.search(sentence[match.end() :].partition(",")[0]):
-        return False
-    return not _ASKS_WHETHER.search(sentence) or bool(_POLITE.search(sentence))
 
 
 def empties_basket(text: str) -> bool:

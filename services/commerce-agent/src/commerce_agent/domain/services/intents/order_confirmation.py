@@ -1,4 +1,4 @@
-"""Rule-based detection of a plain yes to a recap.
+"""Rule-based detection of a plain yes to a recap, and of an explicit request to cancel.
 
 A message confirms only if it says yes and every other word is on an allowlist: "ya, tapi yang 500g"
 and "ya?" are not confirmations.
@@ -97,6 +97,28 @@ _PLACE = re.compile(
     r"|di|ke|to|at)"
     r" (?P<place>[^,!?\n]+)"
 )
+_CANCEL_PHRASE = re.compile(
+    r"\b(?:(?:di|mem|nge)?batal\w*|(?:di)?cancel\w*|call (?:it|this|that) off"
+    r"|(?:tidak|tak|ga+k?|ngga+k?|engga+k?|tdk|gk|g) ?jadi(?! (?:di)?(?:kirim|antar|anter))"
+    r"|forget (?:it|the order)"
+    r"|(?:don'?t|do not) want (?:it|the order|this))\b"
+)
+_NEGATED_CANCEL = re.compile(
+    r"\b(?:jangan|jgn|bukan|belum|(?:tidak|tdk|tak|ga+k?|e?ngga+k?|gk)(?: ?(?:usah|mau|jadi))?"
+    r"|\w+n't|dont|not|never|no need)(?: (?!jadi|deh|want it)\w+){0,3}"
+    r" (?:di|mem|nge)?(?:batal|cancel)"
+)
+_SENTENCE = re.compile(r"[^.!?\n]+[.!?]*")
+_ABOUT_CANCELLING = re.compile(
+    r"\b(?:kalau|kalo|klo|jika|misal\w*|kenapa|kok|gimana|bagaimana|apa(?:kah)?|mungkin|if|unless"
+    r"|why|what|how|when|whether|maybe|might|policy)\b(?! (?:be)?gitu)"
+)
+"""Before the word for cancelling, these make it a topic or a possibility instead of a request."""
+_CONDITION = re.compile(r"\b(?:kalau|kalo|klo|jika|if|unless)\b(?! (?:bisa|possible|you can))")
+_ASKS_WHETHER = re.compile(
+    r"\?|\b(?:bisa|can i|may i|cancellation)\b|\bboleh\b.*\b(?:n?g?ga+k?|tidak|kah)\b(?! jadi)"
+)
+_POLITE = re.compile(r"\b(?:tolong|mohon|minta|aja|saja|please|pls|(?:can|could|would) you)\b")
 
 
 def agrees(text: str, code: str, delivery: str = "", address: str = "") -> bool:
@@ -168,3 +190,18 @@ def _unstretched(word: str) -> str:
     plain = _STRETCHED.sub(r"\1\2", word)
     shorter = (doubled.sub(r"\1", plain) for doubled in _DOUBLED)
     return next((each for each in (plain, *shorter) if each in _KNOWN), plain)
+
+
+def requests_cancellation(text: str) -> bool:
+    """Check for an explicit request to cancel. A question about cancelling is not one."""
+    message = re.sub(r"[^\S\n]+", " ", visible_text(text).lower())
+    return not _NEGATED_CANCEL.search(message) and any(map(_is_request, _SENTENCE.findall(message)))
+
+
+def _is_request(sentence: str) -> bool:
+    match = _CANCEL_PHRASE.search(sentence)
+    if match is None or _ABOUT_CANCELLING.search(sentence[: match.start()].rpartition(",")[2]):
+        return False
+    if _CONDITION.search(sentence[match.end() :].partition(",")[0]):
+        return False
+    return not _ASKS_WHETHER.search(sentence) or bool(_POLITE.search(sentence))
