@@ -9,7 +9,7 @@ from commerce_agent.domain.services.reply_check.visible_text import visible_text
 
 _TIME: Final = re.compile(
     r"(?i)\b(?:(?:nanti|besok|lusa|tomorrow) )?(?:jam|pukul|at) (?:setengah )?\d\d?(?:[.:]\d\d)?"
-    r"(?: ?(?:an|am|pm|pagi|siang|sore|malam))?\b"
+    r"(?: ?(?:an|am|pm|pagi|siang|sore|malam))?(?: ya)?\b"
 )
 _NAME: Final = re.compile(r"(?i:atas nama|a\.n\.?|a/n|under the name) \w+(?: [A-Z][a-z]+)?")
 _LINK: Final = re.compile(
