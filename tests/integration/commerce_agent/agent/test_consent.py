@@ -4,7 +4,7 @@ import pytest
 
 from tests.support.commerce.consent import QUOTE, consent
 from tests.support.commerce.consent import chat as chat
-from tests.support.commerce.sales import ADD, order, results
+from tests.support.commerce.sales import ADD, order
 from tests.support.fakes.scripted_model import asks, says
 
 CONFIRM, CANCEL = ("confirm_order", {}), ("cancel_order", {})
@@ -14,7 +14,7 @@ CONFIRM, CANCEL = ("confirm_order", {}), ("cancel_order", {})
     ("reply", "yes"),
     [("Mau saya tambahkan donat?", "boleh kak"), ("We are open until nine.", "ok")],
 )
-async def test_after_another_reply_a_bare_yes_gets_the_recap_again(chat, reply, yes):
+async def test_after_another_reply_a_bare_yes_is_asked_back_in_one_line(chat, reply, yes):
     await chat.recap()
     await chat.say("sebentar", says(reply))
 
@@ -22,6 +22,7 @@ async def test_after_another_reply_a_bare_yes_gets_the_recap_again(chat, reply, 
 
     assert (await chat.status(), chat.error["code"]) == ("draft", "not_agreed")
     assert again.endswith(("untuk memesan.", "to order."))
+    assert "🧾" not in again
     await chat.say("ya")
     assert await chat.status() == "confirmed"
 
@@ -77,11 +78,7 @@ async def test_a_yes_that_names_or_quotes_the_recap_counts_after_other_messages(
     [
         ("oke kak, saya ambil jam 4 ya", [CONFIRM], "saya ambil jam 4 ya"),
         ("ya, minta link pembayarannya", [CONFIRM], ""),
-        (
-            "sikat, a.n. Sari, jam 16.30",
-            [("confirm_order", {"consent": "Sikat"})],
-            "sikat, a.n. Sari, jam 16.30",
-        ),
+        ("oke, a.n. Sari, jam 16.30", [CONFIRM], "a.n. Sari, jam 16.30"),
         ("yes, at 5pm", [("quote_total", {"note": "At 5pm"}), CONFIRM], "At 5pm"),
     ],
 )
@@ -107,21 +104,26 @@ async def test_natural_consent_needs_the_recap_to_be_the_last_question(chat):
     assert await chat.status() == "confirmed"
 
 
-async def test_a_model_cannot_make_consent_of_other_words(chat):
-    await chat.recap()
-    for text, quote, reason in [
-        ("lihat foto", "ambil di toko", None),
-        ("oke makasih infonya", "oke", None),
-        ("oke, dompet saya ketinggalan", "oke", None),
-        ("oke, tanya suami dulu", "oke", "postponement"),
-        ("ok but it's expensive", "ok", "doubt"),
-        ("oke, sama croissantnya", "oke", "change"),
-        ("ya, antar ke kantor", "ya", "change"),
-    ]:
-        await chat.say(text, consent(quote), asks(QUOTE), says("[[order]]"))
-        refusal = results(chat.model.calls[-1])[0]["error"]
-        assert (refusal["code"], refusal.get("reason")) == ("not_agreed", reason)
+@pytest.mark.parametrize(
+    "text", ["oke size nya yg gede ya", "sip, aku cek saldo ya", "ya ampun banyak bener"]
+)
+async def test_without_a_verdict_free_wording_is_asked_for_a_plain_yes(chat, text):
+    code = await chat.recap()
+
+    line = await chat.say(text, consent(text), says("[[order]]"))
+
     assert await chat.status() == "draft"
+    assert line == f"Jadi pesan persis seperti di atas? Balas *YA* atau *{code}* untuk memesan."
+    await chat.say("ya")
+    placed = await order(chat.chat_env)
+    assert (placed["status"], placed["note"]) == ("confirmed", "")
+
+
+async def test_a_plain_yes_is_asked_for_twice_at_most(chat):
+    await chat.recap()
+    replies = [await chat.say("hajar", consent("hajar"), says("Baik")) for _ in range(3)]
+    assert ["Balas *YA*" in each for each in replies] == [True, True, False]
+    assert (await chat.status(), chat.error["reason"]) == ("draft", "still_unclear")
 
 
 async def test_consent_does_not_cover_what_the_model_adds(chat):
