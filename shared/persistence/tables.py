@@ -73,6 +73,7 @@ tenants = Table(
     timestamp_column("deleting_since"),
     Column("storefront_enabled", Boolean, nullable=False, server_default=text("false")),
     Column("two_factor_required", Boolean, nullable=False, server_default=text("false")),
+    Column("checking_off", Boolean, nullable=False, server_default=text("false")),
     CheckConstraint("deleting_since is null or status = 'suspended'", name="deleting_is_suspended"),
     CheckConstraint("status in ('active', 'suspended')", name="status"),
     CheckConstraint("slug ~ '^[a-z0-9][a-z0-9-]{0,62}$'", name="slug"),

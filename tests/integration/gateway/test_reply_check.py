@@ -3,15 +3,32 @@
 from tests.support.gateway.app import a_key, is_problem
 
 
-async def test_a_shop_switches_its_checking_model_on_and_off(http, shop, gateway_db):
+async def test_a_shop_has_a_checking_model_unless_it_declines(http, shop, gateway_db):
     key = await a_key(gateway_db, shop, "tenant:read", "tenant:write", "models:write")
-    url = f"/v1/crm/tenants/{shop.slug}/reply-check"
-    model = {"name": "cheap", "provider": "openai", "model": "gpt-4o-mini", "api_key": "sk-test"}
-    assert (await http.post("/v1/llm-configs", json=model, headers=key)).status_code == 201
+    base = f"/v1/crm/tenants/{shop.slug}"
+    url = f"{base}/reply-check"
 
-    for name in ("cheap", None):
-        await http.put(url, json={"llm_config_name": name}, headers=key)
+    async def state():
+        body = (await http.get(url, headers=key)).json()
+        return body["mode"], body["llm_config_name"]
+
+    assert await state() == ("default", None)  # the offline model
+    for name in ("smart", "cheap"):
+        model = {"name": name, "provider": "openai", "model": "gpt-4o-mini", "api_key": "sk-test"}
+        assert (await http.post("/v1/llm-configs", json=model, headers=key)).status_code == 201
+    await http.patch(base, json={"llm_config_name": "smart"}, headers=key)
+    assert await state() == ("default", "smart")
+
+    for mode, name in (("off", None), ("chosen", "cheap")):
+        read = (await http.get(url, headers=key)).json()
+        await http.put(url, json=read | {"llm_config_name": name}, headers=key)
         for bad in ("missing", "offline"):
             refused = await http.put(url, json={"llm_config_name": bad}, headers=key)
             is_problem(refused, 422, "bad_checking_model")
-        assert (await http.get(url, headers=key)).json() == {"llm_config_name": name}
+        assert await state() == (mode, name)
+
+    await http.delete("/v1/llm-configs/cheap", headers=key)
+    assert await state() == ("chosen", "smart")
+    await http.put(url, json={"llm_config_name": None}, headers=key)
+    reset = await http.delete(url, headers=key)
+    assert reset.json() == {"mode": "default", "llm_config_name": "smart"}

@@ -7,6 +7,9 @@
 Steps are used up in the order of the requests; afterwards ``llm.rule`` answers (it echoes unless
 another is set). Every step may carry a ``delay`` in seconds before its first byte.
 
+Requests to the checking model are kept apart, in ``llm.checks``. They get what ``llm.verdicts`` has
+scripted, and otherwise an empty verdict or "unsure".
+
 ``FakeLlm(service=OpenAiReasoning())`` also enforces one provider's documented rules; see
 `tests.support.fakes.fake_llm_services`.
 """
@@ -22,6 +25,7 @@ from typing import Any, Self
 
 from tests.support.fakes.fake_llm_responses import as_response, response_events
 from tests.support.fakes.fake_llm_services import Refusal, Service
+from tests.support.fakes.verdicts import Verdicts, default_verdict
 from tests.support.servers.ports import free_port
 
 Json = dict[str, Any]
@@ -156,6 +160,16 @@ class LlmRequest:
         return (form or body.get("response_format", {}).get("json_schema", {})).get("schema")
 
     @property
+    def default_verdict(self) -> str | None:
+        """The usual answer, if this is a request to the checking model."""
+        if self.tool_names or not self.messages:
+            return None
+        first = self.messages[0].get("content")
+        return default_verdict(
+            _text(self.body.get("system") or self.body.get("instructions") or first)
+        )
+
+    @property
     def last_user_text(self) -> str:
         for message in reversed(self.messages):
             if message.get("role") == "user" and (text := _text(message["content"])):
@@ -180,6 +194,8 @@ class FakeLlm:
         self.refusals: list[str] = []
         """Why the service refused requests; those are in ``requests`` too."""
         self.requests: list[LlmRequest] = []
+        self.checks: list[LlmRequest] = []
+        self._verdicts: Verdicts[Step | str] = Verdicts()
         self.connections = 0
         self.models = ["fake-model"]
         self._steps: deque[Step] = deque()
@@ -210,6 +226,8 @@ class FakeLlm:
         self.requests.clear()
         self.refusals.clear()
         self._steps.clear()
+        self.checks.clear()
+        self._verdicts.waiting.clear()
 
     @property
     def openai_url(self) -> str:
@@ -227,6 +245,10 @@ class FakeLlm:
     def script(self, *steps: Step | str) -> None:
         """Add answers for the next requests, one each; a ``str`` is plain text."""
         self._steps.extend(Say(step) if isinstance(step, str) else step for step in steps)
+
+    def verdicts(self, *steps: Step | str) -> None:
+        """Add answers for the next checking requests."""
+        self._verdicts.waiting.extend(steps)
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         self.connections += 1
@@ -272,13 +294,17 @@ class FakeLlm:
         request = LlmRequest(
             api=api, path=path, headers=headers, body=json.loads(body), connection=connection
         )
-        self.requests.append(request)
+        verdict = request.default_verdict
+        (self.checks if verdict else self.requests).append(request)
         try:
             self.service.check(request)
         except Refusal as refusal:
             self.refusals.append(str(refusal))
             return await _send(writer, refusal.status, refusal.body)
-        step = self._steps.popleft() if self._steps else self.rule(request)
+        if verdict:
+            step = self._verdicts.next(verdict)
+        else:
+            step = self._steps.popleft() if self._steps else self.rule(request)
         return await self._answer(writer, request, Say(step) if isinstance(step, str) else step)
 
     async def _answer(self, writer: asyncio.StreamWriter, request: LlmRequest, step: Step) -> bool:

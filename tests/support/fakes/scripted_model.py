@@ -14,6 +14,8 @@ from langchain_core.tools import BaseTool
 from langchain_core.utils.function_calling import convert_to_openai_tool
 from pydantic import PrivateAttr
 
+from tests.support.fakes.verdicts import Verdicts, default_verdict
+
 Answer: TypeAlias = (
     str | AIMessage | Exception | asyncio.Event | Callable[[Sequence[BaseMessage]], "Answer"]
 )
@@ -31,12 +33,17 @@ class ScriptedModel(BaseChatModel):
 
     Without ``otherwise`` one more call fails the test. ``calls`` holds the messages of every call,
     ``offered`` the names of the tools it was offered.
+
+    Requests to the checking model are kept apart, in ``checks``. They get what `verdicts` has
+    scripted, and otherwise an empty verdict or "unsure", at no tokens.
     """
 
     _answers: deque[Answer] = PrivateAttr()
     _otherwise: Answer | None = PrivateAttr()
     _calls: list[list[BaseMessage]] = PrivateAttr(default_factory=list)
     _offered: list[list[str]] = PrivateAttr(default_factory=list)
+    _checks: list[list[BaseMessage]] = PrivateAttr(default_factory=list)
+    _verdicts: Verdicts[Answer] = PrivateAttr(default_factory=Verdicts)
     _fatal: BaseException | None = PrivateAttr(default=None)
 
     def __init__(self, *answers: Answer, otherwise: Answer | None = None) -> None:
@@ -60,6 +67,14 @@ class ScriptedModel(BaseChatModel):
     def script(self, *answers: Answer) -> None:
         """Add answers for the next calls."""
         self._answers.extend(answers)
+
+    @property
+    def checks(self) -> list[list[BaseMessage]]:
+        return self._checks
+
+    def verdicts(self, *answers: Answer) -> None:
+        """Add answers for the next checking requests."""
+        self._verdicts.waiting.extend(answers)
 
     @property
     def _llm_type(self) -> str:
@@ -111,6 +126,10 @@ class ScriptedModel(BaseChatModel):
             raise
 
     def _next(self, messages: list[BaseMessage], options: Mapping[str, Any]) -> Answer:
+        if not options.get("offered") and (default := default_verdict(messages[0].text)):
+            self._checks.append(list(messages))
+            verdict = self._verdicts.next(default)
+            return says(verdict, tokens=(0, 0)) if isinstance(verdict, str) else verdict
         self._calls.append(list(messages))
         self._offered.append(list(options.get("offered", ())))
         return self._following()

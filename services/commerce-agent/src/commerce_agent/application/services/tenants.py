@@ -206,11 +206,13 @@ class TenantService:
             await uow.commit()
         return tenant
 
-    async def set_checking_model(self, tenant_id: TenantId, name: str | None) -> None:
-        """Choose the model configuration that checks replies; ``None`` switches the check off."""
+    async def set_checking_model(
+        self, tenant_id: TenantId, name: str | None, *, default: bool = False
+    ) -> None:
+        """Choose the checking model. ``None`` means off, or the chat model if ``default``."""
         async with self.uow(tenant_id) as uow:
             tenant = await uow.tenants.get(tenant_id)
-            tenant.set_checking_model(name, at=self.now())
+            tenant.set_checking_model(name, at=self.now(), default=default)
             await uow.commit()
 
     async def suspend(self, tenant_id: TenantId) -> Tenant:

@@ -146,7 +146,9 @@ class Tenant(Aggregate):
     profile: ShopProfile = field(default_factory=ShopProfile)
     llm_config_name: str = "offline"
     checking_model: str | None = None
-    """The configuration of a second model that checks the AI's replies."""
+    """The configuration that the owner chose to check replies. By default the chat model does."""
+    checking_off: bool = False
+    """True if the owner has declined the checking model."""
     selling: SellingRules = field(default_factory=SellingRules)
     service: ServiceRules = field(default_factory=ServiceRules)
     status: TenantStatus = TenantStatus.ACTIVE
@@ -233,10 +235,16 @@ class Tenant(Aggregate):
         if fields:
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
-    def set_checking_model(self, name: str | None, *, at: datetime) -> None:
-        """Choose the model that checks replies; ``None`` switches the check off."""
-        if name != self.checking_model:
-            self.checking_model = name
+    @property
+    def checker(self) -> str | None:
+        """The configuration that checks replies; ``None`` if the owner has declined."""
+        return self.checking_model or (None if self.checking_off else self.llm_config_name)
+
+    def set_checking_model(self, name: str | None, *, at: datetime, default: bool = False) -> None:
+        """Choose the checking model. ``None`` means off, or the chat model if ``default``."""
+        chosen = (name, name is None and not default)
+        if chosen != (self.checking_model, self.checking_off):
+            self.checking_model, self.checking_off = chosen
             fields = ("checking_model",)
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 

@@ -10,21 +10,31 @@ from typing import Final, TypeVar
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
 
 from commerce_agent.application.agent_tools.context import Consent, as_result
-from commerce_agent.application.ports.turns.shop_agent import Journal, ModelResponseStep, Turn
+from commerce_agent.application.ports.turns.shop_agent import (
+    AgentUnavailable,
+    Journal,
+    ModelResponseStep,
+    Turn,
+)
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.model_results import with_usage
 from llm_worker.application.dto.processing_dto import Attempt
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.domain.entities.llm_config import LLMConfig
+from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from llm_worker.domain.services.llm_selector import estimated_tokens
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.model_call import ModelCaller
+from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.kernel.errors import DomainError
 
 T = TypeVar("T")
 
 CONSENT_TIMEOUT: Final = timedelta(seconds=40)
 """For all models together. A tool asks for consent, and has to end within its own timeout."""
+_TIMEOUTS: Final = (DeadlineExceeded.code, LLMTimeoutError.code)
+_RESERVE: Final = 0.1
+"""The share of a turn's remaining time that is kept for a hand-over if no model answers."""
 
 _CONSENT_INSTRUCTIONS: Final = """\
 A shop sent an order "recap" and asked whether to place it. "since" is what the shop wrote after it.
@@ -64,12 +74,16 @@ class CheckingModel:
     def is_on(self, author: str = "") -> bool:
         """Check whether the shop has a checking model for a text by the configuration ``author``.
 
-        The default, the shop's chat model, is not asked about what the offline model writes.
+        The chat model, which also stands in for a deactivated choice, is not asked about what the
+        offline model writes.
         """
-        name = self._turn.shop.checking_model
-        config = self._setup.models.get(author or self._turn.llm_config_name)
-        is_demo = config is not None and config.active and config.provider is ProviderType.OFFLINE
-        return name is not None and not (is_demo and name == self._turn.llm_config_name)
+        name, models = self._turn.shop.checking_model, self._setup.models
+        if name is None:
+            return False
+        if name != self._turn.llm_config_name and name in models and models[name].active:
+            return True
+        config = models.get(author or self._turn.llm_config_name)
+        return not (config and config.active and config.provider is ProviderType.OFFLINE)
 
     async def consent(
         self, recap: str, since: str, words: str, *, left: Callable[[], timedelta]
@@ -79,8 +93,8 @@ class CheckingModel:
             return Consent.UNSURE
         data = as_result({"recap": recap, "since": since, "customer": words})
         messages = [SystemMessage(_CONSENT_INSTRUCTIONS), HumanMessage(data)]
-        found = await self.verdict(data, messages, _read_consent, min(left(), CONSENT_TIMEOUT))
-        return found or Consent.UNSURE
+        time = min(left(), CONSENT_TIMEOUT)
+        return await self.verdict(data, messages, _read_consent, time) or Consent.UNSURE
 
     async def verdict(
         self,
@@ -88,10 +102,16 @@ class CheckingModel:
         messages: Sequence[BaseMessage],
         read: Callable[[str], T | None],
         left: timedelta,
+        *,
+        may_defer: bool = False,
     ) -> T | None:
         """Return the verdict that ``read`` finds in a response; ``None`` if no model gave one.
 
         A ``subject`` is asked about once, also in a resumed turn, until the customer writes again.
+
+        Raises:
+            AgentUnavailable: with ``may_defer``, if the turn had too little time left for the
+                model. The resumed turn asks again with all of its time.
         """
         steps = self._journal.steps
         heard = [(str(each.message_id), each.text) for each in view.customer_messages(steps)]
@@ -99,7 +119,11 @@ class CheckingModel:
         for step in steps:
             if isinstance(step, ModelResponseStep) and step.subject == digest:
                 return read(step.text)
-        step = await self._ask(messages, read, left)
+        step = await self._ask(messages, read, left * (1 - _RESERVE))
+        is_late = any(each.endswith(_TIMEOUTS) for each in step.failures)
+        if may_defer and is_late and left < self._turn.deadline / 2 and read(step.text) is None:
+            await self._journal.spoken(step)
+            raise AgentUnavailable(cause="turn_deadline")
         await self._journal.spoken(replace(step, subject=digest))
         return read(step.text)
 
@@ -135,14 +159,20 @@ class CheckingModel:
         return replace(step, failures=(*step.failures, *failures))
 
     def _chain(self, size: int) -> tuple[list[LLMConfig], list[str]]:
-        """Return the checking model and the chat model with their fallbacks, and why one lacks."""
+        """Return the checking model and the chat model with their fallbacks, and any errors."""
         found: dict[str, LLMConfig] = {}
         failures = []
-        chat = self._turn.llm_config_name
+        chat, models = self._turn.llm_config_name, self._setup.models
         for name in dict.fromkeys((self._turn.shop.checking_model or chat, chat)):
             try:
+                if name != chat and name in models and not models[name].active:
+                    raise LLMConfigNotFound  # the selector would pick a model that nobody chose
                 found |= {each.name: each for each in self._setup.chain(name, prompt_tokens=size)}
             except DomainError as error:
                 failures.append(f"{name}: {error.code}")
-        real = [each for each in found.values() if each.provider is not ProviderType.OFFLINE]
-        return real, failures
+        real = (each for each in found.values() if each.provider is not ProviderType.OFFLINE)
+        # a verdict is short, whatever length the owner demands of answers
+        return [
+            each if each.min_answer_length == 1 else replace(each, min_answer_length=1)
+            for each in real
+        ], failures

@@ -96,7 +96,7 @@ class ShopInfo:
     shipping: ShippingRule = field(default_factory=ShippingRule)
     """For fees that depend on the basket. General terms are among the policies."""
     checking_model: str | None = None
-    """The configuration of the model that checks the claims that code cannot."""
+    """The configuration of the model that checks meaning and consent; ``None`` if it is off."""
     payment_settings: PaymentSettings = field(default_factory=PaymentSettings)
     delivery: DeliveryRules = field(default_factory=DeliveryRules)
     opening_hours: BusinessHours = field(default_factory=BusinessHours)

@@ -288,7 +288,7 @@ def shop_info(
         shipping=tenant.selling.shipping,
         delivery=tenant.delivery,
         opening_hours=opening_hours(tenant.business_hours, profile.hours),
-        checking_model=tenant.checking_model,
+        checking_model=tenant.checker,
         payment_settings=tenant.payment_settings,
         custom_tools=tuple(tool for tool in tenant.custom_tools if tool.definition.active),
         features=features or ShopFeatures(),

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from typing import Final
@@ -10,6 +11,7 @@ import orjson
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.application.services.tenants import TenantService
+from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from gateway.application.ports.llm_work import (
     LLMSettingsUnitOfWork,
@@ -23,6 +25,7 @@ from llm_worker.domain.repositories.llm_config_repository import (
     LLMConfigNotFound,
     LLMConfigVersion,
 )
+from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.interface.handlers import probe_handler
 from shared.breakers import read_snapshots
 from shared.cache.port import Cache
@@ -226,6 +229,15 @@ def _same_address(one: LLMConfig, other: LLMConfig) -> bool:
 class BadCheckingModel(Invalid):
     code = "bad_checking_model"
     message = "This model cannot check replies."
+
+
+async def checking_model_in_effect(models: LLMConfigs, tenant: Tenant) -> str | None:
+    """Return the configuration that checks replies. The chat model replaces a deactivated one."""
+    for name in (tenant.checker, tenant.llm_config_name) if tenant.checker else ():
+        with suppress(LLMConfigNotFound, Invalid, KeyNotAllowed):
+            config = await models.get(tenant.id, name)
+            return None if config.provider is ProviderType.OFFLINE else name
+    return None
 
 
 async def choose_checking_model(

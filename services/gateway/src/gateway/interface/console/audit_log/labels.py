@@ -34,6 +34,7 @@ FIELDS: Final = {
     "hand_over_words": N_("Hand-over words"),
     "llm_config_name": N_("AI model"),
     "checking_model": N_("Checking model"),
+    "checking_off": N_("No checking model"),
     "ai_paused_at": N_("AI paused"),
     "agent_rights": N_("What staff may do"),
     "storefront_enabled": N_("Public catalogue"),

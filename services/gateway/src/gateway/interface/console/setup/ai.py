@@ -29,6 +29,8 @@ router = console_router("/console/ai", Scope.TENANT_WRITE)
 
 _MINUTE: Final = timedelta(minutes=1)
 _NANOS: Final = 10**9
+_CHAT_MODEL: Final = "*"
+"""The default checking model in the form. No configuration can have this name."""
 _FAILURES: Final = {
     "model_key_invalid": ("api_key", N_("The provider does not accept this key.")),
     "model_quota_spent": ("api_key", N_("This key has no credit left. Top it up at the provider.")),
@@ -93,7 +95,8 @@ async def ai_page(view: CurrentView) -> Response:
         behaviour=behaviour,
         returns_after=behaviour.returns_after // _MINUTE if behaviour.returns_after else 0,
         configured=configured,
-        checker=tenant.checking_model or "",
+        checker=tenant.checking_model or ("" if tenant.checking_off else _CHAT_MODEL),
+        chat_model=_CHAT_MODEL,
         providers=PROVIDERS,
         provider_of=provider_of,
         model=model,
@@ -157,7 +160,10 @@ async def save_checking_model(
 ) -> Response:
     tenants, models = view.container.tenants, view.container.llm_configs
     with errors_on("checker", BadCheckingModel):
-        await choose_checking_model(tenants, models, view.tenant_id, form.checker or None)
+        if form.checker == _CHAT_MODEL:
+            await tenants.set_checking_model(view.tenant_id, None, default=True)
+        else:
+            await choose_checking_model(tenants, models, view.tenant_id, form.checker or None)
     return done(_("Saved. The AI follows this from its next reply."))
 
 
