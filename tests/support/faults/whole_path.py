@@ -168,14 +168,16 @@ class WholePath:
 
     async def use_model(self, shop: Shop | None = None, **columns: Any) -> str:
         """Give a shop another model of ``llm``, with these columns. Where its provider wants a key,
-        it is the shop's own."""
+        it is the shop's own. The checking model is off, so that tests can count calls."""
         assert self.llm is not None
         shop = shop or self.shop
         if self.shape == "anthropic" and "api_key_ciphertext" not in columns:
             columns |= await self._a_key_of(shop)
         name = await a_model(self.db, self.llm, shape=self.shape, **columns)
         await self.db.execute(
-            "UPDATE tenants SET llm_config_name = $1 WHERE id = $2", name, shop.id
+            "UPDATE tenants SET llm_config_name = $1, checking_off = true WHERE id = $2",
+            name,
+            shop.id,
         )
         return name
 

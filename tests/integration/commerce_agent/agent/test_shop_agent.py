@@ -143,7 +143,7 @@ async def test_a_worker_that_dies_after_an_effect_leaves_it_done_once(open_shop:
         assert await chat_env.db.fetchval("SELECT version FROM customers") == version
         assert await chat_env.count("turns") == 1
         assert [kind for kind, _ in await _steps(chat_env)] == [
-            "read", "model", "tool", "tool", "read", "model",
+            "read", "model", "tool", "tool", "read", "model", "model",
         ]  # fmt: skip
         assert "yang dingin ya" in str(model.calls[0][-1].content)
 
@@ -198,7 +198,7 @@ async def test_spent_budget_hands_the_conversation_over(open_shop: OpenShop) -> 
         assert await ask(chat_env, "ada kopi susu?") == ["Ada Kak."]
         [used] = await chat_env.db.fetch(spent, chat_env.tenant)
         [turn] = await chat_env.db.fetch("SELECT tokens_in + tokens_out AS tokens FROM turns")
-        assert (used["tokens"], used["calls"]) == (turn["tokens"], 2)
+        assert (used["tokens"], used["calls"]) == (turn["tokens"], 3)  # with the check
 
         await chat_env.db.execute(
             "INSERT INTO llm_budgets (tenant_id, tokens_per_day, over_budget)"
