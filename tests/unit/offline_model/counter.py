@@ -7,6 +7,7 @@ results look like, and that only code takes the customer's yes.
 import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from string import ascii_lowercase
 from typing import Any
 
 from langchain_core.messages import (
@@ -178,7 +179,8 @@ class Counter:
         )
         if self.state in ("greeting", "completed") and (full or near):
             self.state = "browsing"
-        found = [self._card(code) for code in (full or near)[:8]]
+        cards = (self._card(code) for code in (full or near)[:8])
+        found = [_cut(card, query) for card in cards]
         note = {"note": "nothing fits exactly; these are the nearest"} if near else {}
         return {"products": found, "total": len(full or near), "query": query, **note} | (
             {} if found else {"categories": sorted({each.category for each in self.shop.products})}
@@ -191,7 +193,8 @@ class Counter:
 
     def _fits(self, product: ProductSpec, terms: Sequence[Sequence[set[str]]]) -> tuple[int, int]:
         name = set(words_of(f"{product.name} {product.category}"))
-        every = name | set(words_of(product.description))
+        kinds = " ".join(each.name for each in product.variants)
+        every = name | set(words_of(f"{product.description} {kinds}"))
         return (
             sum(any(_begins(phrase, every) for phrase in term) for term in terms),
             sum(any(_begins(phrase, name) for phrase in term) for term in terms),
@@ -220,7 +223,7 @@ class Counter:
             "category": product.category,
             "variants": [
                 {
-                    "code": f"{code}{'abcdefghij'[at]}",
+                    "code": f"{code}{ascii_lowercase[at]}",
                     "name": variant.name,
                     "price": rupiah(variant.price),
                     "stock": variant.stock,
@@ -232,7 +235,7 @@ class Counter:
         }
 
     def _product_code(self, code: str) -> str:
-        return code.rstrip("abcdefghij")
+        return code.rstrip(ascii_lowercase)
 
     def _variant(self, code: str) -> tuple[ProductSpec, Any]:
         product = self._codes[self._product_code(code)]
@@ -240,7 +243,7 @@ class Counter:
             if len(product.variants) > 1:
                 raise Refused("which_variant")
             return product, product.variants[0]
-        return product, product.variants["abcdefghij".index(code[-1])]
+        return product, product.variants[ascii_lowercase.index(code[-1])]
 
     # -- the basket -------------------------------------------------------------------------------
 
@@ -417,6 +420,14 @@ class Counter:
     def _hand_over_to_human(self, reason: str, summary: str) -> Json:
         self.handed_over = bool(reason and summary)
         return {"handed_over": True}
+
+
+def _cut(card: Json, query: str) -> Json:
+    """Of more than eight variants, keep only those that share a word with the query."""
+    if len(card["variants"]) <= 8:
+        return card
+    rows = [v for v in card["variants"] if set(words_of(v["name"])) & set(words_of(query))]
+    return card | {"variants": rows[:8], "price": card["variants"][0]["price"], "more": "cut"}
 
 
 def _begins(phrase: set[str], words: set[str]) -> bool:

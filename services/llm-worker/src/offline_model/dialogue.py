@@ -12,6 +12,7 @@ from langchain_core.messages import AIMessage, BaseMessage, HumanMessage, System
 from offline_model.parsing.changes import Change
 from offline_model.parsing.intents import Intent
 from offline_model.parsing.messages import ParsedMessage, parse_message
+from offline_model.parsing.order_form import as_message
 from offline_model.pending_questions import PendingQuestions, parse_questions
 
 _CUSTOMER = re.compile(r"<customer_message\b[^>]*>(.*?)</customer_message>", re.DOTALL)
@@ -26,9 +27,11 @@ _ANNOTATIONS = ("(The shop wrote first", "(The customer's picture")
 _FIELD = re.compile(r"^\s*(?:[-*]\s*)?\**([A-Za-z][A-Za-z ]{1,30}?)\**\s*:\s*(.*?)\s*$")
 _BULLET = re.compile(r"^\s*[-*•]\s+(.*\S)")
 _NUMBERED = re.compile(r"^\s*(\d{1,2})[.)]\s+(.+)$", re.MULTILINE)
+_PRODUCT_LIST = re.compile(r"^2\. \*", re.MULTILINE)
+"""A numbered list of products, after which a bare number is a position."""
 _LINE = re.compile(r"^\d{1,2}\. (.+) × \d+ – ", re.MULTILINE)
 _SUGGESTED_REPLY = re.compile(
-    r"\b(?:balas|ketik|tulis|reply|answer|write) \*{1,2}[^*\n]+\*{1,2}", re.IGNORECASE
+    r"\b(?:balas|ketik|tulis|atau|reply|answer|write|or) \*{1,2}[^*\n]+\*{1,2}", re.IGNORECASE
 )
 """A suggested reply, which is bold but is not a product name."""
 _RECAP_CODE = re.compile(r"\*(?:YA|YES)\* (?:atau|or) \*(\w+)\*")
@@ -167,12 +170,11 @@ class Dialogue:
     def has(self, intent: Intent) -> bool:
         return any(each.has(intent) for each in self.incoming)
 
-    def has_repeated(self, question: str) -> bool:
+    def has_repeated(self, *parts: str) -> bool:
         """Check whether a question was asked twice since the basket was last shown."""
         shown = [at for at, each in enumerate(self.replies) if _LINE.search(each)]
-        text = question.replace("*", "")
-        since = self.replies[max(shown, default=0) :]
-        return sum(text in each.replace("*", "") for each in since) > 1
+        since = (each.replace("*", "") for each in self.replies[max(shown, default=0) :])
+        return sum(all(part.replace("*", "") in each for part in parts) for each in since) > 1
 
     def result(self, name: str, args: Mapping[str, Any]) -> Result | None:
         return next((each for each in self.results if (each.name, each.args) == (name, args)), None)
@@ -260,6 +262,8 @@ def read_dialogue(messages: Sequence[BaseMessage], offer_marks: Sequence[str]) -
             history.answer(message)
         elif isinstance(message, ToolMessage):
             history.result(message)
+    if _PRODUCT_LIST.search(history.last) and not parse_questions(history.last).which:
+        history.incoming = [re.sub(r"\A(\d)\Z", r"nomor \1", each) for each in history.incoming]
     incoming = tuple(map(parse_message, history.incoming))
     recent = tuple(history.earlier[-_MAX_HISTORY:])
     earlier = tuple(parse_message(text) for text in recent)
@@ -331,7 +335,7 @@ def _read_human(text: str, history: _History, *, is_tagged: bool) -> None:
     for part in _PARTS.findall(text):
         text_part = part.strip()
         if match := _CUSTOMER.fullmatch(text_part):
-            history.customer(match[1].strip())
+            history.customer(as_message(match[1].strip()))
         elif text_part.startswith(_NOTICE):
             history.notice(text_part.removeprefix(_NOTICE).strip())
         elif text_part and not text_part.startswith(_ANNOTATIONS):

@@ -47,6 +47,7 @@ _ENDS: Final = re.compile(
     r"(?<!\bir)(?<!\bprof)(?<!\bletjen)(?<!\bjend)\.(?=\s|$)"
     r"|,?\s+(?=(?:ya|yah|kak|kakak|dong|please|thanks|makasih|mksh|terima kasih|tolong|min|bisa|brp"
     r"|berapa|total(?:nya)?|ongkir(?:nya)?|bayar(?:nya)?|terus|trus|sama(?=\s+\d)|catatan|note"
+    r"|dropship\w*|pengirim(?:nya)?|jangan|jgn"
     r"|(?:kasih\s+|pakai\s+|pake\s+)?(?:kartu|ucapan|tulisan(?:nya)?)"
     r"|jam\s+\d|sekarang|besok|nanti|hari ini|secepatnya|asap|for|by|and)\b)",
     re.IGNORECASE,

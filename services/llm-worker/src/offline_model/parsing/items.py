@@ -66,8 +66,10 @@ class Item:
     """The position in a list that was shown, from 1; -1 is the last."""
     beside: tuple[str, ...] = field(default=(), compare=False)
     """Adjacent stop words, which distinguish "buku tulis" from other books."""
-    several: int = 0
-    """The number of earlier items referred to together: 2 for "keduanya"."""
+    inherited: tuple[str, ...] = field(default=(), compare=False)
+    """The words taken over from the item before, which yield to the item's own."""
+    chosen: tuple[str, ...] = field(default=(), compare=False)
+    """The answer to a numbered question: the product's name and its variant's values."""
     is_rest: bool = False
     """The quantity is the remainder: "2 hitam, sisanya putih"."""
 
@@ -77,7 +79,7 @@ class Item:
 
     @property
     def is_bare_number(self) -> bool:
-        return self.quantity is not None and not (self.is_named or self.sizes or self.several)
+        return self.quantity is not None and not (self.is_named or self.sizes)
 
     @property
     def query(self) -> str:
@@ -165,7 +167,12 @@ def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
         if last.words and item.words and is_kind:
             new = {_ATTRIBUTE.get(word) for word in item.words}
             remaining = tuple(word for word in last.words if _ATTRIBUTE.get(word, word) not in new)
-            item = replace(item, words=(*remaining, *item.words), sizes=item.sizes or last.sizes)
+            item = replace(
+                item,
+                words=(*remaining, *item.words),
+                sizes=item.sizes or last.sizes,
+                inherited=remaining,
+            )
         elif last.words and item.sizes and not item.words:  # "flashdisk 32 GB 2, 64 GB 1"
             item = replace(item, words=last.words)
         last = item
@@ -338,16 +345,10 @@ def _describes(rest: Sequence[quantities.Token]) -> bool:
 
 def _with_token(
     item: Item,
-    token: quantities.Size
-    | quantities.ListPosition
-    | quantities.GroupReference
-    | quantities.StopWord
-    | str,
+    token: quantities.Size | quantities.ListPosition | quantities.StopWord | str,
 ) -> Item:
     if isinstance(token, quantities.StopWord):
         return replace(item, beside=(*item.beside, token.word))
-    if isinstance(token, quantities.GroupReference):
-        return replace(item, several=token.number)
     if isinstance(token, quantities.ListPosition):
         return replace(item, ordinal=token.number)
     if isinstance(token, quantities.Size):

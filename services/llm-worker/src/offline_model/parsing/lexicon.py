@@ -225,9 +225,9 @@ _PAIRS = """
     sapi beef|ayam chicken|ikan fish|udang shrimp prawn|nasi rice|mie mi noodle
     donat donut doughnut|kentang potato|mawar rose|buket bouquet|tangkai stem stems batang
     anggrek orchid|kartu card|kukis cookie cookies|es ice iced dingin cold|panas hot hangat
-    manis sweet|asin salty|besar gede large big l jumbo|kecil small mini s
-    reguler regular sedang medium m|hitam black item|putih white|merah red|biru blue|hijau green
-    kuning yellow|abu-abu abu grey gray|cokelat coklat brown|tua dark|muda light
+    manis sweet|asin salty|besar gede large big jumbo|kecil small mini|large l|small s
+    reguler regular sedang medium|medium m|hitam black item|putih white|merah red|biru blue
+    hijau green|kuning yellow|abu-abu abu grey gray|cokelat coklat brown|tua dark|muda light
     krem cream|merah-muda pink|utuh whole
     potong slice sliced potongan|bubuk powder ground giling|biji beans bean|sabun soap
     baju shirt kemeja|kaos tshirt t-shirt|celana pants trousers|sepatu shoes|tas bag

@@ -15,6 +15,8 @@ _NOTE: Final = re.compile(
     r"|(?=(?:(?:di)?tulis(?:an|in|kan|i)(?:nya)?|ditulis|(?:kartu )?ucapan(?:nya)?)"
     r"\s*[:=\"“']?\s*[^\W\d])"
     r"|(?=(?:nota|kwitansi|kuitansi|invoice|faktur|struk)(?:nya)?\s+(?:atas|pakai|a\.?n)\b)"
+    r"|(?=(?:dropship\w*|(?:nama )?pengirim(?:nya)?|sender)\b(?![^\n]*\?))"
+    r"|(?=(?:jangan|jgn|tanpa) (?:ada|cantum\w*|sertakan|nota|invoice)\b)"
     r"|(?<=tolong )(?=tulis\s)|(?<=minta )(?=tulis\s))"
     r"(?P<note>[^\n]{2,200})",
     re.IGNORECASE,

@@ -29,6 +29,8 @@ class Purchase:
     """Every item mentioned, including in questions. Used later to resolve "it"."""
     asked: Item | None = None
     """The last item that a question was about: "masker ada? 1 box aja"."""
+    remarks: tuple[str, ...] = ()
+    """Statements beside an order that were not understood, as typed."""
     joins: bool = False
     """The message starts with "and", so it continues the previous request."""
 
@@ -112,6 +114,7 @@ def read_purchase(message: str) -> tuple[Purchase, str]:
         tuple(parser.choice),
         tuple(parser.mentions),
         parser.asked,
+        remarks=tuple(parser.remarks) if parser.changes or place else (),
         joins=joins,
     )
     return purchase, message if is_all_left else "".join(parser.left).strip(" ,")
@@ -126,6 +129,7 @@ class _PurchaseParser:
         self.choice: list[Item] = []
         self.mentions: list[Item] = []
         self.asked: Item | None = None
+        self.remarks: list[str] = []
         self._has_asked = False
         self._corrects = False
         """The previous sentence announced a correction."""
@@ -193,6 +197,9 @@ class _PurchaseParser:
         is_question = asks(text, mark) and not changed
         named = [_sized(item) if is_question else item for item in read_items(text.split())]
         self.mentions += [change.by or change.item for change in changed] or named
+        is_remark = not (is_question or discount or any(each.is_explicit for each in changed))
+        if is_remark and len(text.split()) > 1 and any(each.words for each in named):
+            self.remarks.append(sentence.strip())
         if changed:
             if discount:
                 self.left.append(f" {discount[0]},")

@@ -69,7 +69,6 @@ _THOUSANDS: Final = re.compile(r"\d{1,3}(?:\.\d{3})+")
 _SMALL_UNITS: Final = frozenset(
     {"mah", "ml", "cc", "mili", "gr", "grm", "gram", "grams", "g", "mb"}
 )
-_ALL: Final = {"keduanya": 2, "both": 2, "ketiganya": 3, "keempatnya": 4}
 _POSITION_WORDS: Final = frozenset({"nomor", "no", "number", "option", "pilihan", "opsi"})
 _BEFORE_ONE: Final = JOINERS | frozenset(
     ("just", "only", "it", "add", "get", "take", "want", "have", "make", "to", "me", "buy", "need")
@@ -111,20 +110,13 @@ class ListPosition:
 
 
 @dataclass(frozen=True, slots=True)
-class GroupReference:
-    """A reference to several earlier items: "keduanya", "both"."""
-
-    number: int
-
-
-@dataclass(frozen=True, slots=True)
 class StopWord:
     """A stop word next to an item's name."""
 
     word: str
 
 
-Token: TypeAlias = Count | Size | ListPosition | GroupReference | StopWord | str
+Token: TypeAlias = Count | Size | ListPosition | StopWord | str
 
 
 def join_measures(text: str) -> str:
@@ -186,8 +178,6 @@ def _read(words: Sequence[str], at: int) -> tuple[Token, int]:
         return Size(word), 1
     if _DECIMAL.fullmatch(word) or _DIMENSIONS.fullmatch(word):
         return Size(word.replace(",", ".")), 1
-    if word in _ALL:
-        return GroupReference(_ALL[word]), 1
     if word in _SIZE_PREFIXES and at + 1 < len(words):
         size, length = _number(words, at + 1)
         if size is not None:

@@ -120,9 +120,6 @@ class Additions:
         if not change.is_plain:
             self._selector.confirm(item, self._resolver.of(item) if item.words else None)
             return
-        if item.several:
-            self._selector.take_several(item)
-            return
         if item == change.item and (narrowed := self._questions.narrowed(item)) is not None:
             choice, kinds = narrowed
             self._selector.take(replace(item, quantity=item.quantity or choice.quantity), kinds)
@@ -143,12 +140,6 @@ class Additions:
         if isinstance(resolved, matching.VariantChoice) and item.is_known:  # "tehnya tambah 1"
             held = [each for each in resolved.variants if self._basket.quantity_of(each["code"])]
             resolved = matching.Match(resolved.product, held[0]) if len(held) == 1 else resolved
-        if (
-            resolved is None
-            and item.ordinal
-            and (product := self._basket.last_product()) is not None
-        ):
-            resolved = self._resolver.of(item, product)  # "eh no 1 nya juga satu"
         if (
             isinstance(resolved, matching.Match)
             and not change.is_more
@@ -195,13 +186,6 @@ class Additions:
             and (line := self._basket.ordered(item)) is not None
         ):
             self._basket.put(line, item.quantity)  # "croissantnya 2"
-            return True
-        if (
-            change.selects_variant
-            and not (change.is_more or item.quantity)
-            and (other := self._basket.refined_item(item))
-        ):
-            self._replacements.apply(Change(Kind.REPLACE, Item(), by=other))
             return True
         return False
 

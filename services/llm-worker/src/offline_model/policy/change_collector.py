@@ -1,6 +1,5 @@
 """Collection of a turn's basket changes, in the context of what the shop asked and showed."""
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
@@ -21,7 +20,6 @@ from offline_model.policy.selection import OpenQuestions, chosen_option
 from offline_model.policy.topic import joined
 from offline_model.policy.variants import find_variants
 
-_ANY = re.compile(r"\b(?:terserah|bebas|yang mana (?:aja|saja)|apa (?:aja|saja)|whichever|any)\b")
 _TAKES = frozenset(["mau", "ambil", "pesan", "beli", "boleh", "want", "take", "have"])
 """A yes with one of these words buys the product that was shown."""
 
@@ -90,9 +88,13 @@ class ChangeCollector:
         """Check whether a number ("150 ya kak") is a price in thousands, not a quantity."""
         item, recent = change.item, (*self._dialogue.earlier[-2:], *self._dialogue.incoming)
         least = _MIN_OFFER if any(each.has(Intent.PROMO) for each in recent) else _MIN_BARE_OFFER
-        is_offer = item.is_bare_number and not item.counter and (item.quantity or 0) >= least
-        if is_offer and (shown := self._resolver.shown) is not None:
-            is_offer = 0.3 <= (item.quantity or 0) * 1_000 / max(lowest_price(shown), 1) <= 2
+        is_offer = not (item.counter or item.sizes) and (item.quantity or 0) >= least
+        product = self._resolver.shown if is_offer else None
+        if is_offer and item.words:  # "zahra 300 boleh ga"
+            product = getattr(self._resolver.of(item), "product", None)
+            is_offer = product is not None and (item.quantity or 0) >= _MIN_BARE_OFFER
+        if is_offer and product is not None:
+            is_offer = 0.5 <= (item.quantity or 0) * 1_000 / max(lowest_price(product), 1) <= 1
         self.bargains = self.bargains or is_offer
         return is_offer
 
@@ -110,20 +112,13 @@ class ChangeCollector:
                 self.answers.add(at)  # "merdeka 10" is an address, not a quantity
                 return
             del addresses[at]
-        counts = any(
-            change.item.quantity or change.kind is Kind.REMOVE for change in purchase.changes
-        )
-        option = (
-            None
-            if counts or len(purchase.changes) > 1
-            else self._questions.option_in(self._dialogue.texts[at])
-        )
-        if option is not None:
+        said = [*(change.item for change in purchase.changes), *purchase.choice]
+        is_unnamed = len(said) < 2 and not any(each.words or each.sizes for each in said)
+        if is_unnamed and (option := self._questions.option_in(self._dialogue.texts[at])):
             self.answers.add(at)
-            mentioned = [*(change.item for change in purchase.changes), *purchase.choice][:1]
-            yield Change(Kind.ADD, joined(mentioned[0], option) if mentioned else option)
-            return
-        if purchase.changes:
+            quantity = next((each.quantity for each in said), None) or option.quantity
+            yield Change(Kind.ADD, replace(option, quantity=quantity))
+        elif purchase.changes:
             yield self._with_referent(at, purchase.changes[0])
             yield from (self._kind_of_asked(incoming, change) for change in purchase.changes[1:])
         elif (self._asked.which or not purchase.notes) and self._is_answer(
@@ -191,8 +186,6 @@ class ChangeCollector:
         past = self._dialogue.past
         if self._resolver.was_shown and self._are_variants_of_shown(choice):
             return True  # "yang 30" for packs of ten or thirty
-        if past and past[-1].names and any(item.several for item in choice):
-            return True  # "dua-duanya lah"
         wanted = bool(past and past[-1].names) and any(
             incoming.has(Intent.ORDER) for incoming in past[-1].incoming
         )
@@ -202,19 +195,18 @@ class ChangeCollector:
         return all(self._resolver.is_sold(item, by_name=not asked.which) for item in choice)
 
     def _are_variants_of_shown(self, choice: Sequence[Item]) -> bool:
-        """Check whether every item is a variant of the product just shown."""
+        """Check whether an item names a variant of the product just shown."""
         product = self._resolver.shown
-        return product is not None and all(
-            find_variants(product, item) and not names_product(product, item) for item in choice
+        return product is not None and any(
+            find_variants(product, item, loosely=True) and not names_product(product, item)
+            for item in choice
         )
 
     def _accepted_defaults(self) -> Iterator[Change]:
-        """Yield what a yes accepts: the only option or the remaining stock. "Any" is the first."""
-        is_any = any(_ANY.search(each) and not is_question(each) for each in self._dialogue.texts)
+        """Yield what a yes accepts: the only option or the remaining stock."""
         places = [incoming.purchase.destination for incoming in self._dialogue.incoming]
         for choice in self._asked.which:
-            is_only = len(choice.options) == 1
-            if (is_any and not choice.are_products) or (is_only and self.agrees):
+            if len(choice.options) == 1 and self.agrees:
                 yield Change(Kind.ADD, self._questions.answer(choice, choice.options[0], Item()))
         takes = any(place is not None and place.is_guess for place in places)
         if self.agrees or takes:  # "ya udah, ambil semua"

@@ -7,10 +7,10 @@ from itertools import pairwise
 from offline_model.parsing.changes import Change, Kind
 from offline_model.parsing.items import Item
 from offline_model.policy import naming
-from offline_model.policy.matching import ProductChoice, Resolution
+from offline_model.policy.matching import Match, ProductChoice, Resolution, names_product
+from offline_model.policy.planned_basket import MIN_SIZE
 from offline_model.policy.resolver import Catalogue
 from offline_model.policy.topic import joined
-from offline_model.policy.variants import counts
 
 
 def join_compound_names(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Change]:
@@ -18,11 +18,8 @@ def join_compound_names(changes: Sequence[Change], catalogue: Catalogue) -> Iter
     previous: Change | None = None
     for change in _numbered(_reassign_quantities(changes, catalogue), catalogue):
         if previous is not None:
-            if (kind := _kind_by_number(previous, change, catalogue)) is not None:
-                previous = kind
-                continue
             whole = _merge(previous, change)
-            if whole is not None and _is_name(catalogue.search(previous.item), whole.item):
+            if whole is not None and _is_one(previous, change, whole.item, catalogue):
                 previous = whole
                 continue
             yield previous
@@ -43,15 +40,10 @@ def _reassign_quantities(changes: Sequence[Change], catalogue: Catalogue) -> Seq
     has_number = bool(items) and (items[-1].quantity is not None or items[-1].is_rest)
     if not is_list or has_number or not all(item.quantity for item in items[:-1]):
         return changes
-    found = _products(catalogue.search(items[0]))
+    kinds = _names(catalogue.search(items[0]))
     whole = [
         joined(items[0], replace(item, quantity=before.quantity))
         for item, before in zip(items[1:], items, strict=False)
-    ]
-    kinds = [
-        f"{naming.name_of(each)} {kind.get('name')}"
-        for each in found
-        for kind in naming.variants_of(each)
     ]
     if not all(any(naming.matches_name(kind, item) for kind in kinds) for item in whole):
         return changes
@@ -66,47 +58,32 @@ def _numbered(changes: Sequence[Change], catalogue: Catalogue) -> Iterator[Chang
         named = before if item.is_bare_number and before is not None else item
         if change.kind is not Kind.ADD or not (named.words and item.quantity) or item.counter:
             before = None
-        elif _is_in_name(number, named, catalogue):
+        elif not item.sizes and _is_in_name(item.quantity, named, catalogue):
             before = replace(named, sizes=(*item.sizes, number), quantity=None)
             change = replace(change, item=before)
         yield change
 
 
-def _is_in_name(number: str, item: Item, catalogue: Catalogue) -> bool:
-    """Check whether a name has this number directly after one of the item's words."""
-    found = _products(catalogue.search(item))
-    kinds = (
-        str(kind.get("name") or "") for product in found for kind in naming.variants_of(product)
-    )
+def _is_in_name(number: int, item: Item, catalogue: Catalogue) -> bool:
+    """Check whether a name has a model number after the item's last word, or this as a size."""
     return any(
-        each == number and naming.contains_word(item.words, word)
-        for name in (*map(naming.name_of, found), *kinds)
+        (each == str(number) and number >= MIN_SIZE)
+        or (each.isdigit() and word == item.words[-1] and (each == str(number) or number > 5))
+        for name in _names(catalogue.search(item))
         for word, each in pairwise(naming.words_of(name))
     )
 
 
-def _products(resolved: Resolution) -> Sequence[naming.Product]:
-    if isinstance(resolved, ProductChoice):
-        return resolved.products
-    return [] if resolved is None else [resolved.product]
-
-
-def _kind_by_number(first: Change, second: Change, catalogue: Catalogue) -> Change | None:
-    """Merge a numbered variant into its product: "meja makan 6 kursi 1" is one table."""
-    one, other = first.item, second.item
-    if not (first.kind is second.kind is Kind.ADD and one.words and one.quantity and other.words):
-        return None
-    product = getattr(catalogue.search(one), "product", None)
-    kind = Item(other.words, (str(one.quantity),))
-    names = [str(variant.get("name") or "") for variant in naming.variants_of(product or {})]
-    if not any(
-        naming.matches_name(name, kind) and counts(name, replace(other, quantity=one.quantity))
-        for name in names
-    ):
-        return None
-    sizes = (*one.sizes, *kind.sizes)
-    item = Item((*one.words, *other.words), sizes, other.quantity, other.counter)
-    return replace(first, item=item)
+def _names(resolved: Resolution) -> list[str]:
+    """Return the full name of each variant of the products found."""
+    found = (
+        ()
+        if resolved is None
+        else resolved.products
+        if isinstance(resolved, ProductChoice)
+        else (resolved.product,)
+    )
+    return [Match(each, kind).name for each in found for kind in naming.variants_of(each)]
 
 
 def _merge(first: Change, second: Change) -> Change | None:
@@ -120,9 +97,13 @@ def _merge(first: Change, second: Change) -> Change | None:
     return replace(first, item=Item(words, sizes, one.quantity or other.quantity))
 
 
-def _is_name(resolved: Resolution, item: Item) -> bool:
-    if isinstance(resolved, ProductChoice):
-        return any(
-            naming.matches_name(naming.name_of(product), item) for product in resolved.products
-        )
-    return resolved is not None and naming.matches_name(naming.name_of(resolved.product), item)
+def _is_one(first: Change, second: Change, whole: Item, catalogue: Catalogue) -> bool:
+    """Check for a product's full name, or a model number's suffix: "iphone 13", "mini"."""
+    if any(naming.matches_name(name, whole) for name in _names(catalogue.search(first.item))):
+        return True
+    text = f"{''.join(first.item.sizes[-1:]) or '-'} {second.item.words[0]}"
+    if first.item.quantity or text not in first.source.lower():
+        return False
+    return not any(
+        names_product(each, Item(second.item.words[:1])) for each in catalogue.found(second.item)
+    )

@@ -78,6 +78,12 @@ def answer_rate_question(dialogue: Dialogue, tools: Tools, order: OrderReply) ->
     return True
 
 
+def named_courier(dialogue: Dialogue) -> str:
+    """Return the courier named beside an address, in a shop that has couriers."""
+    found = _COURIER.search(" ".join(dialogue.texts))
+    return found[0] if found and _has_places(dialogue) else ""
+
+
 def was_offered_last_address(dialogue: Dialogue) -> bool:
     return any(map(_OFFERED_ADDRESS.search, dialogue.replies[-3:]))
 

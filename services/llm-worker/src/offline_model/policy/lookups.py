@@ -10,7 +10,7 @@ from offline_model.parsing.items import Item, variant_part
 from offline_model.parsing.messages import Request
 from offline_model.parsing.normalise import read
 from offline_model.policy.matching import Match, VariantChoice, covers, find, names_product
-from offline_model.policy.naming import Product, matches_name, name_of, products_of
+from offline_model.policy.naming import Product, is_cut, matches_name, name_of, products_of
 from offline_model.policy.tools import Call
 from offline_model.policy.topic import joined
 from offline_model.policy.variants import find_variants
@@ -232,7 +232,7 @@ def _questions_about(product: Product, request: Request) -> Iterator[Call]:
         yield Call(STOCK, {"product": code})
     elif request.intent is Intent.PHOTO:
         yield Call(IMAGE, {"product": code})
-    elif request.intent in (Intent.DETAILS, Intent.COMPARE) or request.ordinal is not None:
+    if request.intent in (Intent.DETAILS, Intent.COMPARE) or request.ordinal or is_cut(product):
         yield Call(DETAILS, {"product": code})
 
 

@@ -6,10 +6,12 @@ from typing import Final, TypeAlias
 
 from offline_model.dialogue import Result
 from offline_model.parsing.items import Item, is_variant_word
+from offline_model.parsing.lexicon import COLOURS, SIZE_WORDS
+from offline_model.parsing.quantities import sizes_in
 from offline_model.policy import naming
 from offline_model.policy.variants import as_quantity, find_variants, times, variant_by_pack_size
 
-_MAX_WEAK_MATCH: Final = 2
+_DESCRIBING_KEYS: Final = ("category", "description", "options")
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,10 +69,6 @@ def find(item: Item, result: Result | None) -> Resolution:
     is_only_variant = all(map(is_variant_word, item.words))  # "regular" names no product
     if is_only_variant and not any(names_product(each, Item(item.words)) for each in best):
         best = []
-    if result.is_near and len(best) == 1:  # "donat cinnamon roll" names two
-        own = naming.words_of(" ".join(map(str, best[0].values())))
-        rest = Item(tuple(word for word in item.words if not naming.contains_word(own, word)))
-        best += [each for each in products if _is_direct_match(each, rest)]
     if len(best) != 1:
         return ProductChoice(tuple(best or products), is_near=result.is_near and not best)
     return variant_of(best[0], item)
@@ -86,32 +84,57 @@ def variant_of(product: naming.Product, item: Item) -> Match | VariantChoice:
         item, count = replace(weight, quantity=None), weight.quantity or 1
     if len(variants) == 1:
         return Match(product, variants[0], times=count)
-    if item.quantity and not item.sizes and (whole := variant_by_pack_size(product, item.quantity)):
-        return Match(product, whole, takes_number=True)
     if item.counter:
         item = replace(item, words=(*item.words, item.counter))
     fitting = find_variants(product, _without_name(product, item), loosely=True)
+    whole = None if item.sizes else variant_by_pack_size(product, item.quantity or 0)
+    if whole is not None and whole in (fitting or variants):
+        return Match(product, whole, takes_number=True)
     if len(fitting) != 1 and sized is not None:
         return Match(product, sized, times=count)
-    available = [each for each in fitting if each.get("available") is not False]
-    if len(fitting) == 1 or len(available) == 1:
-        return Match(product, (available or fitting)[0], times=1 if sized else count)
-    by_context = find_variants(product, Item(words=item.beside), fitting, loosely=True)
-    if len(by_context) == 1:
-        return Match(product, by_context[0])  # "sabun muka buat jerawat"
+    if len(fitting) != 1:  # "sabun muka buat kulit kering"
+        fitting = find_variants(product, Item(item.beside), fitting, loosely=True) or fitting
+    if len(fitting) == 1:
+        return Match(product, fitting[0], times=1 if sized else count)
     return VariantChoice(product, fitting or tuple(variants))
 
 
 def select_variant(
     product: naming.Product, variants: tuple[naming.Variant, ...], item: Item
 ) -> Match | VariantChoice:
-    """Select one of several variants by availability or pack size, else return the choice."""
-    available = [each for each in variants if each.get("available") is not False]
-    if len(variants) == 1 or len(available) == 1:
-        return Match(product, (available or variants)[0])
-    if item.quantity and (whole := variant_by_pack_size(product, item.quantity)):
-        return Match(product, whole, takes_number=True)
+    """Select the only variant, or the one whose pack size is the item's number."""
+    if len(variants) == 1:
+        return Match(product, variants[0])
+    if item.quantity and (whole := variant_by_pack_size(product, item.quantity)) in variants:
+        return Match(product, whole or {}, takes_number=True)
     return VariantChoice(product, variants)
+
+
+def unless_unsure(found: Resolution, item: Item) -> Resolution:
+    """Turn a match into a question unless the item names it and nothing that it lacks."""
+    if not isinstance(found, Match):
+        return found
+    product, names = found.product, naming.words_of(found.name)
+    own = naming.words_of(naming.name_of(product))
+    about = naming.words_of(" ".join(str(product.get(key)) for key in _DESCRIBING_KEYS))
+    rest = [
+        word
+        for word in item.words
+        if not (naming.contains_word(names, word) or find_variants(product, Item((word,))))
+    ]
+    is_amount = times(product, item)[1] is not None or as_quantity(product, item) != item
+    has_sizes = is_amount or all(naming.has_size(names, size) for size in item.sizes)
+    is_other_kind = (sizes_in(names) and not has_sizes) or (COLOURS | SIZE_WORDS) & set(rest)
+    used = [any(naming.alike(typed, word) for typed in item.words) for word in own]
+    # A stray word may name another product ("gamis zahra") or model ("iphone 11 pro").
+    is_stray = any(not naming.contains_word(about, word) for word in rest)
+    is_other = is_stray and (not all(used) or any(map(str.isdigit, names)))
+    if any(used) and not (is_other_kind or is_other):
+        return found
+    if not found.variant.get("name"):
+        return ProductChoice((product,))
+    kinds = naming.variants_of(product) if is_other_kind else [found.variant]
+    return VariantChoice(product, tuple(kinds))
 
 
 def names_product(product: naming.Product, item: Item) -> bool:
@@ -154,10 +177,6 @@ class _Score:
         left = [
             word for word in own if word.isalpha() and not naming.contains_word(item.words, word)
         ]
-        if in_name:
-            typos = {word for word in left if any(naming.is_typo(each, word) for each in beside)}
-            in_name += len(typos)
-            left = [word for word in left if word not in typos]
         if in_name:  # a size alone names nothing
             names = (own, *kinds)
             in_name += sum(
@@ -187,18 +206,12 @@ def _best(item: Item, scored: Sequence[_Score], *, is_near: bool) -> list[naming
             or score.matched + score.described >= max(2, unknown)
             or (score.matched and unknown <= 0)
         ]
-        known = max((score.matched + score.described for score in scored), default=0)
-        fullest = [score.product for score in scored if score.matched + score.described == known]
-        if known > _MAX_WEAK_MATCH and len(fullest) == 1:
-            return fullest  # "dry food for an adult dog", where another is called "Adult"
     max_matched = max((score.matched for score in scored), default=0)
-    if max_matched == 0:  # only descriptions match, so accept only a clear winner
-        max_matched = max((score.described for score in scored), default=0)
-        by_description = [score.product for score in scored if score.described == max_matched > 1]
-        return by_description if len(by_description) == 1 else []
+    if max_matched == 0:
+        return []
     best = [score for score in scored if score.matched == max_matched]
-    closest = max((score.beside, score.described) for score in best)
-    best = [score for score in best if (score.beside, score.described) == closest]
+    closest = max(score.beside for score in best)
+    best = [score for score in best if score.beside == closest]
     exact = [score for score in best if score.unused == 0]
     best = exact if len(exact) == 1 else best
     direct = [score.product for score in best if _is_direct_match(score.product, item)]

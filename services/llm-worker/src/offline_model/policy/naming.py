@@ -1,7 +1,7 @@
 """Products in tool results, and fuzzy matching of customers' words against their names."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from difflib import SequenceMatcher
 from functools import lru_cache
 from typing import Any, Final, TypeAlias
@@ -25,6 +25,16 @@ def variants_of(product: Product) -> list[Variant]:
     return list(product.get("variants", ()))
 
 
+def values_of(variant: Variant) -> list[str]:
+    """Return a variant's value on each axis: "Hitam / L" has two."""
+    return str(variant.get("name") or "").split(" / ")
+
+
+def is_cut(product: Product) -> bool:
+    """Check whether a search result lists only some of the product's variants, or none."""
+    return "more" in product
+
+
 def name_of(product: Product) -> str:
     return str(product.get("name") or "")
 
@@ -34,16 +44,16 @@ def category_of(product: Product) -> tuple[str, ...]:
 
 
 def is_available(product: Product) -> bool:
-    return any(each.get("available") is not False for each in variants_of(product))
+    return is_cut(product) or any(v.get("available") is not False for v in variants_of(product))
 
 
 def lowest_price(product: Product) -> int:
     """Return the lowest price, for comparison only. Replies show the tool's formatted price."""
-    return min(map(price_of, variants_of(product)), default=0)
+    return min(map(price_of, [product] if is_cut(product) else variants_of(product)), default=0)
 
 
 def price_of(variant: Variant) -> int:
-    return amount_of(str(variant.get("price", ""))) or 0
+    return amount_of(str(variant.get("price", "")).partition(" - ")[0]) or 0
 
 
 def amount_of(price: str) -> int | None:
@@ -55,8 +65,6 @@ def amount_of(price: str) -> int | None:
 
 _MIN_SIMILARITY: Final = 0.8
 """The similarity (0 to 1) from which a word of four or more letters counts as a typo."""
-_MIN_SIMILARITY_IN_CONTEXT: Final = 0.75
-"""The lower threshold used when the name's other words match: "endomi soto"."""
 _ENDS_IN_S: Final = frozenset(
     (
         *("nanas", "beras", "gelas", "kertas", "kipas", "kapas", "panas", "pedas", "keras"),
@@ -91,14 +99,6 @@ def item_named(name: str) -> Item:
     )
 
 
-def identify_name(names: Sequence[str], text: str) -> str | None:
-    """Return the only name that the text identifies by a word that no other name contains."""
-    typed, words = set(words_of(text)), [set(words_of(name)) for name in names]
-    own = [each - set().union(*(words[:at] + words[at + 1 :])) for at, each in enumerate(words)]
-    named = [name for name, each in zip(names, own, strict=True) if each & typed]
-    return named[0] if len(named) == 1 else None
-
-
 def matches_name(name: str, item: Item, besides: str = "") -> bool:
     """Check whether all the item's words and sizes occur in the name or in ``besides``."""
     words = words_of(f"{besides} {name}")
@@ -115,15 +115,6 @@ def contains_word(words: Iterable[str], typed: str) -> bool:
 
 def has_size(words: tuple[str, ...], typed: str) -> bool:
     return any(same_size(typed, size) for size in sizes_in(words))
-
-
-def is_typo(typed: str, written: str) -> bool:
-    """Check for a typo with the lower threshold, for use when the other words match."""
-    if min(len(typed), len(written)) < 4 or any(map(str.isdigit, typed + written)):
-        return False
-    return (
-        SequenceMatcher(None, _sound(typed), _sound(written)).ratio() >= _MIN_SIMILARITY_IN_CONTEXT
-    )
 
 
 @lru_cache(maxsize=16384)

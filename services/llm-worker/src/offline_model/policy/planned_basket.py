@@ -10,7 +10,6 @@ from offline_model.policy import matching
 from offline_model.policy.basket import Basket, Line
 from offline_model.policy.naming import Product, contains_word, name_of, variants_of, words_of
 from offline_model.policy.resolver import ItemResolver
-from offline_model.policy.topic import joined
 from offline_model.policy.variants import by_number, find_variants
 
 
@@ -95,15 +94,7 @@ class PlannedBasket:
         found = Basket(tuple(each for each in current.values() if each.quantity)).named(item)
         # "cat" (paint) should not match a paint roller
         direct = [line for line in found if _begins(line, item)]
-        if item.is_known and item.words and not found:
-            found = self._of_that_kind(item)
         return next(reversed(direct or found), None)
-
-    def _of_that_kind(self, item: Item) -> list[Line]:
-        """Find a line through the search: "kopinya" is the basket's only coffee."""
-        names = [name_of(product) for product in self._catalogue.found(item)]
-        lines = [line for line in self.before.lines if line.name.startswith(tuple(names))]
-        return lines if len(lines) == 1 else []
 
     def kind_line(self, item: Item) -> Line | None:
         """Find the line whose variant the item describes: "yang gede ga jadi"."""
@@ -173,18 +164,6 @@ class PlannedBasket:
         name = name_of(resolved.product)
         same = [line for line in self.before.lines if line.name.startswith(name)]
         return same[0] if len(same) == 1 and same[0].code != resolved.code else None
-
-    def refined_item(self, item: Item) -> Item | None:
-        """Refine the last line's description: "yang kering" after "whiskas tuna" is dry tuna."""
-        line = self.line(Item())
-        description = self._resolver.description_of(line.name) if line is not None else None
-        if line is None or description is None:
-            return None
-        other = joined(replace(description, sizes=() if item.sizes else description.sizes), item)
-        resolved = self._catalogue.search(other)
-        if not isinstance(resolved, matching.Match) or resolved.code == line.code:
-            return None
-        return other if matching.covers(resolved.product, other) else None
 
     def is_other_kind(self, item: Item) -> bool:
         """Check whether the item gives only a variant of the last product: "yang dingin"."""

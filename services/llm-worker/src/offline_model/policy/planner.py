@@ -1,14 +1,14 @@
 """The planner, which applies a turn's changes in order to compute the target basket."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 
 from offline_model.parsing.changes import Change, Kind
-from offline_model.parsing.items import Item, variant_part
+from offline_model.parsing.items import Item
 from offline_model.policy.additions import Additions, Replacements
 from offline_model.policy.basket import Basket, Line
 from offline_model.policy.compound_names import join_compound_names
-from offline_model.policy.matching import Match, VariantChoice
+from offline_model.policy.matching import Match
 from offline_model.policy.naming import item_named
 from offline_model.policy.planned_basket import Plan, PlannedBasket
 from offline_model.policy.resolver import ItemResolver
@@ -30,16 +30,14 @@ class Planner:
             self._basket, resolver, questions, self._selector, self._replacements
         )
 
-    def plan(self, changes: Iterable[Change]) -> Plan:
+    def plan(self, changes: Sequence[Change]) -> Plan:
         """Fold the changes into one plan.
 
         Raises:
             MissingCalls: something has to be looked up first.
         """
-        changes = list(changes)
         for change in join_compound_names(changes, self._resolver.catalogue):
             self._apply(change)
-        self._share_kinds([change.item for change in changes])
         # if anything matched, unmatched words are small talk
         has_matches = bool(self._plan.targets)
         self._plan.open = [
@@ -48,21 +46,6 @@ class Planner:
             if each.is_explicit and not (each.is_small_talk and has_matches)
         ]
         return self._plan
-
-    def _share_kinds(self, items: Sequence[Item]) -> None:
-        """Apply one item's variant to unresolved ones: "kastengel sama putri salju yang kecil"."""
-        waiting, self._plan.open = self._plan.open, []
-        for each in waiting:
-            product = each.resolved.product if isinstance(each.resolved, VariantChoice) else None
-            found = [
-                kinds
-                for item in items
-                if product is not None and (kinds := find_variants(product, variant_part(item)))
-            ]
-            if product is not None and found and len(found[0]) == 1:
-                self._selector.take(each.item, Match(product, found[0][0]))
-            else:
-                self._plan.open.append(each)
 
     def _apply(self, change: Change) -> None:
         change = self._basket.named_by_number(change)
@@ -142,9 +125,6 @@ class Planner:
                 quantity=self._basket.quantity_of(line.code) if line is not None else None
             )
             self._replacements.apply(Change(Kind.REPLACE, all_of_it, by=item))
-            return
-        if product is not None and (other := self._basket.refined_item(item)) is not None:
-            self._replacements.apply(Change(Kind.REPLACE, Item(), by=other))  # "yang 32 aja 2"
             return
         if item.words and (choice := self._questions.about(item)) is not None:
             self._questions.answered.add(choice)  # the quantity is known now, the variant is not

@@ -5,8 +5,7 @@ topics and the catalogue. "Rendang" is a variant of the boxed lunch that was jus
 separate dish otherwise.
 """
 
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 from typing import Final
@@ -16,13 +15,11 @@ from offline_model.parsing.changes import Kind
 from offline_model.parsing.items import Item, is_variant_word
 from offline_model.parsing.lexicon import SIZE_WORDS
 from offline_model.policy import matching, naming
-from offline_model.policy.lookups import SEARCH, STATUS, nth, only_product_in
+from offline_model.policy.lookups import DETAILS, SEARCH, STATUS, nth, only_product_in
 from offline_model.policy.tools import Call, Tools
-from offline_model.policy.topic import Topic, joined, topics
-from offline_model.policy.variants import as_quantity, find_variants, hinted_variant
+from offline_model.policy.topic import Topic, current_topic, joined
+from offline_model.policy.variants import as_quantity, find_variants
 
-_SHORT_E: Final = re.compile(r"(?<=\b[a-z]{3})e(?=[mnkst]$)|(?<=\b[a-z]{2})e(?=[mnkst]$)")
-"""A colloquial "e" for "a": "bayem" and "asem" for "bayam" and "asam"."""
 _MAX_SEARCHES: Final = 15
 """Tool calls per turn are limited, so further items are looked up only when needed."""
 
@@ -45,21 +42,25 @@ class Catalogue:
             return None
         query = search_query(item)
         found = self._tools.ask(SEARCH, query=query)
-        plain = " ".join(
-            _SHORT_E.sub("a", naming.singular(w)) for w in item.words if not is_variant_word(w)
-        )
+        plain = " ".join(naming.singular(w) for w in item.words if not is_variant_word(w))
         if plain and plain != query and not _is_named(found, plain):
             plainer = self._tools.ask(SEARCH, query=plain)
             if _is_named(plainer, plain) or (_is_found(plainer) and not _is_found(found)):
                 found = plainer  # "es coklat" is iced chocolate, not coffee with chocolate
-        return matching.find(item, found)
+        resolved = matching.find(item, found)
+        if isinstance(resolved, matching.Match | matching.VariantChoice):
+            return matching.variant_of(self.whole(resolved.product), item)
+        return resolved
+
+    def whole(self, product: naming.Product) -> naming.Product:
+        """Return the product with all its variants, of which a search lists only some."""
+        found = (
+            self._tools.ask(DETAILS, product=product["code"]) if naming.is_cut(product) else None
+        )
+        return found.data.get("product", product) if found else product
 
     def found(self, item: Item) -> Sequence[naming.Product]:
-        return (
-            naming.products_of(self._tools.ask(SEARCH, query=search_query(item)))
-            if item.words
-            else []
-        )
+        return naming.products_of(self._tools.ask(SEARCH, query=search_query(item)))
 
     def product(self, name: str) -> naming.Product | None:
         """Find a product by a name that the shop has used."""
@@ -70,10 +71,11 @@ class Catalogue:
             for each in found
             if naming.matches_name(name, naming.item_named(naming.name_of(each)))
         ]
-        return max(named, key=lambda each: len(naming.name_of(each)), default=None)
+        return self.whole(max(named, key=lambda each: len(naming.name_of(each)))) if named else None
 
     def only_product(self) -> naming.Product | None:
-        return only_product_in(self._tools.ask(SEARCH, query=""))
+        only = only_product_in(self._tools.ask(SEARCH, query=""))
+        return only and self.whole(only)
 
 
 def search_query(item: Item) -> str:
@@ -96,9 +98,6 @@ def _is_found(result: Result | None) -> bool:
     return result is not None and not result.is_near and bool(naming.products_of(result))
 
 
-_MAX_RECENT: Final = 4
-
-
 class ItemResolver:
     """Resolver of items to products and variants. Raises `MissingCalls` if a lookup is needed."""
 
@@ -107,8 +106,8 @@ class ItemResolver:
         self.catalogue = catalogue
 
     @cached_property
-    def topics(self) -> tuple[Topic, ...]:
-        return tuple(topics(self._dialogue))
+    def topic(self) -> Topic | None:
+        return current_topic(self._dialogue)
 
     @property
     def last_answer(self) -> Exchange | None:
@@ -134,32 +133,22 @@ class ItemResolver:
         """Request the searches for these items and the basket in one round of tool calls."""
         named = list(items)
         queries = [search_query(item) for item in named if item.words]
-        if self.topics and any(
+        if self.topic and any(
             item.words and all(map(is_variant_word, item.words)) for item in named
         ):
-            queries.append(naming.item_named(self.topics[0].name).query)
+            queries.append(naming.item_named(self.topic.name).query)
         self.catalogue.look_up(queries, has_basket=has_basket)
 
     def of(self, item: Item, about: naming.Product | None = None) -> matching.Resolution:
-        """Resolve an item, choosing its variant by a price, an age or a name in the text."""
-        resolved = self._resolve(item, about)
-        if isinstance(resolved, matching.VariantChoice):
-            texts = (*self._dialogue.earlier_texts[-2:], *self._dialogue.texts)
-            if (one := hinted_variant(resolved.variants, texts)) is not None:
-                return matching.Match(resolved.product, one)
-            names = [str(each.get("name") or "") for each in resolved.variants]
-            matched = (
-                None if item.words else naming.identify_name(names, " ".join(self._dialogue.texts))
-            )
-            if matched is not None:  # "buat avanza pak, 2"
-                return matching.Match(resolved.product, resolved.variants[names.index(matched)])
-        return resolved
-
-    def _resolve(self, item: Item, about: naming.Product | None) -> matching.Resolution:
         """Resolve an item to a variant or a choice; ``None`` if nothing matches.
 
         ``about`` is the product mentioned just before in the same turn.
         """
+        if item.chosen and (product := self.catalogue.product(item.chosen[0])) is not None:
+            values, kinds = set(item.chosen[1:]), naming.variants_of(product)
+            if values and (kinds := [v for v in kinds if values <= set(naming.values_of(v))]):
+                return matching.select_variant(product, tuple(kinds), Item())
+            return matching.variant_of(product, replace(item, quantity=1))
         if item.ordinal is not None and not all(
             map(is_variant_word, item.words)
         ):  # "lip tint no 3"
@@ -174,10 +163,10 @@ class ItemResolver:
                 return None
             item = joined(naming.item_named(name), item)
         if not (item.words or item.sizes):
-            return self._resolve_pronoun(item)
+            return self._of_topic(item) or self._of_list(item)
         if (listed := self._listed(item)) is not None:
             item = joined(naming.item_named(listed), item)
-        if self.was_shown and not item.ordinal and (kind := self._kind_of_topic(item)) is not None:
+        if self.was_shown and (kind := self._of_topic(item)) is not None:
             return kind
         found = self._as_asked(self.catalogue.search(item), item)
         if isinstance(found, matching.Match | matching.VariantChoice) and matching.names_product(
@@ -186,31 +175,29 @@ class ItemResolver:
             return found
         if about is not None and (kinds := find_variants(about, item)):
             return matching.select_variant(about, kinds, item)
-        return self._kind_of_topic(item) or found
+        is_unknown = found is None or getattr(found, "is_near", False)
+        asked = self._of_list(item) if is_unknown else None
+        return self._of_topic(item) or asked or matching.unless_unsure(found, item)
 
-    def several(self, item: Item) -> Iterator[matching.Resolution]:
-        """Resolve "both" or "all three" to listed products, variants or recent topics."""
-        number, named = item.several, self.catalogue.search(item) if item.words else None
-        if named is None and len(self._dialogue.listed) == number:
-            yield from (self.of(naming.item_named(name)) for name in self._dialogue.listed)
-            return
-        product = self.catalogue.product(self.topics[0].name) if self.topics else None
-        if isinstance(named, matching.Match | matching.VariantChoice):
-            product = named.product
-        if product is not None and len(naming.variants_of(product)) == number:
-            yield from (matching.Match(product, variant) for variant in naming.variants_of(product))
-            return
-        for topic in reversed(self.topics[:number]):
-            yield self.of(topic.item)
+    def _as_asked(self, found: matching.Resolution, item: Item) -> matching.Resolution:
+        """Keep the product and variant under discussion: "isi 20 berapa?", "dimsumnya 2"."""
+        product = None if isinstance(found, matching.Match | None) else self._topic_product
+        if self.topic is None or product is None:
+            return found
+        if isinstance(found, matching.ProductChoice) and item.is_known:
+            is_meant = matching.names_product(product, Item(item.words))
+            found = matching.variant_of(product, item) if is_meant else found
+        if (
+            not isinstance(found, matching.VariantChoice)
+            or found.product["code"] != product["code"]
+        ):
+            return found
+        kinds = find_variants(product, self.topic.kinds, found.variants, loosely=True)
+        return matching.select_variant(product, kinds or found.variants, Item())
 
-    def description_of(self, name: str) -> Item | None:
-        """Return the customer's words for the product with this name."""
-        named = (
-            topic.kinds
-            for topic in self.topics
-            if naming.matches_name(name, naming.item_named(topic.name))
-        )
-        return next(named, None)
+    @property
+    def _topic_product(self) -> naming.Product | None:
+        return self.catalogue.product(self.topic.name) if self.topic else None
 
     def count_of(self, name: str) -> int | None:
         """Return the last quantity that the customer gave for the product with this name."""
@@ -222,30 +209,6 @@ class ItemResolver:
         ]
         return next(filter(None, reversed(counts)), None)
 
-    def _as_asked(self, resolved: matching.Resolution, item: Item) -> matching.Resolution:
-        """Prefer the product and variant asked about earlier: "isi 20 berapa?", "dimsumnya 2"."""
-        if isinstance(resolved, matching.ProductChoice) and not resolved.is_near:
-            mentions = [topic.name for topic in self.topics]
-            known = [
-                p
-                for p in resolved.products
-                if any(
-                    naming.matches_name(t, naming.item_named(naming.name_of(p))) for t in mentions
-                )
-            ]
-            resolved = matching.variant_of(known[0], item) if len(known) == 1 else resolved
-        if not isinstance(resolved, matching.VariantChoice):
-            return resolved
-        for topic in self.topics:
-            if naming.matches_name(topic.name, naming.item_named(naming.name_of(resolved.product))):
-                kinds = find_variants(
-                    resolved.product, topic.kinds, resolved.variants, loosely=True
-                )
-                return (
-                    matching.select_variant(resolved.product, kinds, Item()) if kinds else resolved
-                )
-        return resolved
-
     def is_sold(self, item: Item, *, by_name: bool = False) -> bool:
         """Check whether the item matches a product or variant that the shop sells."""
         resolved = self.of(item)
@@ -255,49 +218,47 @@ class ItemResolver:
             )
         return resolved is not None and (not by_name or matching.covers(resolved.product, item))
 
-    def _topic_product(self, topic: Topic) -> naming.Product | None:
-        """Find a topic's product by its name, else by its first word: "spreinya luntur ga?"."""
-        if (product := self.catalogue.product(topic.name)) is not None or not topic.kinds.words:
-            return product
-        resolved = self.catalogue.search(Item(words=topic.kinds.words[:1]))
-        return (
-            resolved.product
-            if isinstance(resolved, matching.Match | matching.VariantChoice)
-            else None
-        )
-
     def _listed(self, item: Item) -> str | None:
         """Return the only product in the last list that matches the item."""
         fitting = [name for name in self._dialogue.listed if naming.matches_name(name, item)]
         return fitting[0] if len(fitting) == 1 else None
 
-    def _resolve_pronoun(self, item: Item) -> matching.Resolution:
-        """Resolve "it" to the latest topic, in the variant that was asked about."""
-        for topic in self.topics[:1]:
-            if (product := self._topic_product(topic)) is not None:
-                fitting = find_variants(product, topic.item, loosely=True)
-                fitting = fitting or find_variants(product, Item(topic.kinds.beside), loosely=True)
-                return matching.select_variant(
-                    product, fitting or tuple(naming.variants_of(product)), item
-                )
-        only = None if self.topics else self.catalogue.only_product()
-        return None if only is None else matching.variant_of(only, item)
+    def _of_topic(self, item: Item) -> matching.Resolution:
+        """Resolve "it" or a variant of the topic: after "yang hitam", "L" is a black L."""
+        product = self._topic_product
+        if self.topic is None or product is None:
+            return None
+        if not item.words and as_quantity(product, item) != item:
+            return matching.variant_of(product, item)  # "sekilo deh" of eggs
+        is_it = not (item.words or item.sizes)
+        fitting = tuple(naming.variants_of(product)) if is_it else find_variants(product, item)
+        if not fitting:
+            return None
+        narrower = find_variants(product, self.topic.item, fitting, loosely=True)
+        return matching.select_variant(product, narrower or fitting, item)
 
-    def _kind_of_topic(self, item: Item) -> matching.Resolution:
-        """Resolve an item as a variant of a topic: after "yang hitam", "L" is a black L."""
-        # with shoes and socks, "43" means the shoes
-        tells_only_kind = all(map(is_variant_word, item.words))
-        for topic in self.topics[: _MAX_RECENT if tells_only_kind else 1]:
-            product = self._topic_product(topic)
-            if product is not None and not item.words and as_quantity(product, item) != item:
-                return matching.variant_of(product, item)  # "sekilo deh" of eggs
-            if product is None or not (fitting := find_variants(product, item)):
-                continue
-            narrower = find_variants(product, topic.kinds, fitting, loosely=True)
-            return matching.select_variant(product, narrower or fitting, item)
-        for name in self._dialogue.past[-1].names[1:_MAX_RECENT] if self._dialogue.past else ():
-            # "yang sudah digiling" of several that were shown
-            product = self.catalogue.product(name)
-            if product is not None and (fitting := find_variants(product, item)):
-                return matching.select_variant(product, fitting, item)
-        return None
+    def _of_list(self, item: Item) -> matching.Resolution:
+        """Ask which product of the last reply an item without a known name is about."""
+        last, topic = self.last_answer, self._topic_product
+        names = (*last.names, *last.lines) if last else ()
+        shown = filter(None, (topic, *map(self.catalogue.product, names)))
+        products = list({each["code"]: each for each in shown}.values())
+        fitting = [(each, find_variants(each, item, loosely=True)) for each in products]
+        if len(having := [each for each in fitting if each[1]]) == 1:
+            return matching.VariantChoice(*having[0])
+        if not all(map(is_variant_word, item.words)):
+            return None
+        if topic is not None and len(naming.variants_of(topic)) > 1:
+            return matching.VariantChoice(topic, tuple(naming.variants_of(topic)))
+        if products:
+            return matching.ProductChoice(tuple(products))
+        said = [
+            each
+            for message in self._dialogue.earlier[-1:]
+            for each in message.purchase.mentions
+            if each.words
+        ]
+        if said and (found := self.catalogue.search(about := joined(said[-1], item))):
+            return matching.unless_unsure(found, about)  # the reply did not repeat the name
+        only = self.catalogue.only_product()
+        return None if only is None else matching.variant_of(only, item)

@@ -5,7 +5,7 @@ what to call next and what to ask.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, dropwhile, takewhile
 from typing import Any, Final
 
@@ -13,9 +13,11 @@ from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.changes import Change, Kind, asks_to_buy
 from offline_model.parsing.destinations import Destination
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.items import Item
+from offline_model.parsing.items import Item, bare
 from offline_model.parsing.lexicon import YES_WORDS
+from offline_model.parsing.messages import ParsedMessage
 from offline_model.parsing.normalise import read
+from offline_model.parsing.notes import read_times
 from offline_model.parsing.order_actions import OrderAction
 from offline_model.parsing.sentences import is_question
 from offline_model.pending_questions import Choice
@@ -26,7 +28,7 @@ from offline_model.policy.basket import ADD, REMOVE, UPDATE, Basket
 from offline_model.policy.basket_sources import start_basket
 from offline_model.policy.change_collector import ChangeCollector
 from offline_model.policy.lookups import STATUS
-from offline_model.policy.naming import item_named
+from offline_model.policy.naming import contains_word, item_named, words_of
 from offline_model.policy.options import Options, without_options
 from offline_model.policy.placed_orders import PlacedOrders
 from offline_model.policy.planned_basket import MIN_SIZE, Plan
@@ -109,7 +111,8 @@ class Sale:
             plan, has_order=bool(before.lines or plan.targets)
         )
         basket = self._apply_plan(plan, before)
-        note = order_note(self._dialogue, before.note, note_requests, self._options(before))
+        names = (*plan.names.values(), *(each.item.query for each in plan.open))
+        note = order_note(self._dialogue, before.note, note_requests, self._options(before), names)
         if self._dialogue.payment and not basket.lines:
             actions = {*actions, OrderAction.PAY}
         self._placed.answer_questions(actions, basket)
@@ -176,6 +179,7 @@ class Sale:
             each
             for each in unknown
             if has_order and (each.item.is_known or _NOTE_REQUEST.search(each.source))
+            if not (each.resolved and each.item.quantity)
         ]
         vague = [each for each in unknown if not asks_to_buy(each.source, each.item)]
         plan.open = [each for each in plan.open if each not in (*note_requests, *vague)]
@@ -342,6 +346,8 @@ class Sale:
             args["note"] = note
         if payment := self._dialogue.payment or self._dialogue.earlier_payment:
             args["payment"] = payment
+        if wanted is not None and (courier := delivery.named_courier(self._dialogue)):
+            args["courier"] = courier
         call = Call(QUOTE, args)
         quote = self._tools.known(call, since=baskets.last_change(self._tools.results))
         if quote is None:
@@ -374,15 +380,32 @@ class Sale:
 
 
 def order_note(
-    dialogue: Dialogue, saved: str, note_requests: Sequence[str], options: Sequence[str] = ()
+    dialogue: Dialogue,
+    saved: str,
+    requests: Sequence[str],
+    options: Sequence[str],
+    names: Iterable[str],
 ) -> str:
-    """Add the notes given since the order began to the saved one; empty if there is nothing new."""
+    """Add the notes given since the order began to the saved one; empty if there is nothing new.
+
+    A remark that was not understood is kept too, unless it is about a product in ``names``.
+    """
     since = list(takewhile(lambda each: not each.ends_order, reversed(dialogue.past)))[::-1]
-    earlier = (incoming.purchase for each in since for incoming in each.incoming)
-    given = (
-        *dropwhile(lambda each: not each.mentions, earlier),
-        *(each.purchase for each in dialogue.incoming),
+    messages = (*(message for each in since for message in each.incoming), *dialogue.incoming)
+    given = [each.purchase for each in dropwhile(_is_before_order, messages)]
+    shown = (name for each in since for name in (*each.names, *each.lines))
+    known = {word for name in (*names, *shown, "kode voucher") for word in words_of(name)}
+    remarks = (
+        remark
+        for each in given
+        for remark in each.remarks
+        if not any(contains_word(known, bare(word)) for word in words_of(remark))
     )
-    notes = dict.fromkeys((*(note for each in given for note in each.notes), *note_requests))
+    notes = dict.fromkeys((*(note for each in given for note in each.notes), *requests, *remarks))
     new = [note for note in without_options(notes, options) if note.lower() not in saved.lower()]
     return "; ".join(filter(None, (saved, *new)))[-_MAX_NOTE_LENGTH:] if new else ""
+
+
+def _is_before_order(message: ParsedMessage) -> bool:
+    """Check that a message names no product, and notes at most a time."""
+    return not message.purchase.mentions and all(map(read_times, message.purchase.notes))

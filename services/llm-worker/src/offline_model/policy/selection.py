@@ -5,13 +5,13 @@ from dataclasses import replace
 
 from offline_model.parsing.items import Item, is_variant_word
 from offline_model.parsing.lexicon import SIZE_WORDS
-from offline_model.parsing.sentences import plain
+from offline_model.parsing.sentences import is_question, plain
 from offline_model.pending_questions import Choice, PendingQuestions
 from offline_model.policy import matching, naming
 from offline_model.policy.planned_basket import Plan, PlannedBasket, Shortage, UnresolvedItem
 from offline_model.policy.resolver import Catalogue, ItemResolver
 from offline_model.policy.topic import joined
-from offline_model.policy.variants import find_variants, hinted_variant
+from offline_model.policy.variants import find_variants
 
 _NUMBERS = re.compile(
     r"(?:(?:yang|nomor|no|number|pilih|dan|sama|and|saja|ya|oke|,|\d\d?)(?: |$))+"
@@ -60,10 +60,10 @@ class OpenQuestions:
         """Mark the question as answered, and return the chosen item."""
         self.answered.add(choice)
         named = naming.item_named(option if choice.are_products else f"{choice.subject} {option}")
-        if choice.are_products:  # a size that was named before the product still holds
-            words = (*naming.words_of(choice.subject), *item.words)
-            named = joined(named, Item(tuple(each for each in words if each in SIZE_WORDS)))
-        return replace(named, quantity=item.quantity or choice.quantity)
+        chosen = (option,) if choice.are_products else (choice.subject, *option.split(" / "))
+        if choice.are_products:  # a variant that was named before the product still holds
+            named = joined(joined(named, naming.item_named(choice.subject)), Item(item.words))
+        return replace(named, quantity=item.quantity or choice.quantity, chosen=chosen)
 
     def refined(self, item: Item) -> tuple[Item, matching.ProductChoice] | None:
         """Ask again if a variant answers a choice of products: "yang regular" picks none."""
@@ -82,7 +82,9 @@ class OpenQuestions:
             if product is None or matching.names_product(product, item):
                 continue
             open_ones = [
-                each for each in naming.variants_of(product) if each.get("name") in choice.options
+                each
+                for each in naming.variants_of(product)
+                if any({*o.split(" / ")} <= {*naming.values_of(each)} for o in choice.options)
             ]
             kinds = find_variants(product, item, open_ones)
             if 0 < len(kinds) < len(open_ones):
@@ -91,15 +93,17 @@ class OpenQuestions:
         return None
 
     def option_in(self, text: str) -> Item | None:
-        """Select an option by a price, an age or a word unique to it: "buat vario bang"."""
-        for choice in self.asked.which:
-            one = hinted_variant([{"name": option} for option in choice.options], [text])
-            if one is not None:
-                return self.option(naming.item_named(str(one["name"])))
-        for choice in self.asked.which:
-            if (named := naming.identify_name(choice.options, text)) is not None:
-                return self.option(naming.item_named(named))
-        return None
+        """Select the one option that a plain statement names: "buat vario bang"."""
+        typed = set(naming.words_of(text))
+        if is_question(text) or typed & {"bukan", "tidak", "jangan", "selain", "not", "no"}:
+            return None
+        named = [
+            (choice, option)
+            for choice in self.asked.which
+            for option in choice.options
+            if typed.issuperset(naming.words_of(option))
+        ]
+        return self.answer(*named[0], Item()) if len(named) == 1 else None
 
 
 def chosen_option(choice: Choice, item: Item) -> str | None:
@@ -208,18 +212,6 @@ class ItemSelector:
             item = replace(item, quantity=item.quantity or self._resolver.count_of(resolved.name))
         if resolved is not None:
             self.take(item, resolved)
-
-    def take_several(self, item: Item) -> None:
-        """Add "both" ("keduanya"): two variants of the product shown, or two recent topics."""
-        last = self._resolver.last_answer
-        lines = self._basket.before.lines
-        if last is not None and not last.names and len(last.lines) == len(lines) == item.several:
-            for line in lines:  # both are in the basket that was just shown
-                self._basket.keep(line.code, line.name)
-            return
-        each = replace(item, several=0)
-        for resolved in self._resolver.several(item):
-            self.take(each, resolved)
 
     def remainder(self) -> int | None:
         """Return the remainder of the requested quantity: "2 hitam, sisanya putih"."""

@@ -6,6 +6,7 @@ from typing import Final
 from offline_model.dialogue import Dialogue
 from offline_model.policy.lookups import SEARCH, STOCK, best_match, single_match
 from offline_model.policy.naming import item_named, name_of, variants_of
+from offline_model.policy.resolver import Catalogue
 from offline_model.policy.tools import Tools
 from offline_model.policy.variants import find_variants
 
@@ -52,6 +53,7 @@ def answer_stock_request(dialogue: Dialogue, tools: Tools) -> str | None:
     product = single_match(found, query) or best_match(found, item_named(query), query)
     if product is None:
         return None
+    product = Catalogue(tools).whole(product)
     variants = find_variants(product, item_named(query))
     if any(each.get("stock") for each in variants or variants_of(product)):
         return None

@@ -1,11 +1,11 @@
-"""Recent product topics, used to resolve "it", "both" and "the blue one"."""
+"""The product under discussion, to which "it" and "the blue one" refer."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from offline_model.dialogue import Dialogue
 from offline_model.parsing.items import Item, variant_part
-from offline_model.policy.naming import alike, item_named, words_of
+from offline_model.policy.naming import contains_word, item_named, words_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,61 +20,37 @@ class Topic:
         return joined(item_named(self.name), self.kinds)
 
 
-def topics(dialogue: Dialogue) -> Iterator[Topic]:
-    """Yield each product that was discussed once, newest first."""
-    shown = [name for each in reversed(dialogue.past) for name in (*each.names, *each.lines)]
-    seen: set[str] = set()
-    found = (*_spoken_of(dialogue, shown), *_never_shown(dialogue))
-    for topic in found:
-        if topic.name not in seen:
-            seen.add(topic.name)
-            with_variant = (
-                each
-                for each in found
-                if each.name == topic.name and variant_part(each.kinds) != Item()
-            )
-            yield next(with_variant, topic)  # "yang M", and then "bahannya apa?" of it
+def current_topic(dialogue: Dialogue) -> Topic | None:
+    """Return the product last discussed; ``None`` if the last reply about any named several."""
+    found = list(_spoken_of(dialogue))
+    same = (each for each in found if each.name == found[0].name)
+    # "yang M", and then "bahannya apa?" of it
+    return next((each for each in same if variant_part(each.kinds) != Item()), [*found, None][0])
 
 
-def _spoken_of(dialogue: Dialogue, shown: Sequence[str]) -> Iterator[Topic]:
+def _spoken_of(dialogue: Dialogue) -> Iterator[Topic]:
     kinds = Item()  # variant words for a product named earlier: "yang L ada?"
     for exchange in reversed(dialogue.past):
         mentioned = [item for incoming in exchange.incoming for item in incoming.purchase.mentions]
-        asked_most = any(
-            incoming.product and incoming.product.wants_cheapest for incoming in exchange.incoming
-        )
-        if len(exchange.names) == 1 or (exchange.names and asked_most):
-            for item in mentioned:
-                kinds = joined(item, kinds)
-            yield Topic(exchange.names[0], kinds)
-            kinds = Item()
-            continue
+        names = exchange.names or exchange.lines
         for item in reversed(mentioned):
-            if name := _best_name(item, shown):
-                yield Topic(name, joined(item, kinds))
-                kinds = Item()
-            else:
-                kinds = joined(item, kinds)
+            kinds = joined(item, kinds)
+            if len(exchange.names) != 1 and (name := _best_name(item, names)):
+                break
+        else:
+            name = names[0] if len(names) == 1 else None
+        if name is not None:
+            yield Topic(name, kinds)
+            kinds = Item()
+        elif names:
+            return
 
 
-def _never_shown(dialogue: Dialogue) -> Iterator[Topic]:
-    """Yield topics in the customer's own words, for products that no reply named."""
-    for exchange in reversed(dialogue.past):
-        for incoming in reversed(exchange.incoming):
-            for item in reversed(incoming.purchase.mentions):
-                if item.words:
-                    yield Topic(" ".join(item.words), item)
-
-
-def _best_name(item: Item, shown: Sequence[str]) -> str | None:
-    """Return the name that matches the most words; the latest shown wins a tie."""
-    best, best_count = None, 0
-    for name in shown:
-        own = words_of(name)
-        count = sum(any(alike(word, other) for other in own) for word in item.words)
-        if count > best_count:
-            best, best_count = name, count
-    return best
+def _best_name(item: Item, names: Sequence[str]) -> str | None:
+    """Return the one name that has most of the item's words."""
+    counts = [sum(contains_word(words_of(name), word) for word in item.words) for name in names]
+    most = max(counts, default=0)
+    return names[counts.index(most)] if most and counts.count(most) == 1 else None
 
 
 def joined(one: Item, other: Item) -> Item:

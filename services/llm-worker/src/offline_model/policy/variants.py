@@ -1,10 +1,9 @@
 """Variant selection by size, colour, flavour or pack size."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
-from math import prod
 from typing import Final
 
 from offline_model.parsing.items import Item
@@ -33,22 +32,21 @@ def find_variants(
     own = naming.words_of(naming.name_of(product))
     candidates = list(among or naming.variants_of(product))
     fitting, matched = candidates, False
-    category = naming.category_of(product)
+    weak = (*naming.category_of(product), *item.inherited, *own)
     # A word of the category yields to the others: "biji gayo giling" is not "biji utuh".
-    for term in sorted((*item.sizes, *item.words), key=category.__contains__):
+    for term in sorted((*item.sizes, *item.words), key=weak.__contains__):
         narrower = [each for each in fitting if _matches_variant(each, term)] or _extreme(
             fitting, term
         )
-        if matched and not narrower and term in category:
+        if matched and not narrower and term in weak:
             continue
-        if matched and loosely and not narrower and _are_alternatives(candidates):
-            # the last mention wins
-            narrower = [each for each in candidates if _matches_variant(each, term)]
+        if not narrower and any(_matches_variant(each, term) for each in candidates):
+            return ()  # "hitam putih" names no single variant
         if narrower:
             fitting, matched = narrower, True
         elif not (loosely or naming.contains_word(own, term) or naming.has_size(own, term)):
             return ()
-    return tuple(fitting) if matched else ()
+    return tuple(each for each in fitting if matched and not _is_outnamed(each, fitting, item))
 
 
 def variant_by_pack_size(product: naming.Product, number: int) -> naming.Variant | None:
@@ -137,30 +135,31 @@ def _amount(product: naming.Product, variant: naming.Variant, unit: str) -> floa
 
 
 def _extreme(variants: Sequence[naming.Variant], term: str) -> list[naming.Variant]:
-    """Pick the smallest or largest variant ("yang panjang") by its measure, else by price."""
-    if len(variants) < 2 or term not in EXTREMES:
+    """Pick the smaller or larger of two variants ("yang besar") if both state one measure."""
+    if len(variants) != 2 or term not in EXTREMES:
         return []
-    measured = [_measured(each) for each in variants]
-    is_measured = len({units for _, units in measured}) == 1 and measured[0][1] != ()
-    sized = sorted(
-        zip(variants, measured, strict=True),
-        key=lambda pair: pair[1][0] if is_measured else naming.price_of(pair[0]),
+    one, other = (_MEASURE.fullmatch(" ".join(sizes_in(_words(each)))) for each in variants)
+    if one is None or other is None:
+        return []
+    first, second = (float(m[1]) * (1000 if m[2] in ("kg", "l") else 1) for m in (one, other))
+    return [] if first == second else [variants[(first < second) != (term in SMALL_WORDS)]]
+
+
+def _is_outnamed(variant: naming.Variant, others: Sequence[naming.Variant], item: Item) -> bool:
+    """Check whether the item names a shorter value in full: "pink" is not "Dusty Pink"."""
+    return any(
+        set(naming.words_of(short)) < set(naming.words_of(own))
+        and all(
+            word in item.sizes or any(naming.alike(typed, word) for typed in item.words)
+            for word in naming.words_of(short)
+        )
+        and not any(
+            naming.contains_word(set(naming.words_of(own)) - set(naming.words_of(short)), typed)
+            for typed in (*item.words, *item.sizes)
+        )
+        for other in others
+        for own, short in zip(naming.values_of(variant), naming.values_of(other), strict=False)
     )
-    if not is_measured and naming.price_of(sized[0][0]) == naming.price_of(sized[-1][0]):
-        return []
-    return [sized[0][0] if term in SMALL_WORDS else sized[-1][0]]
-
-
-def _measured(variant: naming.Variant) -> tuple[float, tuple[str, ...]]:
-    """Return the variant's measure and its units. "90 x 200" counts as an area."""
-    found = [match for size in sizes_in(_words(variant)) for match in _MEASURE.finditer(size)]
-    return prod(float(match[1]) for match in found), tuple(sorted(match[2] for match in found))
-
-
-def _are_alternatives(variants: Sequence[naming.Variant]) -> bool:
-    """Check whether the variants differ in one attribute only, so that they share no word."""
-    words = [word for each in variants for word in set(_words(each))]
-    return len(words) == len(set(words))
 
 
 def _matches_variant(variant: naming.Variant, term: str) -> bool:
@@ -170,47 +169,3 @@ def _matches_variant(variant: naming.Variant, term: str) -> bool:
 
 def _words(variant: naming.Variant) -> tuple[str, ...]:
     return naming.words_of(str(variant.get("name") or ""))
-
-
-_MONEY: Final = re.compile(
-    r"(?:rp\.?\s*)?(\d[\d.,]*)\s*(rb|ribu|k|jt|juta)?(?:an)?\b", re.IGNORECASE
-)
-_SCALES: Final = {"rb": 1_000, "ribu": 1_000, "k": 1_000, "jt": 1_000_000, "juta": 1_000_000}
-_RANGE: Final = re.compile(r"(\d+)\s*(?:-|–|sampai|s/d|to)\s*(\d+)\s*(\w+)", re.IGNORECASE)
-_MIN_PRICE: Final = 1_000
-_SHORT: Final = re.compile(r"\b(?:yang|yg|nu|sing|the) (\d{2,3})(?:an)?\b(?![.,]?\d)")
-"""A price in thousands: "yg 250" for 250.000."""
-
-
-def hinted_variant(
-    variants: Sequence[naming.Variant], texts: Iterable[str]
-) -> naming.Variant | None:
-    """Return the variant that a price or an age in the texts identifies, if it is unique."""
-    text = " ".join(texts).lower()
-    amounts = set(_amounts(text))
-    fitting = [
-        each
-        for each in variants
-        if amounts
-        & {naming.amount_of(str(each.get("price"))), naming.amount_of(str(each.get("name")))}
-        or _is_in_range(str(each.get("name") or "").lower(), text)
-    ]
-    return fitting[0] if len(fitting) == 1 else None
-
-
-def _amounts(text: str) -> Iterator[int]:
-    yield from (int(number) * 1_000 for number in _SHORT.findall(text))
-    for number, scale in _MONEY.findall(text):
-        amount = (naming.amount_of(number) or 0) * _SCALES.get(scale, 1)
-        if amount >= _MIN_PRICE:
-            yield amount
-
-
-def _is_in_range(name: str, text: str) -> bool:
-    """Check whether a range in the name ("3-6 bulan") contains a value in the text ("4 bulan")."""
-    match = _RANGE.search(name)
-    if match is None:
-        return False
-    low, high, unit = int(match[1]), int(match[2]), match[3]
-    ages = re.findall(rf"(?<![\d-])(\d+)\s*{re.escape(unit)}", text)
-    return any(low <= int(age) < high for age in ages)

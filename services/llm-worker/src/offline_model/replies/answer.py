@@ -46,6 +46,8 @@ _PRODUCTION = re.compile(
 )
 """Words about production time: "berapa hari jadi?"."""
 _HOW_MUCH = re.compile(r"\b(?:berapa(?! (?:lama|hari|jam))|how much)\b")
+_FEE = re.compile(r"ongkir|ongkos|biaya (?:kirim|antar)|shipping|delivery", re.IGNORECASE)
+_OWN_PRICE = re.compile(r"\A[^?]*\b\d{2,3}(?: ?(?:rb|ribu|k))?\b(?![^?]*\b(?:berapa|brp)\b)")
 _AMOUNT = re.compile(r"(?:rp|\$) ?\d", re.IGNORECASE)
 _TAKES_TIME = re.compile(
     r"\b(?:hari|jam (?!buka)|menit|besok|days?|hours?|minutes?|same day|tomorrow)\b", re.IGNORECASE
@@ -165,7 +167,8 @@ class _Answer:
         question = self._reply.question
         is_aside = self._reply.parts and not order.reply.parts
         if question and is_aside and self._dialogue.has_repeated(question):
-            self._reply.question = None
+            is_lost = self._words["not_found"] in self._reply.parts
+            self._reply.question = self._words["offer_person"] if is_lost else None
         return self._reply.text(greeting)
 
     def _fallback(self, greeting: str, order: OrderReply) -> None:
@@ -173,6 +176,7 @@ class _Answer:
         texts, replies = self._dialogue.texts, reversed(self._dialogue.replies)
         misses = len(list(takewhile(lambda each: any(m in each for m in UNKNOWN_MARKS), replies)))
         in_order = self._dialogue.shop.state in ("ordering", "checkout", "payment")
+        has_notes = any(each.purchase.notes for each in self._dialogue.incoming)
         only_greets = all(len(each.requests) == 1 for each in self._dialogue.incoming) and greeting
         if any(map(is_question, texts)) and not only_greets:
             self._not_known(len(texts) - 1)
@@ -180,9 +184,10 @@ class _Answer:
             self._reply.ask("how_can_i_help")
         elif all(map(_ACKNOWLEDGEMENT.match, texts)):
             self._reply.say("yes")
-        elif any(each.purchase.notes for each in self._dialogue.incoming) or (
-            in_order and all(map(_is_small_talk, texts))
-        ):
+        elif has_notes and self._dialogue.shop.state in ("payment", "completed"):
+            self._reply.say("sale_note_refused")
+            self._reply.ask("offer_person")
+        elif has_notes or (in_order and all(map(_is_small_talk, texts))):
             self._reply.say("noted")
             self._close(order)
         elif self._say_knowledge(len(texts) - 1):
@@ -196,6 +201,8 @@ class _Answer:
             self._reply.ask("offer_person")
         else:
             self._reply.say("unknown")
+            if self._dialogue.asked.which:
+                self._close(order)
 
     def _say_knowledge(self, position: int) -> bool:
         """Quote the shop's knowledge about a message. Return false if there is none."""
@@ -350,13 +357,16 @@ class _Answer:
             self._not_known(position, f"no_{name}")
 
     def _policy(self, intent: Intent, position: int) -> None:
-        if intent is Intent.PROMO and self._dialogue.incoming[position].has(Intent.DELIVERY):
+        shop, text = self._dialogue.shop, self._dialogue.texts[position]
+        parsed, pattern = self._dialogue.incoming[position], _POLICY_WORDS[intent]
+        names_price = parsed.has(Intent.PROMO) and _OWN_PRICE.search(text) is not None
+        if intent is Intent.PROMO and parsed.has(Intent.DELIVERY) and not names_price:
             return  # "free ongkir" has been answered by what delivery costs
-        if intent is Intent.PROMO and self._dialogue.shop.state in ("ordering", "checkout"):
+        if names_price or (intent is Intent.PROMO and shop.state in ("ordering", "checkout")):
             self._reply.say("sale_no_bargain")
             return
-        pattern = _POLICY_WORDS[intent]
-        shop, text = self._dialogue.shop, self._dialogue.texts[position]
+        if intent is Intent.DELIVERY and _FEE.search(read(text).text):
+            pattern = _FEE
         if intent is Intent.DELIVERY and _HOW_LONG.search(read(text).text):
             self._how_long(position)
             return

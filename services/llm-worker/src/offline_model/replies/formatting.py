@@ -3,7 +3,14 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from offline_model.policy.naming import Product, amount_of, is_available, variants_of
+from offline_model.policy.naming import (
+    Product,
+    Variant,
+    amount_of,
+    is_available,
+    values_of,
+    variants_of,
+)
 
 MAX_PRODUCTS = 8
 _MAX_VARIANTS_IN_LINE = 3
@@ -29,7 +36,13 @@ def numbered(products: Sequence[Product], words: Phrases, *, first: int = 1) -> 
 def block(product: Product, words: Phrases, *, description: bool = True) -> str:
     """Format a product in full, with one line per variant and its description."""
     name, variants = f"**{product.get('name', '')}**", variants_of(product)
-    if len(variants) > 1:
+    if len(variants) > MAX_PRODUCTS and len(groups := by_first_axis(variants)) < len(variants):
+        rows = [
+            f"- {value}: {', '.join(_rest(each, words) for each in kinds)}"
+            for value, kinds in groups.items()
+        ]
+        text = "\n".join((line(product, words), *rows))
+    elif len(variants) > 1:
         rows = [f"- {_variant(each, words)}" for each in variants]
         text = "\n".join((name, *rows))
     else:
@@ -61,6 +74,20 @@ def categories(products: Sequence[Product], data: Mapping[str, Any]) -> list[str
     return list(dict.fromkeys(str(each) for each in found if each))[:MAX_PRODUCTS]
 
 
+def by_first_axis(variants: Sequence[Variant], at: int = 1) -> dict[str, list[Variant]]:
+    """Group variants by their leading values, up to the first axis on which they differ."""
+    groups: dict[str, list[Variant]] = {}
+    for each in variants:
+        groups.setdefault(" / ".join(values_of(each)[:at]), []).append(each)
+    is_last = len(groups) > 1 or at >= len(values_of(variants[0]))
+    return groups if is_last else by_first_axis(variants, at + 1)
+
+
+def _rest(variant: Variant, words: Phrases) -> str:
+    text = " / ".join(values_of(variant)[1:])
+    return f"{text} {words['sold_out_mark']}" if variant.get("available") is False else text
+
+
 def _stock_row(variant: Mapping[str, Any], words: Phrases) -> str:
     amount = variant.get("stock")
     is_sold_out = variant.get("available") is False or amount == 0 or amount is None
@@ -77,6 +104,8 @@ def _variant(variant: Mapping[str, Any], words: Phrases) -> str:
 
 
 def _prices(product: Product, words: Phrases) -> str:
+    if is_cut(product):
+        return str(product.get("price", ""))
     variants = [each for each in variants_of(product) if each.get("price")]
     prices = list(dict.fromkeys(str(each["price"]) for each in variants))
     if len(prices) <= 1:

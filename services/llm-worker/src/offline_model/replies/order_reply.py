@@ -8,7 +8,7 @@ from typing import Final
 from offline_model.dialogue import Dialogue, Result
 from offline_model.pending_questions import Choice, format_choice
 from offline_model.policy.matching import ProductChoice, VariantChoice
-from offline_model.policy.naming import Product, is_available, name_of, variants_of
+from offline_model.policy.naming import Product, is_available, name_of
 from offline_model.policy.planned_basket import Plan, UnresolvedItem
 from offline_model.replies import formatting
 from offline_model.replies.formatting import Reply
@@ -77,7 +77,9 @@ class OrderReply:
             self._ask_choice(choice.subject, choice.quantity, options)
 
     def was_repeated(self, choice: Choice) -> bool:
-        return self.dialogue.has_repeated(f"{choice.subject} × {choice.quantity},")
+        return self.dialogue.has_repeated(
+            f"{choice.subject} × {choice.quantity},", choice.options[0]
+        )
 
     def which_line(self, quantity: int, names: Sequence[str]) -> None:
         subject = self.reply.words["sale_quantity"]
@@ -97,19 +99,19 @@ class OrderReply:
                 each for each in each.resolved.variants if each.get("available") is not False
             ]
             options = [f"{variant.get('name')} – {variant.get('price')}" for variant in variants]
+            if len(options) > _MAX_OPTIONS:  # ask for one axis at a time
+                groups = formatting.by_first_axis(variants)
+                options = list(groups) if len(groups) < len(options) else options
             if options:
                 self._ask_choice(name_of(each.resolved.product), each.quantity, options)
             else:
                 self.say("sold_out", name=name_of(each.resolved.product))
         elif isinstance(each.resolved, ProductChoice):
-            if each.resolved.is_near and subject == each.item.query:
-                self.say("near", name=subject)
-            elif each.resolved.is_near:
+            if each.resolved.is_near:
                 self.reply.say("list_near")
             self._ask_choice(subject, each.quantity, self._products(each.resolved.products))
         elif each.item.words:
-            plain = subject if subject == each.item.query else self.reply.words["sale_it"]
-            self.say("not_found", name=plain)
+            self.reply.say("not_found")
             self.ask("what_else")
         else:
             self.ask("what")
@@ -121,7 +123,7 @@ class OrderReply:
         return query if is_plain else str(self.reply.words["sale_choices"])
 
     def _products(self, products: Sequence[Product]) -> list[str]:
-        available = [each for each in products if is_available(each) and variants_of(each)]
+        available = [each for each in products if is_available(each)]
         return [
             formatting.line(each, self.reply.words)
             for each in (available or products)[:_MAX_OPTIONS]

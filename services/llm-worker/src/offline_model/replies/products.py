@@ -1,20 +1,17 @@
 """The product part of a reply: lists, prices, stock and photos."""
 
-import re
 from collections.abc import Sequence
 
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.lexicon import SYNONYMS
 from offline_model.parsing.messages import Request
 from offline_model.policy import lookups, naming
 from offline_model.policy.lookups import is_by_price
-from offline_model.policy.variants import find_variants, hinted_variant
+from offline_model.policy.variants import find_variants
 from offline_model.replies import formatting
 from offline_model.replies.formatting import Reply
 
 _MAX_CHEAPEST = 3
-_GOODS = frozenset({*SYNONYMS, "jual", "jualan", "menu", "sell", "serve"})
 
 
 class ProductAnswers:
@@ -45,13 +42,13 @@ class ProductAnswers:
         if result is None or result.failed:
             self._reply.say("tool_failed")
         elif not products:
-            self._nothing_found(request, position, query, result)
+            self._nothing_found(request, position, result)
         elif request.wants_cheapest and request.budget is None:
             self._cheapest(products)
         elif not is_by_price(request) and (one := self._single_match(result, query, position)):
-            self._one(request, self._with_asked_variants(one, position), products)
+            self._one(request, self._with_asked_variants(self._detailed(one), position), products)
         else:
-            self._several(request, query, products, result)
+            self._several(request, products, result)
 
     def _candidates(self, request: Request, query: str) -> Sequence[naming.Product]:
         searched = lookups.sorted_query(self._dialogue, request, query)
@@ -73,10 +70,6 @@ class ProductAnswers:
         )
         if len(mentions) > 1 and len(several) == len(mentions):  # "yang 5 berapa, yang 10 berapa?"
             kinds = tuple(several)
-        if not kinds and (
-            one := hinted_variant(naming.variants_of(product), [self._dialogue.texts[position]])
-        ):
-            kinds = (one,)  # "yg 250 ada?" picks a variant by price
         return {**product, "variants": list(kinds)} if kinds else product
 
     def _cheapest(self, products: Sequence[naming.Product]) -> None:
@@ -99,7 +92,7 @@ class ProductAnswers:
             self._reply.ask("categories", categories=", ".join(groups))
 
     def _several(
-        self, request: Request, query: str, products: Sequence[naming.Product], result: Result
+        self, request: Request, products: Sequence[naming.Product], result: Result
     ) -> None:
         if request.intent is Intent.ORDER:
             head = self._words["order_list"]
@@ -108,7 +101,7 @@ class ProductAnswers:
         elif request.intent is Intent.RECOMMEND:
             head = self._words["recommend"]
         else:
-            head = self._titled("list", query) if _is_named(query, products) else "list_found"
+            head = "list_found"
         self._list(self._narrowed(request, products, head), result)
         if request.intent is Intent.ORDER:
             self._reply.ask("order_which")
@@ -152,7 +145,7 @@ class ProductAnswers:
         elif request.intent is Intent.PHOTO:
             self._photo_of(product)
         else:
-            self._describe(request, self._detailed(product), products)
+            self._describe(request, product, products)
 
     def _describe(
         self, request: Request, product: naming.Product, products: Sequence[naming.Product]
@@ -176,9 +169,7 @@ class ProductAnswers:
     def _detailed(self, product: naming.Product) -> naming.Product:
         result = self._dialogue.result(lookups.DETAILS, {"product": product.get("code")})
         details = result.data.get("product") if result and not result.failed else None
-        return (
-            {**details, "variants": product["variants"]} if isinstance(details, dict) else product
-        )
+        return details if isinstance(details, dict) else product
 
     def _stock_of(self, product: naming.Product, products: Sequence[naming.Product]) -> None:
         result = self._dialogue.result(lookups.STOCK, {"product": product.get("code")})
@@ -206,8 +197,12 @@ class ProductAnswers:
         """Suggest alternatives: other variants first, then other search results."""
         asked = {each.get("code") for each in naming.variants_of(product)}
         whole = next((each for each in products if each.get("code") == product.get("code")), {})
-        kinds = [each for each in naming.variants_of(whole) if each.get("code") not in asked]
-        if any(each.get("available") is not False for each in kinds):
+        kinds = [
+            each
+            for each in naming.variants_of(self._detailed(whole))
+            if each.get("code") not in asked and each.get("available") is not False
+        ]
+        if kinds:
             shown = formatting.block({**whole, "variants": kinds}, self._words, description=False)
             self._reply.parts.append(f"{self._words['instead']}\n\n{shown}")
             self._reply.ask("anything_else")
@@ -221,7 +216,7 @@ class ProductAnswers:
             self._reply.parts.append(f"{self._words['instead']}\n\n{self._numbered(others[:3])}")
         self._reply.ask("anything_else")
 
-    def _nothing_found(self, request: Request, position: int, query: str, empty: Result) -> None:
+    def _nothing_found(self, request: Request, position: int, empty: Result) -> None:
         topic = lookups.topic_of(self._dialogue, request, position) if request.modifiers else ""
         wider = lookups.search_result(self._dialogue, topic) if topic else None
         if products := naming.products_of(wider):
@@ -233,23 +228,10 @@ class ProductAnswers:
             if not self._listed:  # after a list, "for a dark room" only states the purpose
                 self._overview(request)
             return
-        # "ada colokan?" may not be about a product at all
-        is_product = request.intent is not Intent.SEARCH or not _GOODS.isdisjoint(
-            naming.words_of(self._dialogue.texts[position])
-        )
-        self._reply.parts.append(self._titled("not_found" if is_product else "no_info", query))
+        self._reply.say("not_found")
         overview = lookups.search_result(self._dialogue, "") or empty
         groups = formatting.categories(naming.products_of(overview), overview.data)
-        if groups:
-            self._reply.ask("categories", categories=", ".join(groups))
-        else:
-            self._reply.ask("ask_category")
-
-    def _titled(self, key: str, query: str) -> str:
-        """Format a heading that repeats the query only if it is short and alphabetic."""
-        if query and len(query) <= 40 and re.fullmatch(r"[^\W\d_]+(?: [^\W\d_]+)*", query):
-            return self._words[key].format(topic=query)
-        return self._words[f"{key}_no_topic"]
+        self._reply.ask("categories" if groups else "offer_person", categories=", ".join(groups))
 
 
 def _lists_in(dialogue: Dialogue) -> int:
@@ -270,9 +252,3 @@ def _direct_matches(products: Sequence[naming.Product], query: str) -> Sequence[
         if any(naming.contains_word(names, word) for word in query.split()):
             direct.append(each)
     return direct or products
-
-
-def _is_named(query: str, products: Sequence[naming.Product]) -> bool:
-    """Check that the query appears in a name or category, so that typos are not echoed."""
-    names = " ".join(f"{each.get('name', '')} {each.get('category', '')}" for each in products)
-    return query.lower() in names.lower()
