@@ -29,8 +29,8 @@ class Purchase:
     """Every item mentioned, including in questions. Used later to resolve "it"."""
     asked: Item | None = None
     """The last item that a question was about: "masker ada? 1 box aja"."""
-    remarks: tuple[str, ...] = ()
-    """Statements beside an order that were not understood, as typed."""
+    wishes: tuple[str, ...] = ()
+    """Sentences beside an order that may be for its note, as typed: "minta sendok"."""
     joins: bool = False
     """The message starts with "and", so it continues the previous request."""
 
@@ -82,6 +82,8 @@ DEAD_LINK: Final = re.compile(
     r"\b(?:link|tautan).{0,30}(?:k[ae]daluw?arsa|expire|mati|hangus|habis|ulang|baru|error)",
     re.IGNORECASE,
 )
+_NEGATION: Final = re.compile(r"\b(?:tidak|bukan|selain|not)\b")
+_WISH: Final = re.compile(r"\b(?:minta|tolong|kasih|pakai|sertakan|jangan|with)\b")
 _TWICE: Final = re.compile(r"\b(\d{1,2}) \1(?=(?: saja| ya)*$)")
 """A repeated number that means "of each": "goreng sama soto 10 10"."""
 
@@ -114,7 +116,7 @@ def read_purchase(message: str) -> tuple[Purchase, str]:
         tuple(parser.choice),
         tuple(parser.mentions),
         parser.asked,
-        remarks=tuple(parser.remarks) if parser.changes or place else (),
+        wishes=tuple(parser.wishes) if parser.changes or place else (),
         joins=joins,
     )
     return purchase, message if is_all_left else "".join(parser.left).strip(" ,")
@@ -129,7 +131,7 @@ class _PurchaseParser:
         self.choice: list[Item] = []
         self.mentions: list[Item] = []
         self.asked: Item | None = None
-        self.remarks: list[str] = []
+        self.wishes: list[str] = []
         self._has_asked = False
         self._corrects = False
         """The previous sentence announced a correction."""
@@ -196,10 +198,13 @@ class _PurchaseParser:
         self.changes += [replace(each, source=sentence.strip()) for each in changed]
         is_question = asks(text, mark) and not changed
         named = [_sized(item) if is_question else item for item in read_items(text.split())]
-        self.mentions += [change.by or change.item for change in changed] or named
-        is_remark = not (is_question or discount or any(each.is_explicit for each in changed))
-        if is_remark and len(text.split()) > 1 and any(each.words for each in named):
-            self.remarks.append(sentence.strip())
+        if changed or is_question or not _NEGATION.search(text):  # "aku ga suka hitam"
+            self.mentions += [change.by or change.item for change in changed] or named
+        is_wish = _WISH.search(text) is not None and not any(each.quantity for each in named)
+        if not (is_question or discount) and any(
+            each.words and (is_wish or each.is_known) for each in named
+        ):
+            self.wishes.append(sentence.strip())
         if changed:
             if discount:
                 self.left.append(f" {discount[0]},")

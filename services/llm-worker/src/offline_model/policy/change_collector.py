@@ -184,7 +184,7 @@ class ChangeCollector:
         if any(chosen_option(question, item) for question in asked.which for item in choice):
             return True
         past = self._dialogue.past
-        if self._resolver.was_shown and self._are_variants_of_shown(choice):
+        if self._are_variants_of_shown(choice):
             return True  # "yang 30" for packs of ten or thirty
         wanted = bool(past and past[-1].names) and any(
             incoming.has(Intent.ORDER) for incoming in past[-1].incoming
@@ -196,7 +196,7 @@ class ChangeCollector:
 
     def _are_variants_of_shown(self, choice: Sequence[Item]) -> bool:
         """Check whether an item names a variant of the product just shown."""
-        product = self._resolver.shown
+        product = self._resolver.shown if self._has_basket else self._resolver.topic_product
         return product is not None and any(
             find_variants(product, item, loosely=True) and not names_product(product, item)
             for item in choice

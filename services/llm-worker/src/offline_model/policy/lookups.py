@@ -53,6 +53,8 @@ def missing_lookups(dialogue: Dialogue, taken: Collection[int]) -> list[Call]:
 
 def wants_person(dialogue: Dialogue) -> str | None:
     """Return the reason for a hand-over, a key of `_REASONS`, or ``None``."""
+    if any(each.details.get("reason") == "still_unclear" for each in dialogue.results):
+        return "unknown"
     for parsed, text in zip(dialogue.incoming, dialogue.texts, strict=True):
         if parsed.has(Intent.COMPLAINT):
             return "complaint"
@@ -106,10 +108,16 @@ def _listed(dialogue: Dialogue, mentioned: Item) -> str | None:
 def _is_kind_of(dialogue: Dialogue, topic: str, mentioned: Item) -> bool:
     """Check whether the item names a variant of the topic ("putih M") and no other product."""
     product = single_match(search_result(dialogue, topic), topic) if topic else None
-    if product is None or not find_variants(product, mentioned):
+    if product is None or not find_variants(detailed(dialogue, product), mentioned):
         return False
     found = products_of(search_result(dialogue, mentioned.query))
     return not any(names_product(each, mentioned) for each in found)
+
+
+def detailed(dialogue: Dialogue, product: Product) -> Product:
+    """Return the product with all its variants and its full description, if they were read."""
+    result = dialogue.result(DETAILS, {"product": product.get("code")})
+    return result.data.get("product", product) if result else product
 
 
 def _is_about_catalogue(request: Request) -> bool:
@@ -196,6 +204,8 @@ def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Ca
     topic = topic_of(dialogue, request, position) if request.queries else ""
     if topic and len(mentioned.words) <= _MAX_VARIANT_WORDS:
         yield Call(SEARCH, {"query": topic})  # the words may name a variant of the topic
+        if (one := single_match(search_result(dialogue, topic), topic)) and is_cut(one):
+            yield Call(DETAILS, {"product": one["code"]})
     for query in queries:
         yield Call(SEARCH, {"query": sorted_query(dialogue, request, query)})
         result = search_result(dialogue, query)

@@ -39,9 +39,14 @@ class PlacedOrders:
 
     @property
     def confirmed(self) -> Result | None:
-        """The confirmation result, ignoring a "not agreed" error that has no text block."""
-        results = (each for each in self._tools.results if each.name == CONFIRM)
-        return next((each for each in results if each.error != "not_agreed" or each.block), None)
+        """The confirmation result. "Not agreed" counts only if it is all that the reply can say."""
+        purchases = (each.purchase for each in self._dialogue.incoming)
+        says_more = self._dialogue.payment or any(p.destination or p.notes for p in purchases)
+        for each in self._tools.results:
+            is_refusal = each.error == "not_agreed"
+            if each.name == CONFIRM and not (is_refusal and (says_more or not each.block)):
+                return each
+        return None
 
     def propose_consent(self) -> None:
         """Submit a yes that comes with an order detail. The platform decides if it is consent."""
@@ -57,11 +62,11 @@ class PlacedOrders:
         if confirmed.failed and not confirmed.block:
             self._not_placed(confirmed)
         elif confirmed.data.get("confirmed"):
-            self._order.say("placed")
             self._order.block(confirmed)
             self._pay()
         else:
-            self._order.say("price_changed" if confirmed.data.get("repriced") else "look_again")
+            if not confirmed.failed:
+                self._order.say("price_changed" if confirmed.data.get("repriced") else "look_again")
             self._order.block(confirmed)
         self._order.closes = True
 
@@ -71,10 +76,7 @@ class PlacedOrders:
         if OrderAction.PAID in actions or is_proof:
             self._report(self._tools.ask(CHECK_PAYMENT, **number), "checked")
         elif OrderAction.PAY in actions and not basket.lines:
-            if self._dialogue.shop.state == "payment" or number:
-                self._pay(**number)
-            else:
-                self._order.reply.say("no_payment")
+            self._pay(**number)
         if OrderAction.OTHERS in actions:
             self._order.say("unknown_order")
         if OrderAction.STATUS in actions:
@@ -144,12 +146,10 @@ class PlacedOrders:
 
     def _pay(self, **number: str) -> None:
         page = self._tools.ask(PAY, **number)
-        if page is None:
-            return
-        if page.failed:
+        if page is None or page.error == "no_order":
+            self._order.reply.say("no_payment")
+        elif page.failed:
             self._order.refused(page)
         else:
-            if "payment" not in page.data:  # the block of another method introduces itself
-                self._order.say("pay")
             self._order.block(page)
         self._order.closes = True

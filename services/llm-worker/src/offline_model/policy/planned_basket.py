@@ -143,8 +143,10 @@ class PlannedBasket:
                 self.put(line, 0)
 
     def last_product(self) -> Product | None:
-        line = self.line(Item())
-        if line is None:
+        """Return the last line's product, unless the shop has since spoken of others."""
+        line, last = self.line(Item()), self._resolver.last_answer
+        shown = () if last is None or self.targets else last.names
+        if line is None or (shown and not line.name.startswith(shown)):
             return None
         return self.products.get(line.code) or self._catalogue.product(line.name)
 

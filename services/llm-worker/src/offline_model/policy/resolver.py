@@ -181,22 +181,20 @@ class ItemResolver:
 
     def _as_asked(self, found: matching.Resolution, item: Item) -> matching.Resolution:
         """Keep the product and variant under discussion: "isi 20 berapa?", "dimsumnya 2"."""
-        product = None if isinstance(found, matching.Match | None) else self._topic_product
+        product = None if isinstance(found, matching.Match | None) else self.topic_product
         if self.topic is None or product is None:
             return found
+        code = product["code"]
         if isinstance(found, matching.ProductChoice) and item.is_known:
             is_meant = matching.names_product(product, Item(item.words))
             found = matching.variant_of(product, item) if is_meant else found
-        if (
-            not isinstance(found, matching.VariantChoice)
-            or found.product["code"] != product["code"]
-        ):
+        if not isinstance(found, matching.VariantChoice) or found.product["code"] != code:
             return found
         kinds = find_variants(product, self.topic.kinds, found.variants, loosely=True)
         return matching.select_variant(product, kinds or found.variants, Item())
 
     @property
-    def _topic_product(self) -> naming.Product | None:
+    def topic_product(self) -> naming.Product | None:
         return self.catalogue.product(self.topic.name) if self.topic else None
 
     def count_of(self, name: str) -> int | None:
@@ -225,7 +223,7 @@ class ItemResolver:
 
     def _of_topic(self, item: Item) -> matching.Resolution:
         """Resolve "it" or a variant of the topic: after "yang hitam", "L" is a black L."""
-        product = self._topic_product
+        product = self.topic_product
         if self.topic is None or product is None:
             return None
         if not item.words and as_quantity(product, item) != item:
@@ -239,7 +237,7 @@ class ItemResolver:
 
     def _of_list(self, item: Item) -> matching.Resolution:
         """Ask which product of the last reply an item without a known name is about."""
-        last, topic = self.last_answer, self._topic_product
+        last, topic = self.last_answer, self.topic_product
         names = (*last.names, *last.lines) if last else ()
         shown = filter(None, (topic, *map(self.catalogue.product, names)))
         products = list({each["code"]: each for each in shown}.values())
@@ -252,12 +250,8 @@ class ItemResolver:
             return matching.VariantChoice(topic, tuple(naming.variants_of(topic)))
         if products:
             return matching.ProductChoice(tuple(products))
-        said = [
-            each
-            for message in self._dialogue.earlier[-1:]
-            for each in message.purchase.mentions
-            if each.words
-        ]
+        recent = (message.purchase.mentions for message in self._dialogue.earlier[-2:])
+        said = [each for mentions in recent for each in mentions if each.words]
         if said and (found := self.catalogue.search(about := joined(said[-1], item))):
             return matching.unless_unsure(found, about)  # the reply did not repeat the name
         only = self.catalogue.only_product()

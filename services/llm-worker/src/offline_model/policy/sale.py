@@ -4,7 +4,6 @@ The platform checks consent, computes every amount and renders every recap. This
 what to call next and what to ask.
 """
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, dropwhile, takewhile
 from typing import Any, Final
@@ -39,9 +38,6 @@ from offline_model.policy.tools import Call, MissingCalls, Tools
 from offline_model.replies.order_reply import OrderReply
 
 QUOTE: Final = "quote_total"
-_NOTE_REQUEST: Final = re.compile(
-    r"\b(?:minta|tolong|kasih|pakai|pake|sertakan|with)\b", re.IGNORECASE
-)
 _MAX_NOTE_LENGTH: Final = 500
 _HAS_BASKET: Final = frozenset({"ordering", "checkout"})
 
@@ -107,12 +103,11 @@ class Sale:
         ):
             changes.append(Change(Kind.CLEAR, Item()))  # "ga jadi semua, guppy 2 aja"
         plan = Planner(self._resolver, self._questions, before).plan(changes)
-        note_requests = self._extract_note_requests(
-            plan, has_order=bool(before.lines or plan.targets)
-        )
+        self._keep_clear_requests(plan, has_order=bool(before.lines or plan.targets))
         basket = self._apply_plan(plan, before)
-        names = (*plan.names.values(), *(each.item.query for each in plan.open))
-        note = order_note(self._dialogue, before.note, note_requests, self._options(before), names)
+        names = [*plan.names.values(), *(each.item.query for each in plan.open)]
+        names += [line.name for line in before.lines]
+        note = order_note(self._dialogue, before.note, self._options(before), names)
         if self._dialogue.payment and not basket.lines:
             actions = {*actions, OrderAction.PAY}
         self._placed.answer_questions(actions, basket)
@@ -160,7 +155,7 @@ class Sale:
             return False
         [change], asked, last = changes, self._dialogue.asked, self._resolver.last_answer
         number = change.item.quantity or 0
-        named = len(last.changes) if last else 0
+        named = sum(len(each.purchase.mentions) for each in last.incoming) if last else 0
         is_clear = named == 1 or change.applies_to_all or asked.which or asked.low_stock
         is_new_total = change.item.is_bare_number and not change.is_more and number < MIN_SIZE
         if is_clear or not is_new_total or change.kind is Kind.LESS:
@@ -169,21 +164,18 @@ class Sale:
         self.taken.update(range(len(self._dialogue.incoming)))
         return True
 
-    def _extract_note_requests(self, plan: Plan, *, has_order: bool) -> list[str]:
-        """Keep only the unknown items that were clearly asked for. Return those that are wishes.
+    def _keep_clear_requests(self, plan: Plan, *, has_order: bool) -> None:
+        """Keep only the unknown items that were clearly asked for.
 
         Beside an order, "lilinnya 7" and "minta sendok" are for the note.
         """
-        unknown = [each for each in plan.open if each.is_unknown and each.source]
-        note_requests = [
+        wishes = [wish for each in self._dialogue.incoming for wish in each.purchase.wishes]
+        plan.open = [
             each
-            for each in unknown
-            if has_order and (each.item.is_known or _NOTE_REQUEST.search(each.source))
-            if not (each.resolved and each.item.quantity)
+            for each in plan.open
+            if not (each.is_unknown and each.source)
+            or (asks_to_buy(each.source, each.item) and not (has_order and each.source in wishes))
         ]
-        vague = [each for each in unknown if not asks_to_buy(each.source, each.item)]
-        plan.open = [each for each in plan.open if each not in (*note_requests, *vague)]
-        return [each.source for each in note_requests]
 
     def _may_consent(self) -> bool:
         """Check that a recap is open and the messages neither change nor answer anything else."""
@@ -382,26 +374,25 @@ class Sale:
 def order_note(
     dialogue: Dialogue,
     saved: str,
-    requests: Sequence[str],
     options: Sequence[str],
     names: Iterable[str],
 ) -> str:
     """Add the notes given since the order began to the saved one; empty if there is nothing new.
 
-    A remark that was not understood is kept too, unless it is about a product in ``names``.
+    A wish that was not understood is kept too, unless it is about a product in ``names``.
     """
     since = list(takewhile(lambda each: not each.ends_order, reversed(dialogue.past)))[::-1]
     messages = (*(message for each in since for message in each.incoming), *dialogue.incoming)
     given = [each.purchase for each in dropwhile(_is_before_order, messages)]
     shown = (name for each in since for name in (*each.names, *each.lines))
     known = {word for name in (*names, *shown, "kode voucher") for word in words_of(name)}
-    remarks = (
-        remark
+    wishes = (
+        wish
         for each in given
-        for remark in each.remarks
-        if not any(contains_word(known, bare(word)) for word in words_of(remark))
+        for wish in each.wishes
+        if not any(contains_word(known, bare(word)) for word in words_of(wish))
     )
-    notes = dict.fromkeys((*(note for each in given for note in each.notes), *requests, *remarks))
+    notes = dict.fromkeys((*(note for each in given for note in each.notes), *wishes))
     new = [note for note in without_options(notes, options) if note.lower() not in saved.lower()]
     return "; ".join(filter(None, (saved, *new)))[-_MAX_NOTE_LENGTH:] if new else ""
 

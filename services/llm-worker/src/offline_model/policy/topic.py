@@ -1,10 +1,10 @@
 """The product under discussion, to which "it" and "the blue one" refer."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from offline_model.dialogue import Dialogue
-from offline_model.parsing.items import Item, variant_part
+from offline_model.parsing.items import Item
 from offline_model.policy.naming import contains_word, item_named, words_of
 
 
@@ -22,28 +22,19 @@ class Topic:
 
 def current_topic(dialogue: Dialogue) -> Topic | None:
     """Return the product last discussed; ``None`` if the last reply about any named several."""
-    found = list(_spoken_of(dialogue))
-    same = (each for each in found if each.name == found[0].name)
-    # "yang M", and then "bahannya apa?" of it
-    return next((each for each in same if variant_part(each.kinds) != Item()), [*found, None][0])
-
-
-def _spoken_of(dialogue: Dialogue) -> Iterator[Topic]:
     kinds = Item()  # variant words for a product named earlier: "yang L ada?"
     for exchange in reversed(dialogue.past):
-        mentioned = [item for incoming in exchange.incoming for item in incoming.purchase.mentions]
         names = exchange.names or exchange.lines
-        for item in reversed(mentioned):
+        name = names[0] if len(names) == 1 else None
+        for item in reversed(
+            [item for each in exchange.incoming for item in each.purchase.mentions]
+        ):
             kinds = joined(item, kinds)
-            if len(exchange.names) != 1 and (name := _best_name(item, names)):
+            if len(exchange.names) != 1 and (name := _best_name(item, names) or name):
                 break
-        else:
-            name = names[0] if len(names) == 1 else None
-        if name is not None:
-            yield Topic(name, kinds)
-            kinds = Item()
-        elif names:
-            return
+        if names:
+            return None if name is None else Topic(name, kinds)
+    return None
 
 
 def _best_name(item: Item, names: Sequence[str]) -> str | None:

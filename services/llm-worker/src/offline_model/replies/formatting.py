@@ -8,6 +8,7 @@ from offline_model.policy.naming import (
     Variant,
     amount_of,
     is_available,
+    is_cut,
     values_of,
     variants_of,
 )

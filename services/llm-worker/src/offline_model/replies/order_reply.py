@@ -77,9 +77,8 @@ class OrderReply:
             self._ask_choice(choice.subject, choice.quantity, options)
 
     def was_repeated(self, choice: Choice) -> bool:
-        return self.dialogue.has_repeated(
-            f"{choice.subject} × {choice.quantity},", choice.options[0]
-        )
+        subject = f"{choice.subject} × {choice.quantity},"
+        return self.dialogue.has_repeated(subject, choice.options[0])
 
     def which_line(self, quantity: int, names: Sequence[str]) -> None:
         subject = self.reply.words["sale_quantity"]

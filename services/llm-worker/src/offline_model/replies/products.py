@@ -46,7 +46,8 @@ class ProductAnswers:
         elif request.wants_cheapest and request.budget is None:
             self._cheapest(products)
         elif not is_by_price(request) and (one := self._single_match(result, query, position)):
-            self._one(request, self._with_asked_variants(self._detailed(one), position), products)
+            whole = lookups.detailed(self._dialogue, one)
+            self._one(request, self._with_asked_variants(whole, position), products)
         else:
             self._several(request, products, result)
 
@@ -166,11 +167,6 @@ class ProductAnswers:
             self._reply.say(f"{key}_sold_out", product=shown)
             self._suggest_alternatives(product, products)
 
-    def _detailed(self, product: naming.Product) -> naming.Product:
-        result = self._dialogue.result(lookups.DETAILS, {"product": product.get("code")})
-        details = result.data.get("product") if result and not result.failed else None
-        return details if isinstance(details, dict) else product
-
     def _stock_of(self, product: naming.Product, products: Sequence[naming.Product]) -> None:
         result = self._dialogue.result(lookups.STOCK, {"product": product.get("code")})
         data = result.data if result and not result.failed else product
@@ -199,7 +195,7 @@ class ProductAnswers:
         whole = next((each for each in products if each.get("code") == product.get("code")), {})
         kinds = [
             each
-            for each in naming.variants_of(self._detailed(whole))
+            for each in naming.variants_of(lookups.detailed(self._dialogue, whole))
             if each.get("code") not in asked and each.get("available") is not False
         ]
         if kinds:
