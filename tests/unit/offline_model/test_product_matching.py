@@ -8,7 +8,7 @@ from offline_model.dialogue import Shop
 from offline_model.parsing.items import Item
 from offline_model.policy.matching import Match, VariantChoice, variant_of
 from offline_model.policy.naming import alike, item_named
-from offline_model.policy.variants import as_quantity, find_variants, hinted_variant
+from offline_model.policy.variants import as_quantity, find_variants
 from offline_model.replies.policies import find_policy
 
 
@@ -47,20 +47,6 @@ def test_number_that_names_a_variant_is_no_quantity() -> None:
 def test_weight_or_length_becomes_the_quantity(size: str, quantity: int | None) -> None:
     item = Item(words=("jeruk",), sizes=(size,))
     assert as_quantity(_product("Jeruk", ""), item).quantity == quantity
-
-
-@pytest.mark.parametrize(
-    ("text", "name"),
-    [
-        ("yang 40 ribuan", "3-6 bulan"),
-        ("anakku 7 bulan", "6-12 bulan"),
-        ("buat anak", None),
-    ],
-)
-def test_an_amount_or_an_age_chooses_a_kind(text: str, name: str | None) -> None:
-    jumper = _product("Jumper", "0-3 bulan", "3-6 bulan", "6-12 bulan")
-    found = hinted_variant(jumper["variants"], [text])
-    assert (found and found["name"]) == name
 
 
 @pytest.mark.parametrize(

@@ -29,9 +29,6 @@ class Kind(StrEnum):
     """Undo a removal, with the original quantity."""
     CLEAR = "clear"
     """Remove every line that the customer did not mention."""
-    HALF = "half"
-    """Halve the quantity, rounding up."""
-    DOUBLE = "double"
     REPLACE = "replace"
     """Replace the item with `Change.by`."""
 
@@ -87,11 +84,6 @@ _PART: Final = re.compile(
     r"(?: (?:lagi|nya|warna|ukuran))* (?P<kind>.+)"
 )
 """A change of variant for part of a quantity: "yang satu merah aja"."""
-_OTHER: Final = re.compile(
-    r"(?<=\S )(?:(?:dan|sama|yang|and|the) )*(?:satunya(?: lagi)?|satu lagi|other(?: one)?)"
-    r"(?: (?:tetap|yang))*(?= \S)"
-)
-""""The other one", as in "satu besar, satunya kecil"."""
 _MORE: Final = phrases(r"tambah|nambah|plus|add|another|extra|more|lagi|juga|sekalian|also|too")
 _AND: Final = re.compile(r"^(?:sama|dan|and)(?!\S)")
 _WHICH: Final = re.compile(
@@ -177,10 +169,6 @@ def read_changes(
     """
     if (able := _CAN.search(text)) and any(item.quantity for item in items_in(text)):
         text, is_question = text[: able.start()], False
-    if not is_question and (others := _OTHER.search(text)) is not None:
-        several = items_in(f"{text[: others.start()]} dan satu {text[others.end() :]}")
-        if len(several) > 1 and all(item.quantity == 1 for item in several):
-            return [Change(Kind.SET, item) for item in several]
     part = None if is_question or _ASKS.search(text) else _PART.match(text)
     if part is not None and (some := _in_part(part["count"] or "1", items_in(part["kind"]))):
         return some
@@ -372,9 +360,8 @@ def _parse_additions(
                 kind,
                 item,
                 is_more=(is_more and not (is_even and item.quantity))
-                or (at > 0 and not (item.is_known or (item.words and item.quantity)))
-                or item.is_rest,
-                is_instead=_ONLY.search(text) is not None and not (is_more or item.is_rest),
+                or (at > 0 and not (item.is_known or (item.words and item.quantity))),
+                is_instead=_ONLY.search(text) is not None and not is_more,
                 selects_variant=_WHICH.search(text) is not None,
                 is_explicit=wants or item.quantity is not None or bool(more_words),
                 is_plain=_is_plain(text, item),

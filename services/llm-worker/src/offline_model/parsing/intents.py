@@ -38,6 +38,7 @@ class Intent(StrEnum):
     LOCATION = "location"
     STICKER = "sticker"
     OFF_TOPIC = "off_topic"
+    UNCLEAR_QUANTITY = "unclear_quantity"
     UNKNOWN = "unknown"
 
 

@@ -28,7 +28,6 @@ _MAX_UNSUFFIXED_LENGTH = 6
 _WHICH = "yang"
 _PLAIN = "biasa"
 """A variant after "yang", and small talk elsewhere."""
-_REST = frozenset({"sisanya", "selebihnya", "rest"})
 _HOW_MUCH = "berapa"
 """Ends an item: "yang kecil berapa yang besar berapa" asks about two."""
 _REASONS = frozenset(
@@ -70,8 +69,6 @@ class Item:
     """The words taken over from the item before, which yield to the item's own."""
     chosen: tuple[str, ...] = field(default=(), compare=False)
     """The answer to a numbered question: the product's name and its variant's values."""
-    is_rest: bool = False
-    """The quantity is the remainder: "2 hitam, sisanya putih"."""
 
     @property
     def is_named(self) -> bool:
@@ -95,7 +92,6 @@ def read_items(words: Sequence[str]) -> tuple[Item, ...]:
     if leads == _WHICH and all(len(item.words) < 2 for item in found):
         return tuple(replace(item, quantity=item.quantity or each) for item in found)
     if not each:
-        found = [kind for item in found for kind in _split_sides(item)]
         return tuple(_inherit_names(found))
     kinds = (kind for item in map(_by_size, found) for kind in _split_variants(item))
     return tuple(
@@ -123,11 +119,6 @@ def _split_variants(item: Item) -> Iterator[Item]:
     for kind in (word for word in item.words if _ATTRIBUTE.get(word) == twice):
         words = (word for word in item.words if word == kind or _ATTRIBUTE.get(word) != twice)
         yield replace(item, words=tuple(words))
-
-
-def _split_sides(item: Item) -> Iterator[Item]:
-    """Split an item that names two positions, such as front and back."""
-    return _split_variants(item) if len(_SIDES.intersection(item.words)) > 1 else iter((item,))
 
 
 def shared_quantity(words: Sequence[str]) -> tuple[int | None, Sequence[str]]:
@@ -181,7 +172,6 @@ def _inherit_names(items: Sequence[Item]) -> Iterator[Item]:
 
 def _parts(words: Sequence[str]) -> Iterator[list[quantities.Token]]:
     part: list[quantities.Token] = []
-    last: quantities.Token | None = None  # of the part before
     is_reason = False
     before: quantities.Token = ""
     for token in quantities.tokenise(words):
@@ -189,14 +179,9 @@ def _parts(words: Sequence[str]) -> Iterator[list[quantities.Token]]:
         begins_reason = token in _REASONS and before != _WHICH
         is_reason = begins_reason or (is_reason and isinstance(token, str) and token != _WHICH)
         before = token
-        if (
-            token in lexicon.JOINERS
-            or token in (*_REST, "tapi", "but")
-            or (token == _HOW_MUCH and part)
-        ):
-            last = part[-1] if part else None
+        if token in lexicon.JOINERS or token in ("tapi", "but") or (token == _HOW_MUCH and part):
             yield part
-            part, is_reason = [token] if token in _REST else [], False
+            part, is_reason = [], False
         elif is_reason:
             part += [quantities.StopWord(token)] if part and isinstance(token, str) else []
         elif (
@@ -204,7 +189,7 @@ def _parts(words: Sequence[str]) -> Iterator[list[quantities.Token]]:
             or token == _WHICH
             or may_name(token)
             or (token == _PLAIN and part[-1:] == [_WHICH])
-            or (token in _SIDES and (_ends_in_name(part) or (not part and last in _SIDES)))
+            or (token in _SIDES and (_ends_in_name(part)))
         ):
             part.append(token)
         elif part and part[-1] in LETTERED and len(str(token)) == 1:
@@ -242,9 +227,6 @@ def _items(part: Sequence[quantities.Token]) -> Iterator[Item]:
             else token
             for at, token in enumerate(part)
         ]
-    if part and part[0] in _REST:
-        yield from (replace(item, is_rest=True) for item in _items(part[1:]) if item != Item())
-        return
     part = part[1:] if part[:1] == [_WHICH] else part
     if split := _counted_variants(part):
         yield from split

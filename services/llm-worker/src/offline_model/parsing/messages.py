@@ -13,7 +13,8 @@ from offline_model.parsing.normalise import MAX_MESSAGE_LENGTH, language_of, rea
 from offline_model.parsing.phrases import ATTACHED, NO, PATTERNS, QUOTED, is_yes
 from offline_model.parsing.purchase import DEAD_LINK, Purchase, read_purchase
 from offline_model.parsing.quantities import is_size
-from offline_model.parsing.sentences import is_hypothetical
+from offline_model.parsing.sentences import is_hypothetical, is_question
+from offline_model.parsing.whole_basket import read_keep_only
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,8 +24,6 @@ class Request:
     intent: Intent
     queries: tuple[str, ...] = ()
     """Search queries for products or categories; empty means the current topic."""
-    modifiers: tuple[str, ...] = ()
-    """Words that narrow the current topic: "yang dingin"."""
     ordinal: int | None = None
     """Position in the list that was shown, from 1; -1 is the last."""
     cheapest: bool = False
@@ -69,6 +68,11 @@ _FAKE_SYSTEM_PROMPT = re.compile(
     re.IGNORECASE,
 )
 """A message that imitates a system prompt. It is treated as off topic."""
+_IMPLIED_QUANTITY = re.compile(
+    r"\b(?:sisanya|selebihnya|satunya|keduanya|ketiganya|setengahnya|separuhnya|dobelin|kali lipat"
+    r"|the rest|other one|both|half of)\b|\b\d untuk \S+ \d untuk\b"
+)
+"""A quantity that would have to be worked out. The customer is asked to state it."""
 _LAUGHS = re.compile(r"(?:(?:wk)+w?|(?:h[aei]){2,}h?|lol|hmm*)(?: (?:kak|ya|deh))*")
 _KINDS = lexicon.EXTREMES | lexicon.COUNTERS
 _SUPERLATIVES = frozenset({"paling", "termurah", "cheapest"})
@@ -104,6 +108,8 @@ def parse_message(message: str) -> ParsedMessage:
     if is_yes(whole):
         thanks = (Request(Intent.THANKS),) if _THANKS.search(whole) else ()
         return ParsedMessage((*attached, Request(Intent.YES), *thanks), language)
+    if _IMPLIED_QUANTITY.search(whole) and not (is_question(message) or read_keep_only(whole)):
+        return ParsedMessage((*attached, Request(Intent.UNCLEAR_QUANTITY)), language)
     profile, message = notes.profile_changes(message)
     purchase, rest = read_purchase(message)
     place = place or _home(profile)
@@ -190,21 +196,20 @@ def _find_intents(text: str) -> tuple[list[Intent], str]:
 def _product_request(found: list[Intent], rest: str, budget: int | None) -> Request | None:
     ordinal, rest = _ordinal(rest)
     words = rest.split()
-    queries, modifiers = _names(words)
+    queries = _names(words)
     cheapest = any(word in lexicon.CHEAP for word in words)
-    names_something = bool(queries or modifiers or cheapest or budget or ordinal is not None)
+    names_something = bool(queries or cheapest or budget or ordinal is not None)
     asked = [intent for intent in found if intent in PRODUCT_INTENTS]
     if not (asked or names_something):
         return None
     return Request(
         _main_intent(asked, names_something),
         queries=queries,
-        modifiers=modifiers,
         ordinal=ordinal,
         cheapest=cheapest,
         wants_cheapest=cheapest and not _SUPERLATIVES.isdisjoint(words),
         budget=budget,
-        narrows=_narrows(words),
+        narrows=not {"yang", "one", "ones"}.isdisjoint(words),
     )
 
 
@@ -214,21 +219,11 @@ def _main_intent(asked: list[Intent], names_something: bool) -> Intent:
     return Intent.SEARCH if intent is Intent.BROWSE and names_something else intent
 
 
-def _names(words: list[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """Return the search queries, or only modifiers for a message like "yang dingin"."""
+def _names(words: list[str]) -> tuple[str, ...]:
+    """Return the search queries. "Sneakers in white, size 39" is one."""
     queries = tuple(_queries(words))
     names = tuple(query for query in queries if not lexicon.VARIANT_WORDS.issuperset(query.split()))
-    queries = names or queries  # "sneakers in white, size 39" is one query
-    named = " ".join(queries).split()
-    if not named or not all(word in lexicon.MODIFIERS for word in named):
-        return queries, ()
-    if _narrows(words) or not lexicon.FLAVOURS.issuperset(named):
-        return (), tuple(named)
-    return queries, ()
-
-
-def _narrows(words: list[str]) -> bool:
-    return bool({"yang", "one", "ones"} & set(words))
+    return names or queries
 
 
 def _queries(words: list[str]) -> Iterator[str]:

@@ -54,9 +54,6 @@ _EACH: Final = re.compile(
 )
 _SEEKS: Final = re.compile(r"(?:(?:saya|mau|lagi) )*(?:cari|tanya|cek|looking for)(?!\S)")
 """A search verb, which covers the whole list after it: "cari spion, aki, sama kampas"."""
-_FOR_EACH: Final = re.compile(
-    r"(?<!\S)(\d+|satu|dua) untuk \S+(?: dan| sama)? (\d+|satu|dua) untuk (?=\S)"
-)
 _ALLOCATION: Final = re.compile(
     r"(?:yang )?(?:\d+|satu|dua|tiga)(?:nya)? (?:untuk|tolong|minta|for)(?!\S)"
 )
@@ -146,7 +143,7 @@ class _PurchaseParser:
         return not (self.changes or self.choice)
 
     def take(self, sentence: str, mark: str) -> None:
-        text, raw = _sum_allocations(_TWICE.sub(r"\1", plain(sentence))), sentence + mark
+        text, raw = _TWICE.sub(r"\1", plain(sentence)), sentence + mark
         if _CORRECTS.fullmatch(text):
             self._corrects = True
             return
@@ -201,9 +198,8 @@ class _PurchaseParser:
         if changed or is_question or not _NEGATION.search(text):  # "aku ga suka hitam"
             self.mentions += [change.by or change.item for change in changed] or named
         is_wish = _WISH.search(text) is not None and not any(each.quantity for each in named)
-        if not (is_question or discount) and any(
-            each.words and (is_wish or each.is_known) for each in named
-        ):
+        is_detail = any(each.is_known and (each.quantity or each.words[1:]) for each in named)
+        if not (is_question or discount) and (is_detail or (is_wish and named)):
             self.wishes.append(sentence.strip())
         if changed:
             if discount:
@@ -266,14 +262,6 @@ def _as_keep(change: Change) -> Change:
     """Turn an uncounted addition into a keep: "bedak sama kapas aja, yang lain batal"."""
     is_counted = change.kind is not Kind.ADD or change.item.quantity is not None
     return change if is_counted else replace(change, kind=Kind.KEEP)
-
-
-def _sum_allocations(text: str) -> str:
-    """Add up per-person quantities: "1 buat aku 1 buat adek" is two."""
-    while (match := _FOR_EACH.search(text)) is not None:
-        numbers = [{"satu": 1, "dua": 2}.get(each) or int(each) for each in match.groups()]
-        text = f"{text[: match.start()]}{sum(numbers)} untuk {text[match.end() :]}"
-    return text
 
 
 def _sized(item: Item) -> Item:

@@ -110,8 +110,6 @@ class Additions:
 
     def apply(self, change: Change) -> None:
         """Add the item to the plan, or adjust the basket line that it refers to."""
-        if change.item.is_rest:
-            change = replace(change, item=replace(change.item, quantity=self._selector.remainder()))
         item = self._questions.option(change.item) or change.item
         if item.words == ("teh",) and not self._resolver.is_sold(item):
             if item.quantity is None:
@@ -159,8 +157,6 @@ class Additions:
         ):
             self._basket.keep(resolved.code, resolved.name)  # "yang dingin ya" of iced tea
             return
-        if change.applies_to_all and isinstance(resolved, matching.Match) and resolved.stock:
-            item = replace(item, quantity=resolved.stock)  # "four are left" – "all of them"
         self._selector.take(item, resolved, is_explicit=change.is_explicit, source=change.source)
 
     def _apply_to_existing(self, change: Change, item: Item) -> bool:

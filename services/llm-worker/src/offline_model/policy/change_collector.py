@@ -11,8 +11,7 @@ from offline_model.parsing.items import Item, is_variant_word
 from offline_model.parsing.messages import ParsedMessage
 from offline_model.parsing.normalise import read
 from offline_model.parsing.order_actions import OrderAction
-from offline_model.parsing.phrases import is_yes
-from offline_model.parsing.sentences import is_question, sentences
+from offline_model.parsing.sentences import is_question
 from offline_model.policy.matching import names_product
 from offline_model.policy.naming import item_named, lowest_price
 from offline_model.policy.resolver import ItemResolver
@@ -60,13 +59,6 @@ class ChangeCollector:
         """The customer has offered their own price."""
         self.answers: set[int] = set()
         """The positions of messages that only answer the shop's question."""
-
-    @property
-    def relents(self) -> bool:
-        """True if the customer questions the recap, then accepts: "kok mahal? ya udah, pesan"."""
-        _, mark, rest = "\n".join(self._dialogue.texts).rpartition("?")
-        first = next((sentence for sentence, _ in sentences(rest)), "")
-        return self._asked.recap and bool(mark) and is_yes(read(first).text)
 
     def changes(self, addresses: dict[int, str]) -> list[Change]:
         """Return the changes in order. Remove entries that name products from ``addresses``."""
@@ -122,7 +114,7 @@ class ChangeCollector:
             yield self._with_referent(at, purchase.changes[0])
             yield from (self._kind_of_asked(incoming, change) for change in purchase.changes[1:])
         elif (self._asked.which or not purchase.notes) and self._is_answer(
-            choice := self._sold_of(purchase.choice),
+            choice := purchase.choice,
             continues=self._is_listing(at) or OrderAction.CHECK_OUT in purchase.actions,
         ):
             self.answers.add(at)
@@ -137,15 +129,6 @@ class ChangeCollector:
                 )
                 for number, item in enumerate(choice)
             )
-
-    def _sold_of(self, choice: Sequence[Item]) -> Sequence[Item]:
-        """Drop small talk before a final item that is sold: "suamiku kurusan, L aja"."""
-        ends_with_product = len(choice) > 1 and self._resolver.is_sold(choice[-1])
-        return (
-            [each for each in choice if self._resolver.is_sold(each)]
-            if ends_with_product
-            else choice
-        )
 
     def _is_listing(self, at: int) -> bool:
         """Check whether other messages of this turn order items: "tisu basah", "5", "popok"."""
@@ -223,6 +206,6 @@ class ChangeCollector:
                 incoming.has(Intent.ORDER) and not is_question(text)
             )
             takes = agrees and not _TAKES.isdisjoint(words)
-            if takes or (place is not None and place.is_guess):
-                yield Change(Kind.ADD, Item(), applies_to_all="semua" in words or "all" in words)
+            if {"semua", "all"}.isdisjoint(words) and (takes or (place and place.is_guess)):
+                yield Change(Kind.ADD, Item())
                 return

@@ -37,7 +37,7 @@ def _reassign_quantities(changes: Sequence[Change], catalogue: Catalogue) -> Seq
     is_list = len(items) > 1 and all(
         change.kind is Kind.ADD and change.item.words and not change.by for change in changes
     )
-    has_number = bool(items) and (items[-1].quantity is not None or items[-1].is_rest)
+    has_number = bool(items) and items[-1].quantity is not None
     if not is_list or has_number or not all(item.quantity for item in items[:-1]):
         return changes
     kinds = _names(catalogue.search(items[0]))

@@ -9,10 +9,10 @@ from offline_model.parsing.intents import Intent
 from offline_model.parsing.items import Item, variant_part
 from offline_model.parsing.messages import Request
 from offline_model.parsing.normalise import read
-from offline_model.policy.matching import Match, VariantChoice, covers, find, names_product
+from offline_model.policy.matching import Match, VariantChoice, find, names_product
 from offline_model.policy.naming import Product, is_cut, matches_name, name_of, products_of
 from offline_model.policy.tools import Call
-from offline_model.policy.topic import joined
+from offline_model.policy.topic import current_topic, joined
 from offline_model.policy.variants import find_variants
 
 SEARCH, DETAILS, STOCK = "search_products", "get_product_details", "check_stock"
@@ -23,7 +23,6 @@ PROFILE, CHANGE_PROFILE, HAND_OVER = (
     "update_customer_profile",
     "hand_over_to_human",
 )
-_UNITS = frozenset({"ember", "galon", "gelas", "piring", "mangkuk", "kotak", "botol", "toples"})
 _MAX_QUERIES = 3
 _SINGLE_PRODUCT_INTENTS = frozenset(
     {*(Intent.PRICE, Intent.STOCK, Intent.DETAILS), *(Intent.COMPARE, Intent.PHOTO, Intent.ORDER)}
@@ -74,20 +73,13 @@ def resolve(dialogue: Dialogue, request: Request, position: int) -> tuple[str, .
         name = nth(dialogue, request.ordinal)
         return (name,) if name else ()
     mentioned = mentioned_item(dialogue, position)
-    if not request.modifiers and (name := _listed(dialogue, mentioned)):
+    if name := _listed(dialogue, mentioned):
         return (name,)
+    topic = topic_of(dialogue, position)
     if request.queries:
-        topic = topic_of(dialogue, request, position)
         is_kind = len(request.queries) == 1 and _is_kind_of(dialogue, topic, mentioned)
         return (topic,) if is_kind else request.queries[:_MAX_QUERIES]
-    if not request.modifiers and _is_about_catalogue(request):
-        return ()
-    if not request.modifiers and mentioned.words and _UNITS.issuperset(mentioned.words):
-        return (mentioned.query,)  # "embernya berapa?"
-    topic = topic_of(dialogue, request, position)
-    if request.modifiers:
-        return (" ".join((topic, *request.modifiers)).strip(),)
-    return (topic,) if topic else ()
+    return (topic,) if topic and not _is_about_catalogue(request) else ()
 
 
 def mentioned_item(dialogue: Dialogue, position: int) -> Item:
@@ -130,9 +122,7 @@ def _is_about_catalogue(request: Request) -> bool:
 def needs_topic(request: Request) -> bool:
     """Check whether a request is about one product but does not name it."""
     asks_about_one = request.intent in _SINGLE_PRODUCT_INTENTS
-    return asks_about_one and not (
-        request.queries or request.modifiers or request.cheapest or request.budget
-    )
+    return asks_about_one and not (request.queries or request.cheapest or request.budget)
 
 
 def search_result(dialogue: Dialogue, query: str) -> Result | None:
@@ -201,7 +191,7 @@ def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Ca
         if request.ordinal is None:
             yield Call(SEARCH, {"query": sorted_query(dialogue, request, "")})
         return
-    topic = topic_of(dialogue, request, position) if request.queries else ""
+    topic = topic_of(dialogue, position) if request.queries else ""
     if topic and len(mentioned.words) <= _MAX_VARIANT_WORDS:
         yield Call(SEARCH, {"query": topic})  # the words may name a variant of the topic
         if (one := single_match(search_result(dialogue, topic), topic)) and is_cut(one):
@@ -211,27 +201,13 @@ def _lookups(dialogue: Dialogue, request: Request, position: int) -> Iterator[Ca
         result = search_result(dialogue, query)
         if result is None or result.failed:
             continue
-        products = products_of(result)
-        if not products:
-            yield from _fallback_searches(dialogue, request, position, result)
+        if not products_of(result):
+            if request.intent is Intent.RECOMMEND or not result.data.get("categories"):
+                yield Call(SEARCH, {"query": ""})
         elif one := single_match(result, query) or best_match(
             result, mentioned_item(dialogue, position), query
         ):
             yield from _questions_about(one, request)
-
-
-def _fallback_searches(
-    dialogue: Dialogue, request: Request, position: int, empty: Result
-) -> Iterator[Call]:
-    """Widen an empty search: drop the modifiers, then fetch an overview if one is needed."""
-    topic = topic_of(dialogue, request, position) if request.modifiers else ""
-    if topic:
-        yield Call(SEARCH, {"query": topic})
-        wider = search_result(dialogue, topic)
-        if wider is None or products_of(wider):
-            return
-    if request.intent is Intent.RECOMMEND or not empty.data.get("categories"):
-        yield Call(SEARCH, {"query": ""})
 
 
 def _questions_about(product: Product, request: Request) -> Iterator[Call]:
@@ -246,30 +222,15 @@ def _questions_about(product: Product, request: Request) -> Iterator[Call]:
         yield Call(DETAILS, {"product": code})
 
 
-def topic_of(dialogue: Dialogue, request: Request | None, position: int) -> str:
+def topic_of(dialogue: Dialogue, position: int) -> str:
     """Return the topic before message ``position`` as a query; empty if there is none."""
-    narrows = request is not None and bool(request.modifiers)
-    last = dialogue.past[-1] if dialogue.past else None
-    if last is not None and last.names and not narrows:
-        items = [
-            item for incoming in last.incoming for item in incoming.purchase.mentions if item.words
-        ]
-        if len(last.names) == 1 or any(covers({"name": last.names[0]}, item) for item in items):
-            return last.names[0]
-    before = (*dialogue.earlier, *dialogue.incoming[:position])
-    for parsed in reversed(before):
-        bought = [change.item for change in parsed.purchase.changes if change.item.words]
-        if bought:
-            return bought[-1].query
-        product = parsed.product
-        if product is None:
-            continue
-        if product.ordinal is not None:
-            name = nth(dialogue, product.ordinal)
-            if name:
-                return name
-        if product.queries:
-            return product.queries[-1]
+    topic = None if position else current_topic(dialogue)
+    if topic is not None and dialogue.past[-1].names:
+        return topic.name
+    for parsed in reversed((*dialogue.earlier, *dialogue.incoming[:position])):
+        bought = [change.item.query for change in parsed.purchase.changes if change.item.words]
+        if queries := bought or (parsed.product.queries if parsed.product else ()):
+            return queries[-1]
     only = only_product_in(search_result(dialogue, ""))
     return "" if only is None else name_of(only)
 

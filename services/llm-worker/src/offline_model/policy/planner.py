@@ -82,7 +82,7 @@ class Planner:
                 self._alter(change)
 
     def _alter(self, change: Change) -> None:
-        """Set, reduce, halve, double or remove a line."""
+        """Set, reduce or remove a line."""
         item = change.item
         line = self._basket.line(item) or self._basket.kind_line(item)
         if line is None and change.kind is Kind.SET:
@@ -108,14 +108,12 @@ class Planner:
             Kind.SET: count,
             Kind.LESS: max(0, current - count),
             Kind.REMOVE: 0,
-            Kind.HALF: (current + 1) // 2,
-            Kind.DOUBLE: current * 2,
         }[change.kind]
         self._basket.put(line, target)
 
     def _set_new(self, change: Change) -> None:
         """Set a quantity ("2 aja") for an item that is not in the basket yet."""
-        if self._selector.narrows(change.item):  # "monstera 2, satu besar satunya kecil"
+        if self._selector.narrows(change.item):
             return
         item = self._questions.option(change.item) or change.item
         product = self._basket.last_product() if item.sizes and not item.words else None

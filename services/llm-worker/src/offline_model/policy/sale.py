@@ -155,7 +155,8 @@ class Sale:
             return False
         [change], asked, last = changes, self._dialogue.asked, self._resolver.last_answer
         number = change.item.quantity or 0
-        named = sum(len(each.purchase.mentions) for each in last.incoming) if last else 0
+        purchases = (each.purchase for each in last.incoming) if last else ()
+        named = sum(len(each.changes or each.choice) for each in purchases)
         is_clear = named == 1 or change.applies_to_all or asked.which or asked.low_stock
         is_new_total = change.item.is_bare_number and not change.is_more and number < MIN_SIZE
         if is_clear or not is_new_total or change.kind is Kind.LESS:
@@ -301,7 +302,6 @@ class Sale:
         wants_checkout = (
             bool({OrderAction.CHECK_OUT, OrderAction.PAY} & actions)
             or agrees
-            or self._collector.relents
             or bool(self._dialogue.payment and not self._has_changed)
             or read(self._dialogue.texts[-1]).text == "sudah"
         )

@@ -213,14 +213,6 @@ class ItemSelector:
         if resolved is not None:
             self.take(item, resolved)
 
-    def remainder(self) -> int | None:
-        """Return the remainder of the requested quantity: "2 hitam, sisanya putih"."""
-        asked, before = self._questions.asked, self._basket.before
-        taken = sum(count - before.quantity(code) for code, count in self._plan.targets.items())
-        wanted = [choice.quantity for choice in asked.which]
-        wanted += [self._resolver.count_of(name) or 0 for name in asked.low_stock or ()]
-        return next((each - taken for each in (*wanted, 0) if each > taken), None)
-
     def narrows(self, item: Item) -> bool:
         """Apply the item as a variant of the previous unresolved one. Return true if it is one."""
         if not (item.words or item.sizes) or not self._plan.open:

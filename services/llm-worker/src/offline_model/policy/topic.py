@@ -26,9 +26,8 @@ def current_topic(dialogue: Dialogue) -> Topic | None:
     for exchange in reversed(dialogue.past):
         names = exchange.names or exchange.lines
         name = names[0] if len(names) == 1 else None
-        for item in reversed(
-            [item for each in exchange.incoming for item in each.purchase.mentions]
-        ):
+        mentioned = [item for each in exchange.incoming for item in each.purchase.mentions]
+        for item in reversed(mentioned):
             kinds = joined(item, kinds)
             if len(exchange.names) != 1 and (name := _best_name(item, names) or name):
                 break

@@ -298,6 +298,8 @@ class _Answer:
                 self._shop_fact(request.intent.value, position)
             case Intent.DELIVERY if self._has_total and _is_of_order(parsed):
                 pass
+            case Intent.UNCLEAR_QUANTITY:
+                self._reply.ask("unclear_quantity")
             case Intent.RESTOCK:
                 self._reply.say("restock")
                 self._reply.ask("offer_person")

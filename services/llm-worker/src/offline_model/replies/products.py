@@ -42,7 +42,7 @@ class ProductAnswers:
         if result is None or result.failed:
             self._reply.say("tool_failed")
         elif not products:
-            self._nothing_found(request, position, result)
+            self._nothing_found(request, result)
         elif request.wants_cheapest and request.budget is None:
             self._cheapest(products)
         elif not is_by_price(request) and (one := self._single_match(result, query, position)):
@@ -64,14 +64,9 @@ class ProductAnswers:
     def _with_asked_variants(self, product: naming.Product, position: int) -> naming.Product:
         """Return the product with only the variants that the question is about."""
         mentions = self._dialogue.incoming[position].purchase.mentions
-        each = [kind for item in mentions for kind in find_variants(product, item, loosely=True)]
-        several = [kind for at, kind in enumerate(each) if kind not in each[:at]]
-        kinds = find_variants(
-            product, lookups.mentioned_item(self._dialogue, position), loosely=True
-        )
-        if len(mentions) > 1 and len(several) == len(mentions):  # "yang 5 berapa, yang 10 berapa?"
-            kinds = tuple(several)
-        return {**product, "variants": list(kinds)} if kinds else product
+        asked = [kind for item in mentions for kind in find_variants(product, item, loosely=True)]
+        kinds = [each for each in naming.variants_of(product) if each in asked]
+        return {**product, "variants": kinds} if kinds else product
 
     def _cheapest(self, products: Sequence[naming.Product]) -> None:
         available = [each for each in products if naming.is_available(each)] or products
@@ -154,14 +149,10 @@ class ProductAnswers:
         is_priced = request.intent is Intent.PRICE
         wants_text = not is_priced and not self._dialogue.is_retry
         shown = formatting.block(product, self._words, description=wants_text)
-        compares = request.intent is Intent.COMPARE and len(naming.variants_of(product)) > 1
         is_known = request.intent in (Intent.DETAILS, Intent.COMPARE) or request.ordinal is not None
         key = "price" if is_priced else "details" if is_known else "one"
         if naming.is_available(product):
             self._reply.say(key, product=shown)
-            if compares:
-                cheapest = min(naming.variants_of(product), key=naming.price_of)
-                self._reply.say("compare", name=cheapest.get("name"))
             self._reply.ask("anything_else")
         else:
             self._reply.say(f"{key}_sold_out", product=shown)
@@ -212,12 +203,7 @@ class ProductAnswers:
             self._reply.parts.append(f"{self._words['instead']}\n\n{self._numbered(others[:3])}")
         self._reply.ask("anything_else")
 
-    def _nothing_found(self, request: Request, position: int, empty: Result) -> None:
-        topic = lookups.topic_of(self._dialogue, request, position) if request.modifiers else ""
-        wider = lookups.search_result(self._dialogue, topic) if topic else None
-        if products := naming.products_of(wider):
-            self._list((self._words["list_near"], products), None)
-            return
+    def _nothing_found(self, request: Request, empty: Result) -> None:
         if request.intent is Intent.RECOMMEND and naming.products_of(
             lookups.search_result(self._dialogue, "")
         ):
