@@ -130,6 +130,7 @@ shop: cilik
 chat:
   - customer: sis jumper buat bayi 5 bulan ada?
   - customer: mau 3 dong
+  - customer: "2"
   - customer: sama kaos kakinya 2 set
   - customer: krim ke cluster palem blok b2 no 8 tangerang ya
   - customer: iya sis

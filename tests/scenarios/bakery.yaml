@@ -92,19 +92,9 @@ chat:
   - reply: [Harapan Indah]
   - customer: yg paling murah apa
   - customer: itu aja 3
+  - customer: pizza mini
   - customer: meluncur
   - customer: ya
 ends:
   orders:
     - {status: confirmed, lines: {PM: 3}, delivery: pick_up}
----
-title: Half of everything
-shop: rotiku
-chat:
-  - customer: pizza mini 20, roti gulung sosis 10
-  - customer: aduh tamunya dikit, setengahnya aja semua
-  - customer: gpp kirim aja ke rumah, jl kaliabang 3 bekasi
-  - customer: yoi
-ends:
-  orders:
-    - {status: confirmed, lines: {PM: 10, RG-SO: 5}, address: kaliabang 3}

@@ -36,6 +36,7 @@ title: Tyres and tubes for two wheels
 shop: gowes
 chat:
   - customer: mau ban luar sama ban dalam yg 26, masing2 2
+  - customer: "2"
   - customer: kirim ke Jl. Adi Sucipto No. 27 Solo
   - reply: ['/277.000/']
   - customer: ya om

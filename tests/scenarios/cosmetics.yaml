@@ -114,6 +114,7 @@ shop: glow
 name: Ichaa
 chat:
   - customer: kak sunscren yg 50ml 1, lip tin pech 1
+  - customer: "1"
   - customer:
       - kirim ke jl pemuda no 15
       - sekayu, semarang tengah

@@ -28,6 +28,7 @@ shop: pelangi
 chat:
   - customer: hi there, do you have canvas and brushes?
   - customer: great, 5 of the small canvas and 2 brush sets
+  - customer: 1 and 3
   - customer: oh and 5 palettes
   - customer: how much more do I need for free shipping?
   - customer: ok never mind, ship it to Jalan Danau Tamblingan 40, Sanur

@@ -191,6 +191,7 @@ chat:
   - customer: flashdisk paling murah berapa ko
   - reply: [Rp60.000]
   - customer: oke 3
+  - customer: "1"
   - customer: kirim Jl. Pangeran Jayakarta 20
   - customer: iya
 ends:

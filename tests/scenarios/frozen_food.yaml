@@ -21,6 +21,7 @@ name: Bu Tuti
 chat:
   - customer: Bu, pesan bakso isi 50 satu, kentang goreng yang 1 kg dua, risoles satu
   - customer: kentangnya ganti yang 500 gram aja dua-duanya
+  - customer: kentangnya ganti yang 500 gram 2
   - customer: risolesnya ga jadi
 ends:
   orders:

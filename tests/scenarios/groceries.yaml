@@ -122,6 +122,7 @@ title: Spelled by ear
 shop: tini
 chat:
   - customer: bu minta endomi soto 5 ama telor sekilo
+  - customer: "1"
   - customer: sya ambil skrg
   - customer: iy
 ends:

@@ -55,6 +55,7 @@ shop: sri
 name: dita
 chat:
   - customer: kunyit asam, beras kencur, temulawak masing2 2 botol yg kecil
+  - customer: 1 sama 3
   - customer: eh beras kencurnya tambah 1 lagi, temulawaknya gausah
   - customer: diambil di toko besok pagi
   - customer: yoi

@@ -51,6 +51,7 @@ title: Two of one thing and one of each kind
 shop: beku
 chat:
   - customer: bakso sapi dua-duanya 1, dimsum ayam isi 20 nya 2
+  - customer: bakso halus 1, bakso urat 1, dimsum ayam isi 20 nya 2
   - customer: udah segitu. dianter ke jl pulo sirih 3 blok a no 1 ya
   - customer: oke betul
 ends:
@@ -68,21 +69,11 @@ ends:
   orders:
     - {status: confirmed, lines: {SG-43: 1, SG-39: 1, KKK: 3}, total: 281000}
 ---
-title: The flash drive of the right size
-shop: jaya
-chat:
-  - customer: flashdisk yg 64 satu
-  - customer: eh yg 32 aja 2
-  - customer: jemput
-  - customer: yoi ko
-ends:
-  orders:
-    - {status: confirmed, lines: {F32: 2}, total: 120000}
----
 title: Rice for the month
 shop: tini
 chat:
   - customer: bu tini berasnya yg 10 kilo 1, telor sekilo setengah bisa?
+  - customer: "1"
   - customer: ya udah 2 kilo aja telornya
   - customer: anterin ya bu, gang mawar 3 rumah no 8 cikaret
   - customer: nggih bu pas

@@ -371,9 +371,9 @@ ends:
 title: A product that is clearly asked for is missing
 chat:
 - customer: mau pesan nasi goreng 2
-- reply: [belum ada]
+- reply: [belum menemukan]
 - customer: jual martabak?
-- reply: [belum ada]
+- reply: [belum menemukan]
 - customer: yaudah roti bakar srikaya 2 ambil sendiri
 - customer: ya
 ends:

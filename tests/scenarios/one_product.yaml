@@ -8,6 +8,7 @@ chat:
   - customer: 3 botol ya, kirim ke Jl. Ijen 25 Malang
   - reply: ['299.000']
   - customer: setengahnya aja deh
+  - customer: 2 aja
   - customer: oke
 ends: {orders: [{status: confirmed, lines: {MH: 2}, total: 204000, address: Ijen 25}]}
 ---

@@ -3,6 +3,7 @@ shop: hijau
 chat:
   - customer: Hi! do you ship plants? I'm looking for a snake plant and some cactus
   - customer: 1 snake plant, 3 cactus and 1 bag of potting soil please
+  - customer: 1 and 2
   - customer: ship to Apartemen Kalibata City tower Ebony unit 12, Jakarta
   - customer: "yes"
 ends:

@@ -26,6 +26,7 @@ title: A kit by its Indonesian name
 shop: juara
 chat:
   - customer: kotak p3k 1 sama skipping 2, saya ambil
+  - customer: "1"
   - customer: ya
 ends:
   orders:
@@ -35,6 +36,7 @@ title: A kit by its English name
 shop: juara
 chat:
   - customer: hi, 2 jump ropes and 1 yoga mat please
+  - customer: "1"
   - customer: pick up
   - customer: "yes"
 ends:

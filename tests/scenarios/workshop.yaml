@@ -44,6 +44,7 @@ shop: onderdil
 chat:
   - customer: pak filter oli
   - customer: buat avanza pak, 2
+  - customer: "1"
   - customer: air radiator 3 botol
   - customer: kirim ke bengkel maju jaya jl sudirman 112 palembang
   - customer: oke pak

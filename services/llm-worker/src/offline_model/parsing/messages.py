@@ -108,10 +108,11 @@ def parse_message(message: str) -> ParsedMessage:
     if is_yes(whole):
         thanks = (Request(Intent.THANKS),) if _THANKS.search(whole) else ()
         return ParsedMessage((*attached, Request(Intent.YES), *thanks), language)
-    if _IMPLIED_QUANTITY.search(whole) and not (is_question(message) or read_keep_only(whole)):
-        return ParsedMessage((*attached, Request(Intent.UNCLEAR_QUANTITY)), language)
     profile, message = notes.profile_changes(message)
     purchase, rest = read_purchase(message)
+    is_implied = _IMPLIED_QUANTITY.search(whole) and not read_keep_only(whole)
+    if is_implied and (purchase.changes or not (purchase.destination or is_question(message))):
+        return ParsedMessage((*attached, Request(Intent.UNCLEAR_QUANTITY)), language)
     place = place or _home(profile)
     if place is not None:
         purchase = replace(purchase, destination=place)

@@ -175,8 +175,10 @@ class ItemResolver:
             return found
         if about is not None and (kinds := find_variants(about, item)):
             return matching.select_variant(about, kinds, item)
-        is_unknown = found is None or getattr(found, "is_near", False)
-        asked = self._of_list(item) if is_unknown else None
+        is_vague = isinstance(found, matching.ProductChoice) and (
+            found.is_near or all(map(is_variant_word, item.words))
+        )
+        asked = self._of_list(item) if found is None or is_vague else None
         return self._of_topic(item) or asked or matching.unless_unsure(found, item)
 
     def _as_asked(self, found: matching.Resolution, item: Item) -> matching.Resolution:
@@ -249,7 +251,8 @@ class ItemResolver:
         if topic is not None and len(naming.variants_of(topic)) > 1:
             return matching.VariantChoice(topic, tuple(naming.variants_of(topic)))
         if products:
-            return matching.ProductChoice(tuple(products))
+            offered = [each for each, _ in having] if item.words or item.sizes else products
+            return matching.ProductChoice(tuple(offered)) if offered else None
         recent = (message.purchase.mentions for message in self._dialogue.earlier[-2:])
         said = [each for mentions in recent for each in mentions if each.words]
         if said and (found := self.catalogue.search(about := joined(said[-1], item))):
