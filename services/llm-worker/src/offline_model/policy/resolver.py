@@ -64,14 +64,23 @@ class Catalogue:
 
     def product(self, name: str) -> naming.Product | None:
         """Find a product by a name that the shop has used."""
-        query = naming.item_named(name).query
-        found = naming.products_of(self._tools.ask(SEARCH, query=query)) if query else []
-        named = [
-            each
-            for each in found
-            if naming.matches_name(name, naming.item_named(naming.name_of(each)))
-        ]
-        return self.whole(max(named, key=lambda each: len(naming.name_of(each)))) if named else None
+        return next(iter(self.products([name])), None)
+
+    def products(self, names: Sequence[str]) -> list[naming.Product]:
+        """Find products by name, with all their variants, in two rounds of tool calls at most."""
+        queries = [Call(SEARCH, {"query": naming.item_named(name).query}) for name in names]
+        found = {}
+        for name, result in zip(names, self._tools.ask_all(queries), strict=True):
+            named = [
+                each
+                for each in naming.products_of(result)
+                if naming.matches_name(name, naming.item_named(naming.name_of(each)))
+            ]
+            if longest := max(named, key=lambda each: len(naming.name_of(each)), default=None):
+                found[longest["code"]] = longest
+        cut = (code for code, each in found.items() if naming.is_cut(each))
+        self._tools.ask_all([Call(DETAILS, {"product": code}) for code in cut])
+        return list(map(self.whole, found.values()))
 
     def only_product(self) -> naming.Product | None:
         only = only_product_in(self._tools.ask(SEARCH, query=""))
@@ -96,6 +105,10 @@ def _is_named(result: Result | None, plain: str) -> bool:
 
 def _is_found(result: Result | None) -> bool:
     return result is not None and not result.is_near and bool(naming.products_of(result))
+
+
+_MAX_CANDIDATES: Final = 4
+"""After a longer list, the customer is asked for the product's name."""
 
 
 class ItemResolver:
@@ -241,8 +254,8 @@ class ItemResolver:
         """Ask which product of the last reply an item without a known name is about."""
         last, topic = self.last_answer, self.topic_product
         names = (*last.names, *last.lines) if last else ()
-        shown = filter(None, (topic, *map(self.catalogue.product, names)))
-        products = list({each["code"]: each for each in shown}.values())
+        products = self.catalogue.products(names if len(names) <= _MAX_CANDIDATES else ())
+        products = products or ([topic] if topic else [])
         fitting = [(each, find_variants(each, item, loosely=True)) for each in products]
         if len(having := [each for each in fitting if each[1]]) == 1:
             return matching.VariantChoice(*having[0])

@@ -72,7 +72,7 @@ class OpenQuestions:
             return None
         self.answered.add(choice)
         item = replace(item, quantity=item.quantity or choice.quantity)
-        products = tuple(filter(None, map(self._catalogue.product, choice.options)))
+        products = tuple(self._catalogue.products(choice.options))
         return joined(naming.item_named(choice.subject), item), matching.ProductChoice(products)
 
     def narrowed(self, item: Item) -> tuple[Choice, matching.Resolution] | None:
