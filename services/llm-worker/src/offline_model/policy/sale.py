@@ -156,7 +156,7 @@ class Sale:
         [change], asked, last = changes, self._dialogue.asked, self._resolver.last_answer
         number = change.item.quantity or 0
         purchases = (each.purchase for each in last.incoming) if last else ()
-        named = sum(len(each.changes or each.choice) for each in purchases)
+        named = sum(len(each.changes or each.choice) for each in purchases if last and last.lines)
         is_clear = named == 1 or change.applies_to_all or asked.which or asked.low_stock
         is_new_total = change.item.is_bare_number and not change.is_more and number < MIN_SIZE
         if is_clear or not is_new_total or change.kind is Kind.LESS:
