@@ -43,6 +43,9 @@ _SLOTS_PER_OVERFLOW_SLOT = 4
 They are for tenants with no running task while other tenants' slow tasks fill the worker.
 """
 
+BACKGROUND_SLOTS = 16
+BACKGROUND_SLOTS_PER_TENANT = 3
+
 _last_attempts: set[UUID] = set()
 """Tasks on their last attempt in this process, at most one at a time.
 
@@ -69,8 +72,8 @@ async def consume(
 
     At most ``worker_concurrency`` tasks per queue run at once. While none of them ends, one more
     starts every ``queue_poll_seconds``, up to a quarter more, each for a tenant with no running
-    task. So no tenant waits for another's slow tasks. Returns within ``worker_drain_seconds`` of
-    the stop, with no row left leased.
+    task. So no tenant waits for another's slow tasks. Background tasks take none of these slots.
+    Returns within ``worker_drain_seconds`` of the stop, with no row left leased.
     """
     async with asyncio.TaskGroup() as group:
         for name in names:
@@ -97,7 +100,14 @@ class _Worker:
         self._settings = settings
         self._rng = rng
         self._running: dict[asyncio.Task[None], Claim] = {}
+        self._background: list[Claim] = []
+        """The running claims that have a background slot or wait for one."""
+        self._background_slots = asyncio.Semaphore(BACKGROUND_SLOTS)
         self._freed = asyncio.Event()
+
+    @property
+    def _used_slots(self) -> int:
+        return len(self._running) - len(self._background)
 
     async def run(self) -> None:
         stopped = asyncio.create_task(self._stop.wait())
@@ -105,7 +115,7 @@ class _Worker:
         renewing = asyncio.create_task(self._renew_leases())
         try:
             while not stopped.done():
-                free = self._settings.worker_concurrency - len(self._running)
+                free = self._settings.worker_concurrency - self._used_slots
                 if free <= 0 and await self._wait_for_slot(stopped):
                     continue
                 claims = await self._claim(free, stopped)
@@ -120,7 +130,7 @@ class _Worker:
     async def _wait_for_slot(self, stopped: asyncio.Task[bool]) -> bool:
         """Wait for a task to end. Return false if none did and an overflow slot is free."""
         slots = self._settings.worker_concurrency
-        is_full = len(self._running) >= slots + max(1, slots // _SLOTS_PER_OVERFLOW_SLOT)
+        is_full = self._used_slots >= slots + max(1, slots // _SLOTS_PER_OVERFLOW_SLOT)
         timeout = None if is_full else self._settings.queue_poll_seconds.total_seconds()
         self._freed.clear()
         await sleep_until(self._freed, timeout)
@@ -128,7 +138,7 @@ class _Worker:
             # claiming ten rows costs about as much as claiming one, so wait briefly for more slots
             for _ in range(_MAX_BATCH_WAITS):
                 await asyncio.wait({stopped}, timeout=_BATCH_WAIT_SECONDS)
-                if len(self._running) <= slots * 0.75:
+                if self._used_slots <= slots * 0.75:
                     break
         return ended
 
@@ -140,7 +150,11 @@ class _Worker:
             if free > 0:
                 claims = await self._queue.claim(self._name, free, wait=poll, attempts_below=below)
             else:
-                busy_tenants = {claim.tenant_id for claim in self._running.values()}
+                busy_tenants = {
+                    claim.tenant_id
+                    for claim in self._running.values()
+                    if claim not in self._background
+                }
                 claims = await self._queue.claim_besides(
                     self._name, busy_tenants, attempts_below=below
                 )
@@ -222,6 +236,26 @@ class _Worker:
             return await self._give_up(claim, None, "unknown_version")
         if claim.attempts >= MAX_ATTEMPTS:
             return await self._give_up(claim, route, ATTEMPTS_SPENT)
+        if route.is_background:
+            return await self._handle_in_background(claim, route)
+        return await self._handle(claim, route)
+
+    async def _handle_in_background(self, claim: Claim, route: Route) -> str:
+        """Give the task's slot back and wait for a background slot, first come, first served."""
+        held = sum(each.tenant_id == claim.tenant_id for each in self._background)
+        if held >= BACKGROUND_SLOTS_PER_TENANT:
+            delay = timedelta(seconds=0.5) + delay_while_unavailable(claim.age / 2, None, self._rng)
+            await self._settle(lambda: self._queue.set_aside(claim, delay=delay))
+            return "postponed"
+        self._background.append(claim)
+        self._freed.set()
+        try:
+            async with self._background_slots:
+                return await self._handle(claim, route)
+        finally:
+            self._background.remove(claim)
+
+    async def _handle(self, claim: Claim, route: Route) -> str:
         try:
             async with asyncio.timeout(route.deadline.total_seconds()):
                 with task_span(claim):

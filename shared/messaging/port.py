@@ -63,6 +63,8 @@ class Route:
     """Supported message versions. Others become dead letters."""
     deadline: timedelta = timedelta(minutes=5)
     """Handler timeout. A handler that exceeds it is cancelled, which counts as an error."""
+    is_background: bool = False
+    """Run in slots of its own, of which a tenant gets only a few. For slow work in bulk."""
 
 
 class TaskQueue(Protocol):

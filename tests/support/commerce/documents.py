@@ -1,4 +1,4 @@
-"""Small PDF and Word files, and a local website."""
+"""Small PDF, Word and Excel files, and a local website."""
 
 import io
 import zipfile
@@ -6,6 +6,7 @@ from contextlib import asynccontextmanager
 
 from aiohttp import web
 from aiohttp.test_utils import TestServer
+from openpyxl import Workbook
 from PIL import Image
 from pypdf import PdfWriter
 from pypdf.generic import ContentStream, DictionaryObject, NameObject
@@ -14,6 +15,8 @@ _WORD = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
 
 
 def a_pdf(*pages, password=None):
+    """Build a PDF. A page is a text, or a list of `at` and `stroke` in the order of drawing."""
+
     def names(**values):
         return DictionaryObject({NameObject(f"/{k}"): v for k, v in values.items()})
 
@@ -25,13 +28,23 @@ def a_pdf(*pages, password=None):
         page = writer.add_blank_page(595, 842)
         page[NameObject("/Resources")] = names(Font=names(F1=font))
         content = ContentStream(None, writer)
-        lines = " ".join(f"({line}) Tj T*" for line in text.splitlines())
-        content.set_data(f"BT /F1 12 Tf 14 TL 50 800 Td {lines} ET".encode())
+        drawn = text
+        if isinstance(text, str):
+            drawn = [at(50, 800 - 14 * n, line) for n, line in enumerate(text.splitlines())]
+        content.set_data(" ".join(drawn).encode())
         page.replace_contents(content)
     if password is not None:
         writer.encrypt(password, "owner", algorithm="AES-128")
     writer.write(file := io.BytesIO())
     return file.getvalue()
+
+
+def at(x, y, text, size=12):
+    return f"BT /F1 {size} Tf {x} {y} Td ({text}) Tj ET"
+
+
+def stroke(x0, y0, x1, y1):
+    return f"{x0} {y0} m {x1} {y1} l S"
 
 
 def a_picture(form):
@@ -49,10 +62,25 @@ def table(*rows):
     return f"<w:tbl>{''.join(f'<w:tr>{row}</w:tr>' for row in cells)}</w:tbl>"
 
 
-def a_docx(*blocks):
-    with zipfile.ZipFile(file := io.BytesIO(), "w") as archive:
-        body = f'<w:document xmlns:w="{_WORD}"><w:body>{"".join(blocks)}</w:body></w:document>'
-        archive.writestr("word/document.xml", body)
+def a_docx(*blocks, links=None, **parts):
+    """Build a Word file. ``parts`` are the contents of other parts, such as ``footer1``."""
+    with zipfile.ZipFile(file := io.BytesIO(), "w", zipfile.ZIP_DEFLATED) as archive:
+        for name, xml in {"document": f"<w:body>{''.join(blocks)}</w:body>", **parts}.items():
+            archive.writestr(f"word/{name}.xml", f'<w:{name} xmlns:w="{_WORD}">{xml}</w:{name}>')
+        targets = (f'<Relationship Id="{k}" Target="{v}"/>' for k, v in (links or {}).items())
+        relationships = f"<Relationships>{''.join(targets)}</Relationships>"
+        archive.writestr("word/_rels/document.xml.rels", relationships)
+    return file.getvalue()
+
+
+def a_workbook(rows, arrange=lambda sheet: None):
+    """Build a workbook with the sheet "Harga", which ``arrange`` may change."""
+    book = Workbook()
+    book.active.title = "Harga"
+    for row in rows:
+        book.active.append(row)
+    arrange(book.active)
+    book.save(file := io.BytesIO())
     return file.getvalue()
 
 

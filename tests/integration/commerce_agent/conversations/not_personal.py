@@ -56,7 +56,7 @@ COLUMNS = {
     " verify_token_ciphertext problem",
     "embeddings": "corpus model digest",
     "import_changes": "name before after",
-    "knowledge_entries": "title text source error",
+    "knowledge_entries": "title text source error warnings",
     "knowledge_passages": "text",
     "knowledge_terms": "term",
     "knowledge_uploads": "content",

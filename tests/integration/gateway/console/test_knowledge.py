@@ -2,8 +2,9 @@
 
 from functools import partial
 
+from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.value_objects.knowledge import ReadFailure
-from gateway.interface.console.knowledge import _FAILURES
+from gateway.interface.console.knowledge import _FAILURES, _WARNINGS
 from shared.kernel.ids import new_id
 from tests.support import rows
 from tests.support.commerce.documents import a_picture
@@ -40,6 +41,20 @@ async def test_a_photo_is_refused_beside_its_field(http, owner):
 
 def test_the_console_and_the_api_give_the_same_reasons():
     assert {each: each.message for each in ReadFailure} == _FAILURES
+    assert {each: each.message for each in ReadWarning} == _WARNINGS
+
+
+async def test_a_pasted_table_keeps_its_columns_and_warns_of_struck_text(
+    http, owner, gateway_db, shop
+):
+    form = {"title": "Harga", "text": "\tKatun\tLinen\r\nM\t\t~~150.000~~ 135.000\r\n"}
+    await http.post(URL, data=form, headers=owner)
+
+    query = "SELECT entry_id, text FROM knowledge_passages WHERE tenant_id = $1"
+    [(entry, passage)] = await gateway_db.fetch(query, shop.id)
+    assert passage == "- | Katun | Linen\nM | - | 135.000"
+    for url in (URL, f"{URL}/{entry}"):
+        assert "dicoret tidak dipakai" in (await http.get(url, headers=owner | INDONESIAN)).text
 
 
 async def test_a_staff_answer_becomes_an_entry_in_one_click(http, owner, gateway_db, shop):

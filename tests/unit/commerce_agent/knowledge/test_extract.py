@@ -30,7 +30,6 @@ def test_every_page_of_a_pdf_is_read_even_if_copying_is_restricted(password):
     assert extract(file).text == "Retur dalam 7 hari.\n\nGaransi 1 tahun."
 
 
-@pytest.mark.filterwarnings("ignore:SOCKS support")
 def test_a_web_page_gives_its_title_and_content_without_scripts():
     document = extract(PAGE.encode())
     assert document.title == "FAQ Toko"
@@ -38,7 +37,6 @@ def test_a_web_page_gives_its_title_and_content_without_scripts():
     assert "rahasia" not in document.text
 
 
-@pytest.mark.filterwarnings("ignore:SOCKS support")
 def test_the_collapsed_answers_of_an_faq_are_read():
     page = f"""<html><body><main><p>{"Kami menjual kopi sejak lama di Bandung. " * 8}</p><h2>
     <button>Bisa dicicil?</button></h2><div style="display:none" aria-hidden="true">
@@ -66,6 +64,10 @@ def test_text_is_read_in_the_encodings_of_notepad(encoding):
         ("unsupported", lambda: b"PK\x03\x04 xl/workbook.xml"),
         ("empty", lambda: b" \n"),
         ("empty", a_docx),
+        ("broken", lambda: a_docx(paragraph("Halo"))[:-30]),
+        ("too_complex", lambda: a_docx(" " * 26_000_000)),
+        ("too_complex", lambda: b"<div>" * 3000 + b"akhir"),
+        ("page_empty", lambda: b"<div id=root>Memuat...</div><script src=a.js></script>"),
     ],
 )
 def test_an_unreadable_file_names_its_reason(reason, file):

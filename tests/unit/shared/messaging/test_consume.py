@@ -12,7 +12,12 @@ from prometheus_client import REGISTRY
 from shared.config.settings import QueueSettings
 from shared.kernel.errors import Conflict, TooMany, Unavailable
 from shared.kernel.ids import TenantId, new_id
-from shared.messaging.consume import MAX_ATTEMPTS, consume
+from shared.messaging.consume import (
+    BACKGROUND_SLOTS,
+    BACKGROUND_SLOTS_PER_TENANT,
+    MAX_ATTEMPTS,
+    consume,
+)
 from shared.messaging.port import (
     Claim,
     ClaimLost,
@@ -469,3 +474,36 @@ async def test_outcomes_are_counted(shop: Shop) -> None:
         await shop.until(lambda: not shop.store.rows)
 
     assert (count("done"), count("dead_lettered")) == (before[0] + 1, before[1] + 1)
+
+
+@pytest.mark.parametrize(
+    ("tenants", "running"), [(1, BACKGROUND_SLOTS_PER_TENANT), (20, BACKGROUND_SLOTS)]
+)
+async def test_background_work_leaves_the_slots_to_other_work(
+    shop: Shop, tenants: int, running: int
+) -> None:
+    may_end, started = asyncio.Event(), list[str]()
+
+    async def read(claim: Claim) -> None:
+        started.append(claim.key)
+        await may_end.wait()
+        shop.store.finish(claim)
+
+    for tenant in [TENANT, *(TenantId(new_id()) for _ in range(tenants - 1))]:
+        for number in range(5):
+            shop.put(f"{tenant} {number}", tenant=tenant, kind="read")
+    routes = {"read": Route(handle=read, is_background=True), **brew(shop.handler())}
+
+    async with shop.open(routes):
+        await shop.until(lambda: len(started) >= running)
+        shop.put("reply")
+        await shop.until(lambda: bool(shop.seen))
+        assert len(started) == running
+
+        may_end.set()
+        async with asyncio.timeout(10):
+            while shop.store.rows:
+                shop.store.ahead += timedelta(seconds=1)
+                await asyncio.sleep(0.005)
+
+    assert (len(set(started)), shop.letters) == (5 * tenants, [])

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus
+from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, ReadWarning
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
 from shared.kernel.ids import ConversationId
 
@@ -18,6 +18,7 @@ class EntryRow:
     source: str
     status: EntryStatus
     error: str | None
+    warnings: tuple[ReadWarning, ...] = ()
     updated_at: datetime
     version: int
 

@@ -5,6 +5,7 @@ from datetime import datetime
 from enum import StrEnum
 from typing import Final
 
+from commerce_agent.domain.services.knowledge.plain_text import with_tables, without_struck_text
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
 from shared.kernel.errors import Conflict, NotFound
@@ -14,6 +15,9 @@ from shared.kernel.ids import TenantId
 MAX_TITLE_LENGTH: Final = 300
 MAX_TEXT_LENGTH: Final = 300_000
 """In characters, about 100 pages."""
+MAX_SHOP_BYTES: Final = 5_000_000
+"""For the titles and texts of all entries. Their index takes up to thirty times as much."""
+MAX_UNREAD_ENTRIES: Final = 200
 
 
 class EntryNotFound(NotFound):
@@ -29,6 +33,46 @@ class EntryBeingRead(Conflict):
 class NotAWebPage(Conflict):
     code = "not_a_web_page"
     message = "Only a web page can be read again. To replace a file, upload it again."
+
+
+class KnowledgeFull(Conflict):
+    code = "knowledge_full"
+    message = "The shop's knowledge is limited to 5 MB of text. Delete entries to make room."
+
+
+class TooManyUnread(Conflict):
+    code = "knowledge_busy"
+    message = "200 files and pages are waiting to be read. Add more when they are done."
+
+
+class ReadWarning(StrEnum):
+    """Something in a document that its entry lacks or may have wrong."""
+
+    STRUCK_TEXT = "struck_text"
+    PICTURES = "pictures"
+    SCANNED_PAGES = "scanned_pages"
+    NEEDS_SCRIPT = "needs_script"
+    HIDDEN_CELLS = "hidden_cells"
+    FAILED_FORMULAS = "failed_formulas"
+    UNCLEAR_LAYOUT = "unclear_layout"
+    UNCLEAR_CHARACTERS = "unclear_characters"
+
+    @property
+    def message(self) -> str:
+        """The cause and the fix, for the shop's owner."""
+        return _WARNINGS[self]
+
+
+_WARNINGS: Final = {
+    ReadWarning.STRUCK_TEXT: "Struck-out text is not used.",
+    ReadWarning.PICTURES: "Pictures and embedded content were not read. Add any text from them.",
+    ReadWarning.SCANNED_PAGES: "Some pages are only pictures and were not read. Add their text.",
+    ReadWarning.NEEDS_SCRIPT: "Text that the page loads with JavaScript may be missing. Check it.",
+    ReadWarning.HIDDEN_CELLS: "Hidden sheets, rows and columns were not read.",
+    ReadWarning.FAILED_FORMULAS: "Some formulas have no result. Their cells were left empty.",
+    ReadWarning.UNCLEAR_LAYOUT: "Some columns or struck-out text may be misread. Check the text.",
+    ReadWarning.UNCLEAR_CHARACTERS: "Some characters may be wrong or missing. Check the text.",
+}
 
 
 class EntryKind(StrEnum):
@@ -60,6 +104,8 @@ class KnowledgeEntry(Aggregate):
     status: EntryStatus = EntryStatus.READY
     error: str | None = None
     """The `ReadFailure` of the last attempt to read the source."""
+    warnings: tuple[ReadWarning, ...] = ()
+    """They last until the text is changed."""
     updated_at: datetime
     version: int = 1
 
@@ -70,7 +116,10 @@ class KnowledgeEntry(Aggregate):
         if title is not None:
             self.title = valid_title(title)
         if text is not None:
-            self.text, self.status, self.error = valid_text(text), EntryStatus.READY, None
+            if (text := valid_text(text)) != self.text:
+                is_struck = without_struck_text(text) != text
+                self.warnings = (ReadWarning.STRUCK_TEXT,) if is_struck else ()
+            self.text, self.status, self.error = text, EntryStatus.READY, None
         self.updated_at = at
 
     def read_again(self) -> None:
@@ -79,11 +128,14 @@ class KnowledgeEntry(Aggregate):
             raise NotAWebPage
         self.status, self.error = EntryStatus.READING, None
 
-    def finish_reading(self, *, text: str, title: str, at: datetime) -> None:
+    def finish_reading(
+        self, *, text: str, title: str, at: datetime, warnings: tuple[ReadWarning, ...] = ()
+    ) -> None:
         """Store the extracted text. The document's own title replaces a mere URL."""
         if title and self.title == self.source[:MAX_TITLE_LENGTH]:
             self.title = title
         self.text, self.status, self.error, self.updated_at = text, EntryStatus.READY, None, at
+        self.warnings = warnings
 
     def fail_reading(self, error: str, *, at: datetime) -> None:
         """Record the failure. The text of an earlier successful read stays in use."""
@@ -98,7 +150,8 @@ def valid_title(title: str) -> str:
 def valid_text(text: str) -> str:
     """Validate and normalize an entry's text. Raises `BadText`."""
     # text pasted from Word or a PDF has these kinds of line break
-    cleaned = paragraph("\n".join(text.splitlines()), field="text", longest=MAX_TEXT_LENGTH)
+    text = with_tables("\n".join(text.splitlines()))
+    cleaned = paragraph(text, field="text", longest=MAX_TEXT_LENGTH)
     if not cleaned:
         raise BadText("text must not be empty", field="text")
     return cleaned

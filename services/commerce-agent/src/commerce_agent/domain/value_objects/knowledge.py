@@ -3,7 +3,7 @@
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH
+from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, KnowledgeFull
 from shared.kernel.errors import Invalid
 
 MAX_FILE_BYTES: Final = 10_000_000
@@ -26,6 +26,7 @@ class ReadFailure(StrEnum):
     PAGE_MISSING = "page_missing"
     PAGE_FORBIDDEN = "page_forbidden"
     PAGE_EMPTY = "page_empty"
+    KNOWLEDGE_FULL = "knowledge_full"
 
     @property
     def message(self) -> str:
@@ -34,8 +35,10 @@ class ReadFailure(StrEnum):
 
 
 _MESSAGES: Final = {
-    ReadFailure.UNSUPPORTED: "Only PDF, Word (.docx), HTML and text files can be read.",
-    ReadFailure.OLD_WORD: "This is an old Office format. Save it as .docx or PDF.",
+    ReadFailure.UNSUPPORTED: (
+        "Only PDF, Word (.docx), Excel (.xlsx), CSV, HTML and text files can be read."
+    ),
+    ReadFailure.OLD_WORD: "This is an old Office format. Save it as .docx, .xlsx or PDF.",
     ReadFailure.BROKEN: "The file is damaged. Save or export it again.",
     ReadFailure.ENCRYPTED: "The file has a password. Save a copy without one.",
     ReadFailure.SCANNED: "The PDF has only pictures, such as scans. Paste its text instead.",
@@ -50,6 +53,7 @@ _MESSAGES: Final = {
     ReadFailure.PAGE_MISSING: "The website has no page at this address.",
     ReadFailure.PAGE_FORBIDDEN: "The website needs a login or blocks robots. Paste the text.",
     ReadFailure.PAGE_EMPTY: "The page has no text without JavaScript. Paste its text instead.",
+    ReadFailure.KNOWLEDGE_FULL: KnowledgeFull.message,
 }
 
 

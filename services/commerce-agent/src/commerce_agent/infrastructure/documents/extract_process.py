@@ -1,9 +1,14 @@
-"""The program that extracts one document: bytes on standard input, JSON on standard output."""
+"""The program that extracts one document: bytes on standard input, JSON on standard output.
+
+The variable ``EXTRACT_OPTIONS`` holds the keyword arguments of `extract`, as JSON.
+"""
 
 import json
+import os
 import resource
 import sys
 from contextlib import suppress
+from dataclasses import asdict
 from typing import Final
 
 from commerce_agent.domain.value_objects.knowledge import (
@@ -24,9 +29,10 @@ def main() -> None:
     for kind, value in _LIMITS.items():
         with suppress(ValueError, OSError):  # a lower limit applies already, or macOS refuses it
             resource.setrlimit(kind, (value, value))
+    sys.setrecursionlimit(20_000)  # unclosed tags nest old pages thousands deep
+    options = json.loads(os.environ.get("EXTRACT_OPTIONS", "{}"))
     try:
-        document = extract(sys.stdin.buffer.read())
-        result = {"text": document.text, "title": document.title}
+        result = asdict(extract(sys.stdin.buffer.read(), **options))
     except UnreadableDocument as error:
         result = {"error": error.reason}
     except MemoryError:

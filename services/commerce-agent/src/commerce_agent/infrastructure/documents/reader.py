@@ -13,6 +13,7 @@ import orjson
 import structlog
 
 from commerce_agent.application.ports.documents import Document
+from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.value_objects.knowledge import (
     MAX_FILE_BYTES,
     READ_TIMEOUT_SECONDS,
@@ -51,46 +52,54 @@ class IsolatedDocumentReader:
         self._slots = asyncio.Semaphore(_MAX_PROCESSES)
 
     async def read_file(self, content: bytes) -> Document:
-        async with self._slots:
-            result = orjson.loads(await self._run(content))
-        if "error" in result:
-            raise UnreadableDocument(ReadFailure(result["error"]))
-        return Document(**result)
+        return await self._extract(content)
+
+    async def read_workbook(self, content: bytes, *, locale: str) -> Document:
+        return await self._extract(content, locale=locale)
 
     async def read_page(self, url: str) -> Document:
         try:
             async with asyncio.timeout(DOWNLOAD_TIMEOUT.total_seconds()):
-                content = await self._download(url)
+                content, charset, url = await self._download(url)
         except (AddressRefused, httpx2.InvalidURL, httpx2.UnsupportedProtocol) as error:
             raise UnreadableDocument(ReadFailure.ADDRESS_REFUSED) from error
         except (TimeoutError, httpx2.HTTPError) as error:
             raise UnreadableDocument(ReadFailure.UNREACHABLE) from error
         try:
-            return await self.read_file(content)
+            return await self._extract(content, charset=charset, url=url)
         except UnreadableDocument as error:
             if error.reason is ReadFailure.EMPTY:
                 raise UnreadableDocument(ReadFailure.PAGE_EMPTY) from error
             raise
 
-    async def _download(self, url: str) -> bytes:
-        """Follow redirects one by one; the client checks each address."""
+    async def _extract(self, content: bytes, **options: str) -> Document:
+        async with self._slots:
+            result = orjson.loads(await self._run(content, orjson.dumps(options).decode()))
+        if "error" in result:
+            raise UnreadableDocument(ReadFailure(result["error"]))
+        warnings = tuple(map(ReadWarning, result["warnings"]))
+        return Document(result["text"], result["title"], warnings)
+
+    async def _download(self, url: str) -> tuple[bytes, str, str]:
+        """Return the body, its charset and its URL. The client checks each redirect's address."""
         client = open_client(self._allow_hosts, timeout=DOWNLOAD_TIMEOUT, headers=_HEADERS)
         async with client:
             for _ in range(MAX_REDIRECTS + 1):
                 async with client.stream("GET", url) as response:
                     if not response.has_redirect_location:
-                        return await _body(response)
+                        return await _body(response), response.charset_encoding or "", url
                     url = str(response.url.join(response.headers["location"]))
         raise UnreadableDocument(ReadFailure.UNREACHABLE)
 
-    async def _run(self, content: bytes) -> bytes:
+    async def _run(self, content: bytes, options: str) -> bytes:
         process = await asyncio.create_subprocess_exec(
             *(sys.executable, "-P", "-m", _PROGRAM),
             stdin=asyncio.subprocess.PIPE,
             stdout=asyncio.subprocess.PIPE,
             stderr=asyncio.subprocess.DEVNULL,  # a traceback may quote the document
             # only what Python needs to start, none of the platform's secrets
-            env={k: v for k, v in os.environ.items() if k.startswith(("PYTHON", "LD_", "DYLD_"))},
+            env={k: v for k, v in os.environ.items() if k.startswith(("PYTHON", "LD_", "DYLD_"))}
+            | {"EXTRACT_OPTIONS": options},
         )
         try:
             output, _ = await asyncio.wait_for(process.communicate(content), self._timeout)

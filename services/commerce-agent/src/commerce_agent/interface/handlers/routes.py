@@ -60,6 +60,8 @@ _TURN_MARGIN: Final = timedelta(seconds=90)
 """Added to the turn's own deadline, which fires first, so the task's deadline only ends a hang."""
 _FILE_DEADLINE: Final = timedelta(minutes=2)
 """Enough for three slow WAHA requests, or for one transcription."""
+_READ_DEADLINE: Final = timedelta(minutes=20)
+"""Includes the wait for an extraction process. The download and the extraction have own limits."""
 
 Join: TypeAlias = Callable[[Transaction], UnitOfWork]
 """Opens a unit of work inside a transaction that the caller commits."""
@@ -135,7 +137,14 @@ def task_routes(
         DISPATCH_EVENTS: Route(handle=news.handle),
         CALLBACK: Route(handle=callbacks.handle, give_up=callbacks.desk.give_up),
         **(
-            {READ_TASK: Route(handle=documents.handle, give_up=_joined(join, documents.give_up))}
+            {
+                READ_TASK: Route(
+                    handle=documents.handle,
+                    give_up=_joined(join, documents.give_up),
+                    deadline=_READ_DEADLINE,
+                    is_background=True,
+                )
+            }
             if documents
             else {}
         ),

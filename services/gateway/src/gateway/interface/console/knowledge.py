@@ -3,9 +3,9 @@
 from typing import Annotated, Final
 
 from fastapi import Form, Query, Response, UploadFile
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
-from commerce_agent.domain.entities.knowledge import EntryKind
+from commerce_agent.domain.entities.knowledge import EntryKind, ReadWarning
 from commerce_agent.domain.services.knowledge.personal_details import (
     PersonalDetail,
     find_personal_details,
@@ -26,8 +26,10 @@ router = console_router("/console/knowledge", Scope.KNOWLEDGE_READ)
 
 _QUESTIONS_PER_PAGE: Final = 20
 _FAILURES: Final = {
-    ReadFailure.UNSUPPORTED: N_("Only PDF, Word (.docx), HTML and text files can be read."),
-    ReadFailure.OLD_WORD: N_("This is an old Office format. Save it as .docx or PDF."),
+    ReadFailure.UNSUPPORTED: N_(
+        "Only PDF, Word (.docx), Excel (.xlsx), CSV, HTML and text files can be read."
+    ),
+    ReadFailure.OLD_WORD: N_("This is an old Office format. Save it as .docx, .xlsx or PDF."),
     ReadFailure.BROKEN: N_("The file is damaged. Save or export it again."),
     ReadFailure.ENCRYPTED: N_("The file has a password. Save a copy without one."),
     ReadFailure.SCANNED: N_("The PDF has only pictures, such as scans. Paste its text instead."),
@@ -44,6 +46,27 @@ _FAILURES: Final = {
     ReadFailure.PAGE_MISSING: N_("The website has no page at this address."),
     ReadFailure.PAGE_FORBIDDEN: N_("The website needs a login or blocks robots. Paste the text."),
     ReadFailure.PAGE_EMPTY: N_("The page has no text without JavaScript. Paste its text instead."),
+    ReadFailure.KNOWLEDGE_FULL: N_(
+        "The shop's knowledge is limited to 5 MB of text. Delete entries to make room."
+    ),
+}
+_WARNINGS: Final = {
+    ReadWarning.STRUCK_TEXT: N_("Struck-out text is not used."),
+    ReadWarning.PICTURES: N_(
+        "Pictures and embedded content were not read. Add any text from them."
+    ),
+    ReadWarning.SCANNED_PAGES: N_(
+        "Some pages are only pictures and were not read. Add their text."
+    ),
+    ReadWarning.NEEDS_SCRIPT: N_(
+        "Text that the page loads with JavaScript may be missing. Check it."
+    ),
+    ReadWarning.HIDDEN_CELLS: N_("Hidden sheets, rows and columns were not read."),
+    ReadWarning.FAILED_FORMULAS: N_("Some formulas have no result. Their cells were left empty."),
+    ReadWarning.UNCLEAR_LAYOUT: N_(
+        "Some columns or struck-out text may be misread. Check the text."
+    ),
+    ReadWarning.UNCLEAR_CHARACTERS: N_("Some characters may be wrong or missing. Check the text."),
 }
 
 _DETAILS: Final = {
@@ -55,6 +78,9 @@ _DETAILS: Final = {
 
 
 class EntryForm(FormModel):
+    # a pasted table may start with the tab after an empty cell
+    model_config = ConfigDict(str_strip_whitespace=False)
+
     title: str
     text: str
     kind: EntryKind = EntryKind.TEXT
@@ -84,6 +110,7 @@ async def entries_page(
         entries=await knowledge.queries.entries(tenant, cursor=cursor),
         unanswered=await knowledge.queries.count_questions(tenant),
         failures=_FAILURES,
+        warnings=_WARNINGS,
     )
 
 
@@ -159,7 +186,9 @@ async def dismiss_question(view: CurrentView, question_id: QuestionId) -> Respon
 @router.get("/{entry_id}")
 async def entry_page(view: CurrentView, entry_id: KnowledgeId) -> Response:
     entry = await view.container.knowledge.queries.entry(view.tenant_id, entry_id)
-    return await view.page("console/knowledge/entry.html", entry=entry, failures=_FAILURES)
+    return await view.page(
+        "console/knowledge/entry.html", entry=entry, failures=_FAILURES, warnings=_WARNINGS
+    )
 
 
 @router.post("/{entry_id}")

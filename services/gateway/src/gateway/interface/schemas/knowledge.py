@@ -11,6 +11,7 @@ from commerce_agent.domain.entities.knowledge import (
     MAX_TITLE_LENGTH,
     EntryKind,
     EntryStatus,
+    ReadWarning,
 )
 from commerce_agent.domain.value_objects.knowledge import ReadFailure
 from gateway.interface.schemas.common import RequestBody, ResponseBody
@@ -59,6 +60,9 @@ class _Entry(ResponseBody):
     source: str = Field(description="The file's name or the page's URL.")
     status: EntryStatus
     error: ReadFailure | None = Field(description="Why the file or page could not be read.")
+    warnings: list[ReadWarning] = Field(
+        default=[], description="What the text lacks or may have wrong."
+    )
     updated_at: datetime
     version: int
 
@@ -66,6 +70,11 @@ class _Entry(ResponseBody):
     @property
     def error_message(self) -> str | None:
         return self.error.message if self.error else None
+
+    @computed_field(description="The `warnings` in words, with what to do.")  # type: ignore[prop-decorator]
+    @property
+    def warning_messages(self) -> list[str]:
+        return [each.message for each in self.warnings]
 
 
 class KnowledgeResponse(_Entry):

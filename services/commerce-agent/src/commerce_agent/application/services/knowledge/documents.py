@@ -1,21 +1,26 @@
 """Knowledge from files and web pages: accepted at once, read by a worker."""
 
-from dataclasses import dataclass
+import asyncio
+from collections import defaultdict
+from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 from uuid import UUID
 
 from commerce_agent.application.ports.documents import Document, DocumentReader
-from commerce_agent.application.services.knowledge.knowledge_service import index_entry
+from commerce_agent.application.services.knowledge.knowledge_service import has_room, index_entry
 from commerce_agent.application.tasks import read_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.knowledge import (
     MAX_TITLE_LENGTH,
+    MAX_UNREAD_ENTRIES,
     EntryKind,
     EntryStatus,
     KnowledgeEntry,
+    KnowledgeFull,
+    TooManyUnread,
     valid_title,
 )
-from commerce_agent.domain.services.knowledge.formats import format_of
+from commerce_agent.domain.services.knowledge.formats import DocumentFormat, format_of
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.domain.value_objects.knowledge import (
     MAX_FILE_BYTES,
@@ -31,7 +36,7 @@ MAX_URL_LENGTH = 2000
 
 @dataclass(frozen=True, slots=True)
 class DocumentService:
-    """Adds entries in status ``reading``."""
+    """Adds entries in status ``reading``. Adding raises `KnowledgeFull`, `TooManyUnread`."""
 
     uow: UnitOfWorkFactory
 
@@ -41,7 +46,7 @@ class DocumentService:
         """Store a file for reading. Raises `UnreadableDocument` for a wrong format or size."""
         if len(content) > MAX_FILE_BYTES:
             raise UnreadableDocument(ReadFailure.TOO_LARGE)
-        extension = format_of(content)
+        extension = await asyncio.to_thread(format_of, content)
         name = tidy_line(name) or f"document.{extension}"
         async with self.uow(tenant_id) as uow:
             entry = await _add(uow, EntryKind.FILE, source=name, title=title)
@@ -79,12 +84,17 @@ class DocumentImport:
 
     uow: UnitOfWorkFactory
     reader: DocumentReader
+    _turns: defaultdict[TenantId, asyncio.Lock] = field(
+        init=False, default_factory=lambda: defaultdict(asyncio.Lock)
+    )
+    """A shop's files are read one at a time, which leaves the reader's other process to others."""
 
     async def handle(self, claim: Claim) -> None:
         async with self.uow(claim.tenant_id) as uow:
             entry = await _find_unread(uow, claim)
             upload = await uow.knowledge.find_upload(entry) if entry else None
-        outcome = await self._read(entry, upload) if entry else None
+            currency = (await uow.tenants.get(claim.tenant_id)).currency
+        outcome = await self._read(entry, upload or b"", currency) if entry else None
         async with self.uow(claim.tenant_id) as uow:
             if outcome is not None:
                 await _finish(uow, claim, outcome)
@@ -95,16 +105,26 @@ class DocumentImport:
         """Mark the entry as failed, so that it does not wait for ever."""
         await _finish(uow, claim, ReadFailure.TOO_COMPLEX)
 
-    async def _read(self, entry: KnowledgeEntry, upload: bytes | None) -> Document | ReadFailure:
+    async def _read(
+        self, entry: KnowledgeEntry, upload: bytes, currency: str
+    ) -> Document | ReadFailure:
         try:
             if entry.kind is EntryKind.PAGE:
                 return await self.reader.read_page(entry.source)
-            return await self.reader.read_file(upload or b"")
+            async with self._turns[entry.tenant_id]:
+                if await asyncio.to_thread(format_of, upload) is not DocumentFormat.WORKBOOK:
+                    return await self.reader.read_file(upload)
+                locale = "id" if currency == "IDR" else "en"
+                return await self.reader.read_workbook(upload, locale=locale)
         except UnreadableDocument as error:
             return error.reason
 
 
 async def _add(uow: UnitOfWork, kind: EntryKind, *, source: str, title: str) -> KnowledgeEntry:
+    if not await has_room(uow, source):
+        raise KnowledgeFull
+    if await uow.knowledge.count_unread() >= MAX_UNREAD_ENTRIES:
+        raise TooManyUnread
     entry = KnowledgeEntry(
         id=KnowledgeId(new_id()),
         tenant_id=uow.tx.tenant_id,
@@ -133,11 +153,17 @@ async def _finish(uow: UnitOfWork, claim: Claim, outcome: Document | ReadFailure
     if (entry := await _find_unread(uow, claim)) is None:
         return
     await uow.knowledge.remove_upload(entry)
+    if isinstance(outcome, Document) and not await has_room(
+        uow, outcome.text, instead_of=entry.text
+    ):
+        outcome = ReadFailure.KNOWLEDGE_FULL
     if isinstance(outcome, ReadFailure):
         entry.fail_reading(outcome, at=await uow.now())
         return
     title = tidy_line(outcome.title, longest=MAX_TITLE_LENGTH)
-    entry.finish_reading(text=outcome.text, title=title, at=await uow.now())
+    entry.finish_reading(
+        text=outcome.text, title=title, warnings=outcome.warnings, at=await uow.now()
+    )
     await index_entry(uow, entry)
 
 

@@ -7,9 +7,10 @@ from dataclasses import dataclass
 from commerce_agent.application.tasks import embed_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.knowledge import (
+    MAX_SHOP_BYTES,
     EntryKind,
     KnowledgeEntry,
-    valid_text,
+    KnowledgeFull,
     valid_title,
 )
 from commerce_agent.domain.services.knowledge.passages import passages_of
@@ -29,8 +30,11 @@ class KnowledgeService:
 
         Raises:
             BadText: the title or the text is empty or too long.
+            KnowledgeFull: the shop has no room for it.
         """
         async with self.uow(tenant_id) as uow:
+            if not await has_room(uow, title + text):
+                raise KnowledgeFull
             entry = await add_entry(uow, title=title, text=text, kind=kind)
             await uow.commit()
         return entry
@@ -52,11 +56,18 @@ class KnowledgeService:
         text: str | None = None,
         expected_version: int | None = None,
     ) -> KnowledgeEntry:
-        """Edit an entry. Raises `EntryNotFound`, `EntryBeingRead`, `BadText`, `VersionConflict`."""
+        """Edit an entry.
+
+        Raises:
+            EntryNotFound, EntryBeingRead, BadText, VersionConflict, KnowledgeFull
+        """
         async with self.uow(tenant_id) as uow:
             entry = await uow.knowledge.get(entry_id)
             expect_version(entry.version, expected_version)
+            earlier_text = entry.text
             entry.edit(title=title, text=text, at=await uow.now())
+            if not await has_room(uow, entry.text, instead_of=earlier_text):
+                raise KnowledgeFull
             await index_entry(uow, entry)
             await uow.commit()
         return entry
@@ -79,12 +90,18 @@ async def add_entry(
         tenant_id=uow.tx.tenant_id,
         kind=kind or (EntryKind.QA if title.endswith("?") else EntryKind.TEXT),
         title=title,
-        text=valid_text(text),
         updated_at=await uow.now(),
     )
+    entry.edit(title=None, text=text, at=entry.updated_at)
     uow.knowledge.add(entry)
     await index_entry(uow, entry)
     return entry
+
+
+async def has_room(uow: UnitOfWork, text: str, *, instead_of: str = "") -> bool:
+    """Tell whether a text fits into the shop's knowledge. A shop over the limit may shorten."""
+    growth = len(text.encode(errors="replace")) - len(instead_of.encode())
+    return growth <= 0 or await uow.knowledge.size() + growth <= MAX_SHOP_BYTES
 
 
 async def index_entry(uow: UnitOfWork, entry: KnowledgeEntry) -> None:

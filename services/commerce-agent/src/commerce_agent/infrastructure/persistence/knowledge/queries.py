@@ -13,7 +13,12 @@ from commerce_agent.application.queries.page import (
     page_of,
     validate_limit,
 )
-from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, KnowledgeEntry
+from commerce_agent.domain.entities.knowledge import (
+    EntryKind,
+    EntryStatus,
+    KnowledgeEntry,
+    ReadWarning,
+)
 from commerce_agent.domain.services.knowledge.personal_details import find_personal_details
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.infrastructure.persistence.knowledge.repository import (
@@ -95,7 +100,13 @@ class SqlKnowledgeQueries:
 
 
 def _entry_row(row: RowMapping) -> EntryRow:
-    return from_row(EntryRow, row, kind=EntryKind(row["kind"]), status=EntryStatus(row["status"]))
+    return from_row(
+        EntryRow,
+        row,
+        kind=EntryKind(row["kind"]),
+        status=EntryStatus(row["status"]),
+        warnings=tuple(map(ReadWarning, row["warnings"])),
+    )
 
 
 def _question_row(*, replies: list[str], **question: Any) -> QuestionRow:

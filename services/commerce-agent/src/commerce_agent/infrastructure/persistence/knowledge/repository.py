@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Final
 
-from sqlalchemy import ColumnElement, RowMapping, Table, delete, exists, insert, select, text
+from sqlalchemy import ColumnElement, RowMapping, Table, delete, exists, func, insert, select, text
 from sqlalchemy import text as sql
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -13,6 +13,7 @@ from commerce_agent.domain.entities.knowledge import (
     EntryNotFound,
     EntryStatus,
     KnowledgeEntry,
+    ReadWarning,
 )
 from commerce_agent.domain.services.knowledge.passages import Passage
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
@@ -74,6 +75,17 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
         has_entries = exists().where(knowledge_entries.c.tenant_id == self._tenant_id)
         return not await self._connection.scalar(select(has_entries))
 
+    async def size(self) -> int:
+        entry = knowledge_entries.c
+        total = func.sum(func.octet_length(entry.title) + func.octet_length(entry.text))
+        query = select(total).where(entry.tenant_id == self._tenant_id)
+        return await self._connection.scalar(query) or 0
+
+    async def count_unread(self) -> int:
+        entry = knowledge_entries.c
+        unread = entry.tenant_id == self._tenant_id, entry.status == EntryStatus.READING.value
+        return await self._connection.scalar(select(func.count()).where(*unread)) or 0
+
     async def index(self, entry: KnowledgeEntry, passages: Sequence[Passage]) -> None:
         await self.flush()  # locks the entry's row, so concurrent edits cannot mix their passages
         await self._delete(knowledge_terms, entry)
@@ -99,12 +111,22 @@ class SqlKnowledgeRepository(OneRowRepository[KnowledgeEntry]):
 
 
 def _to_row(entry: KnowledgeEntry) -> Row:
-    return to_row(entry, knowledge_entries, kind=entry.kind.value, status=entry.status.value)
+    return to_row(
+        entry,
+        knowledge_entries,
+        kind=entry.kind.value,
+        status=entry.status.value,
+        warnings=[each.value for each in entry.warnings],
+    )
 
 
 def _to_entry(row: RowMapping) -> KnowledgeEntry:
     return from_row(
-        KnowledgeEntry, row, kind=EntryKind(row["kind"]), status=EntryStatus(row["status"])
+        KnowledgeEntry,
+        row,
+        kind=EntryKind(row["kind"]),
+        status=EntryStatus(row["status"]),
+        warnings=tuple(map(ReadWarning, row["warnings"])),
     )
 
 

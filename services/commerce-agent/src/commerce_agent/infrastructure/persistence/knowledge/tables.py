@@ -35,6 +35,7 @@ knowledge_entries = Table(
     Column("source", Text, nullable=False, server_default=""),
     Column("status", Text, nullable=False, server_default="ready"),
     Column("error", Text),
+    Column("warnings", ARRAY(Text), nullable=False, server_default="{}"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("updated_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),

@@ -46,6 +46,8 @@ ExpectedVersion = Annotated[int | None, Depends(expected_version)]
 _FILE = file_body(
     "application/pdf",
     "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+    "text/csv",
     "text/html",
     "text/plain",
 )
@@ -91,7 +93,7 @@ async def upload_knowledge_file(
     name: Annotated[str, Query(max_length=255, description="The file's name.")] = "",
     title: Annotated[str, Query(max_length=MAX_TITLE_LENGTH)] = "",
 ) -> KnowledgeResponse:
-    """Add a PDF, Word, HTML or text file of up to 10 MB, sent as the request body.
+    """Add a PDF, Word, Excel, CSV, HTML or text file of up to 10 MB, sent as the request body.
 
     A worker reads it: the entry's `status` goes from `reading` to `ready` or `failed`. Returns 422
     `unreadable_document` for any other format.

@@ -1,0 +1,46 @@
+"""The marks of typed and pasted text: tabs between cells, and tildes around struck-out words."""
+
+import re
+from typing import Final
+
+from commerce_agent.domain.services.knowledge.tables import table_text
+
+_STRUCK: Final = re.compile(
+    r"(?<!~)~~(?=[^\s~])(?:[^~\n]|\n(?!\n))+(?<=\S)~~(?!~)"  # Markdown
+    r"|(?<![\w~/])~(?=[^\s~])[^~\n|]+(?<=[^\s(/-])~(?![\w~])"  # WhatsApp
+    r"|<(s|del|strike)>[^<]*</\1>"
+)
+_CELL_WITH_BREAKS: Final = re.compile(
+    r'(?<![^\t\n])"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"(?![^\t\n])'
+)
+_TABBED_LINES: Final = re.compile(
+    r"^[^\t\n]*\t.*(?:\n+(?:[^\t\n]{1,60}\n+)?[^\t\n]*\t.*)+", re.MULTILINE
+)
+_INDENT: Final = re.compile(r"\s*(?:(?:[^\w\s]|\w{1,2}[.)])\t)?")
+"""Word copies the bullet or number of a list with a tab after it."""
+
+
+def without_struck_text(text: str) -> str:
+    """Remove what is struck out. The cells of a table keep their places."""
+    valid, count = _STRUCK.subn(lambda match: re.sub(r"[^|\t\n]+", " ", match[0]), text)
+    return re.sub(" {2,}", " ", valid) if count else text
+
+
+def with_tables(text: str) -> str:
+    """Rewrite lines that were copied from a spreadsheet as a table."""
+    if "\t" not in text:
+        return text
+    text = _CELL_WITH_BREAKS.sub(lambda match: " ".join(match[1].split()), text)
+    return re.sub(r"\n{3,}", "\n\n", _TABBED_LINES.sub(_table, text))
+
+
+def _table(match: re.Match[str]) -> str:
+    lines = match[0].split("\n")
+    if not any("\t" in _INDENT.sub("", line, count=1).strip() for line in lines):
+        return match[0]
+    rows = [line.split("\t") for line in lines]
+    filled = [[cell for cell in row if cell.strip()] for row in rows]
+    # if no row lacks a cell, extra tabs only line the columns up
+    is_full = len({len(row) for row in filled if row}) == 1
+    is_ragged = len({len(row) for row in rows if any(row)}) > 1
+    return table_text(filled if is_full and is_ragged else rows)

@@ -1,0 +1,268 @@
+"""Finds the reading order, headings and tables of printed pages from where their text stands."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import groupby, pairwise
+from statistics import median
+from typing import Final, NamedTuple
+
+from commerce_agent.domain.entities.knowledge import ReadWarning
+from commerce_agent.domain.services.knowledge.tables import (
+    has_amount,
+    is_amount,
+    is_header,
+    table_text,
+)
+
+_HEADING_SIZE: Final = 1.2
+"""Relative to the usual size of the document's text."""
+_MARGIN_LINES: Final = 3
+
+
+class Piece(NamedTuple):
+    """Words that stand together on a line."""
+
+    x0: float
+    x1: float
+    text: str
+
+    def overlaps(self, other: "Piece") -> bool:
+        return self.x0 < other.x1 and other.x0 < self.x1
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A line of text, or a whole ruled table."""
+
+    y: float
+    size: float
+    pieces: list[Piece]
+    rows: list[list[str]] = field(default_factory=list)
+
+    @property
+    def cells(self) -> list[str]:
+        return [each.text for each in self.pieces]
+
+    @property
+    def text(self) -> str:
+        return " ".join(self.cells)
+
+
+def text_of_pages(pages: list[list[Line]], warnings: set[ReadWarning]) -> str:
+    """Write pages as text. A table that goes on from the page before keeps its header."""
+    size = median([line.size for page in pages for line in page if line.size] or [0])
+    parts: list[str | list[list[str]]] = []
+    table: list[list[str]] = []
+    columns: list[Piece] = []
+    pages, margins = _without_margins(pages)
+    for page in pages:
+        may_continue = True
+        for block in _blocks(_in_reading_order(page), size):
+            first = block[0]
+            if not first.rows and len(block) == 1 and not (may_continue and _fits(block, columns)):
+                is_heading = first.size > _HEADING_SIZE * size and not is_amount(first.text)
+                parts.append(f"# {first.text}" if is_heading else first.text)
+                may_continue = may_continue and not is_heading
+                continue
+            goes_on = may_continue and _fits(block, columns)
+            columns = [] if first.rows else columns if goes_on else _columns(block)
+            rows = first.rows or _rows(block, columns, warnings)
+            has_no_header = has_amount(*rows[0]) or not any(has_amount(*row) for row in table)
+            if may_continue and table and has_no_header and len(rows[0]) == len(table[0]):
+                if goes_on or first.rows:
+                    table += rows
+                    may_continue = False
+                    continue
+                warnings.add(ReadWarning.UNCLEAR_LAYOUT)
+            parts.append(table := rows)
+            may_continue = False
+        parts.append("")
+        if not page or not any(each is table for each in parts[-_MARGIN_LINES - 2 :]):
+            table, columns = [], []
+    texts = (each if isinstance(each, str) else table_text(each) for each in parts)
+    return "\n".join([*margins, "", *texts])
+
+
+def _without_margins(pages: list[list[Line]]) -> tuple[list[list[Line]], list[str]]:
+    """Take out the lines that most pages repeat at their top or bottom, and return them once."""
+
+    def key(line: Line, number: int) -> tuple[int, str]:
+        text = (
+            line.text if has_amount(line.text) else re.sub(rf"\b{number}\b", "", line.text, count=1)
+        )
+        return round(line.y), text
+
+    counts = Counter(key(line, n) for n, page in enumerate(pages, 1) for line in page)
+    margins: dict[tuple[int, str], str] = {}
+    kept = []
+    for number, page in enumerate(pages, 1):
+        lines = list(page)
+        for end in (0, -1) * _MARGIN_LINES:
+            if len(lines) < 2 or lines[end].rows:
+                continue
+            name = key(lines[end], number)
+            is_repeated = counts[name] > max(1, len(pages) / 2)
+            if is_repeated and (end or len(lines[0].pieces) < 2 or len(lines[1].pieces) < 2):
+                margins.setdefault(name, lines.pop(end).text)
+        kept.append(lines)
+    return kept, [text for (_, rest), text in margins.items() if rest]
+
+
+def _in_reading_order(lines: list[Line]) -> list[Line]:
+    """Put columns of running text after each other."""
+    starts = Counter(round(piece.x0) for line in lines for piece in line.pieces)
+    for x in sorted(x - 2 for x, count in starts.items() if count > 2):
+        at = 0
+        for is_open, group in groupby(lines, lambda line: _has_gap(line, x)):  # noqa: B023
+            run = list(group)
+            left, right = _side(run, -1e9, x), _side(run, x, 1e9)
+            if is_open and _is_prose(left) and _is_prose(right):
+                parts = (lines[:at], left, right, lines[at + len(run) :])
+                return [line for part in parts for line in _in_reading_order(part)]
+            at += len(run)
+    return lines
+
+
+def _has_gap(line: Line, x: float) -> bool:
+    return not any(piece.x0 < x < piece.x1 for piece in line.pieces)
+
+
+def _side(lines: list[Line], x0: float, x1: float) -> list[Line]:
+    cut = (
+        Line(line.y, line.size, [each for each in line.pieces if x0 <= each.x0 < x1], line.rows)
+        for line in lines
+    )
+    return [line for line in cut if line.pieces]
+
+
+def _is_prose(lines: list[Line]) -> bool:
+    """Tell sentences that run on from line to line from the cells of a table."""
+    texts = [text for line in lines for text in line.cells]
+    sentences = [text for text in texts if len(text.split()) > 2]
+    runs_on = sum(text[0].islower() or text[-1] in ".?" for text in sentences)
+    return (
+        len(lines) > 1
+        and len(sentences) >= 0.6 * len(texts)
+        and runs_on >= 0.4 * len(sentences)
+        and any(text[0].islower() for text in sentences)
+        and sum(map(is_amount, texts)) <= len(lines) // 15
+    )
+
+
+def _blocks(lines: list[Line], size: float) -> Iterator[list[Line]]:
+    """Yield the lines of each table together, and every other line alone."""
+    table: list[Line] = []
+    pending: list[Line] = []
+    """Lines with one piece, which belong to the table if more rows follow."""
+    for line, below in pairwise([*lines, Line(0, 0, [])]):
+        if len(line.pieces) < 2:
+            pending.append(line)
+            continue
+        if table and _ends_before(table, pending, line, below, size):
+            yield from _closed(table, pending)
+            table = []
+        elif not table:
+            yield from ([each] for each in pending)
+        table, pending = [*table, *pending, line] if table else [line], []
+    yield from _closed(table, pending)
+
+
+def _ends_before(
+    table: list[Line], between: list[Line], line: Line, below: Line, size: float
+) -> bool:
+    gaps = [b.y - a.y for a, b in pairwise([table[-1], *between, line])]
+    usual = median([b.y - a.y for a, b in pairwise(table[-9:])] or [2 * line.size])
+    is_apart = bool(between) or gaps[0] > 1.5 * usual
+    has_prices = any(has_amount(each.text) for each in table)
+    if is_apart and is_header(line.cells, below.cells) and (has_prices or len(table) == 1):
+        return has_prices or len(line.pieces) > len(table[0].pieces) or max(gaps) > 1.5 * usual
+    if is_apart and has_prices and not has_amount(line.text, below.text) and max(gaps) > 2 * usual:
+        return True
+    return min(gaps) < 0 or any(
+        each.rows
+        or (each.size > _HEADING_SIZE * size and not _fits([line], _columns(table)))
+        or (len(each.text) > 60 and sum(map(each.pieces[0].overlaps, line.pieces)) > 1)
+        for each in between
+    )
+
+
+def _closed(table: list[Line], following: list[Line]) -> Iterator[list[Line]]:
+    """Yield a table with the short lines right below it, and then the other lines."""
+    if len(table) > 1:
+        columns, usual = _columns(table), max(b.y - a.y for a, b in pairwise(table[-4:]))
+        while following and not following[0].rows and _fits(following[:1], columns):
+            if not 0 < following[0].y - table[-1].y < 1.1 * usual:
+                break
+            table, following = [*table, following[0]], following[1:]
+    yield from [table] if table else []
+    yield from ([each] for each in following)
+
+
+def _fits(lines: list[Line], columns: list[Piece]) -> bool:
+    """Tell whether each piece stands in exactly one of the columns."""
+    pieces = (piece for line in lines for piece in line.pieces)
+    return all(sum(map(piece.overlaps, columns)) == 1 for piece in pieces)
+
+
+def _columns(lines: list[Line]) -> list[Piece]:
+    """Find the columns, starting with the fullest rows. A column's text is its header."""
+    columns: list[Piece] = []
+    for line in sorted(lines, key=lambda each: -len(each.pieces)):
+        for piece in line.pieces:
+            touched = [each for each in columns if piece.overlaps(each)]
+            if len(touched) < 2:  # else it is merged across columns
+                columns = [each for each in columns if each not in touched]
+                columns.append(_spanning([piece, *touched]))
+    joined: list[Piece] = []
+    for column in sorted(columns):
+        # a header at the left edge of its column, above numbers at the right edge
+        if joined and _users(joined[-1], lines) == [0] and 0 not in _users(column, lines):
+            is_subheader = not has_amount(lines[_users(column, lines)[0]].text)
+            if not is_subheader:
+                joined[-1] = _spanning([joined[-1], column])
+                continue
+        joined.append(column)
+    return joined
+
+
+def _spanning(pieces: Sequence[Piece]) -> Piece:
+    return Piece(min(each.x0 for each in pieces), max(each.x1 for each in pieces), "")
+
+
+def _users(column: Piece, lines: list[Line]) -> list[int]:
+    return [at for at, line in enumerate(lines) if any(map(column.overlaps, line.pieces))]
+
+
+def _rows(lines: list[Line], columns: list[Piece], warnings: set[ReadWarning]) -> list[list[str]]:
+    """Put each piece into its columns, and join the lines of a row whose cells wrap."""
+    gaps = [b.y - a.y for a, b in pairwise(lines)]
+    row_gap = sorted(gaps)[len(gaps) * 4 // 5] if gaps else 0
+    rows: list[list[str]] = []
+    for line, gap in zip(lines, [row_gap, *gaps], strict=True):
+        row = [""] * len(columns)
+        for piece in line.pieces:
+            places = [at for at, column in enumerate(columns) if piece.overlaps(column)]
+            if len(places) > 1 and len(line.pieces) > 1 and has_amount(line.text):
+                warnings.add(ReadWarning.UNCLEAR_LAYOUT)
+            for at in places[:1] if len(line.pieces) == 1 and rows else places:
+                if is_amount(row[at]) and is_amount(piece.text):
+                    warnings.add(ReadWarning.UNCLEAR_LAYOUT)
+                row[at] = f"{row[at]} {piece.text}".strip()
+        pairs = list(zip(rows[-1], row, strict=True)) if rows else []
+        is_tight = gap < min(0.85 * row_gap, 1.5 * line.size)
+        runs_on = len(line.pieces) == 1 and line.text[0].islower() and gap < 1.5 * line.size
+        is_below_header = len(rows) == 1 and has_amount(*row) and all(a for a, b in pairs if b)
+        if (
+            pairs
+            and (is_tight or runs_on)
+            and not is_below_header
+            and not any(has_amount(a) and has_amount(b) for a, b in pairs)
+        ):
+            rows[-1] = [f"{a} {b}".strip() for a, b in pairs]
+        else:
+            rows.append(row)
+    if sum(any(cell[:1].islower() and cell.count(" ") > 3 for cell in row) for row in rows) > 2:
+        warnings.add(ReadWarning.UNCLEAR_LAYOUT)  # perhaps running text beside a table
+    return rows

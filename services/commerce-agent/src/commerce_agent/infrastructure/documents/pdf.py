@@ -1,0 +1,207 @@
+"""Reads a PDF's words with their positions, its ruled tables, links and struck-out text."""
+
+import io
+import re
+from bisect import bisect_left
+from collections.abc import Iterator
+from statistics import median
+from typing import Any, Final, TypeAlias
+
+import pdfplumber
+from pdfminer.pdfdocument import PDFEncryptionError
+from pdfminer.utils import decode_text
+from pdfplumber.utils import cluster_objects, extract_words
+from pdfplumber.utils.exceptions import PdfminerException
+
+from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
+from commerce_agent.domain.services.knowledge.tables import is_amount
+from commerce_agent.domain.value_objects.knowledge import (
+    MAX_PDF_PAGES,
+    ReadFailure,
+    UnreadableDocument,
+)
+from commerce_agent.infrastructure.documents.links import with_address
+from commerce_agent.infrastructure.documents.page_layout import Line, Piece, text_of_pages
+
+_Box: TypeAlias = dict[str, Any]
+"""An object of pdfplumber's, with ``x0``, ``x1``, ``top`` and ``bottom``."""
+
+_MIN_CHARACTERS_PER_PAGE: Final = 24
+"""Scans often carry a little real text, such as the scanner app's name."""
+_MAX_RULE_WIDTH: Final = 3
+_MIN_PICTURE_SIZE: Final = 72
+_CURRENCY: Final = re.compile(r"rp\.?|idr|rm|[$€£]", re.IGNORECASE)
+_BULLET: Final = re.compile(r"[^\w\s]|[a-z\d]{1,2}[.)]")
+
+
+def read_pdf(content: bytes, warnings: set[ReadWarning]) -> str:
+    """Read every page. Raises `UnreadableDocument`."""
+    try:
+        pdf = pdfplumber.open(io.BytesIO(content))
+    except PdfminerException as error:
+        is_locked = isinstance(error.args[0], PDFEncryptionError)
+        reason = ReadFailure.ENCRYPTED if is_locked else ReadFailure.BROKEN
+        raise UnreadableDocument(reason) from error
+    if len(pdf.pages) > MAX_PDF_PAGES:
+        raise UnreadableDocument(ReadFailure.TOO_LONG)
+    pages, lengths = [], []
+    for page in pdf.pages:
+        lengths.append(sum(not each["text"].isspace() for each in page.chars))
+        if sum(lengths) > MAX_TEXT_LENGTH:
+            raise UnreadableDocument(ReadFailure.TOO_LONG)
+        sizes = [min(each["width"], each["height"]) for each in page.images]
+        if lengths[-1] < _MIN_CHARACTERS_PER_PAGE and (sizes or len(page.curves) > 20):
+            warnings.add(ReadWarning.SCANNED_PAGES)
+        elif max(sizes, default=0) >= _MIN_PICTURE_SIZE:
+            warnings.add(ReadWarning.PICTURES)
+        pages.append(_page_lines(page, warnings))
+        page.close()
+    if ReadWarning.SCANNED_PAGES in warnings and max(lengths) < _MIN_CHARACTERS_PER_PAGE:
+        raise UnreadableDocument(ReadFailure.SCANNED)
+    return text_of_pages(pages, warnings)
+
+
+def _page_lines(page: Any, warnings: set[ReadWarning]) -> list[Line]:
+    # some programs make text bold by drawing it twice
+    chars = list({(c["text"], round(c["x0"]), round(c["top"])): c for c in page.chars}.values())
+    for char in chars:
+        char["text"] = "\ufffd" if char["text"].startswith("(cid:") else char["text"]
+    level = [each for each in chars if abs(each["matrix"][1]) <= 0.2 * abs(each["matrix"][0])]
+    turned = [each for each in chars if abs(each["matrix"][1]) > 0.2 * abs(each["matrix"][0])]
+    words = extract_words(_not_struck(page, level, warnings), x_tolerance_ratio=0.15)
+    words += _annotations(page, words)
+    lines = []
+    for area, rows in _ruled_tables(page, words):
+        words = [each for each in words if not _is_inside(each, area)]
+        lines.append(Line(area[1], 0, [Piece(area[0], area[2], "")], rows))
+    lines = sorted([*lines, *_lines(words)], key=lambda line: line.y)
+    if text := "".join(each["text"] for each in turned).strip():
+        warnings.add(ReadWarning.UNCLEAR_LAYOUT)
+        lines.append(Line(page.bbox[3], 0, [Piece(0, page.width, text)]))
+    return lines
+
+
+def _not_struck(page: Any, chars: list[_Box], warnings: set[ReadWarning]) -> list[_Box]:
+    """Leave out the characters that a line or a strike-out annotation crosses."""
+    strokes = [each for each in (*page.rects, *page.curves) if each["height"] < _MAX_RULE_WIDTH]
+    strokes += [each for each in page.lines if each["width"] > each["height"]]
+    strokes += _strike_annotations(page)
+    by_height: dict[int, list[_Box]] = {}
+    for char in chars:
+        by_height.setdefault(round(char["bottom"] - char["height"] / 2), []).append(char)
+    struck: set[int] = set()
+    for stroke in strokes:
+        x0, x1, y = stroke["x0"], stroke["x1"], (stroke["top"] + stroke["bottom"]) / 2
+        crossed = [
+            char
+            for at in range(round(y) - 10, round(y) + 11)
+            for char in by_height.get(at, ())
+            if 0.3 < (char["bottom"] - y) / (char["height"] or 1) < 0.72
+            and x0 <= (char["x0"] + char["x1"]) / 2 <= x1
+            and stroke["bottom"] - stroke["top"] < 1.5 * char["height"]
+        ]
+        if not any(char["text"].isalnum() for char in crossed):
+            continue
+        overhang = x1 - x0 - max(c["x1"] for c in crossed) + min(c["x0"] for c in crossed)
+        if overhang < 3 * crossed[0]["height"]:
+            struck.update(map(id, crossed))
+            warnings.add(ReadWarning.STRUCK_TEXT)
+        else:  # it may be a rule that a label covers
+            warnings.add(ReadWarning.UNCLEAR_LAYOUT)
+    return [each for each in chars if id(each) not in struck]
+
+
+def _strike_annotations(page: Any) -> Iterator[_Box]:
+    for each in page.annots:
+        if getattr(each["data"].get("Subtype"), "name", "") == "StrikeOut":
+            points = each["data"].get("QuadPoints") or []
+            for at in range(0, len(points) - 7, 8):
+                xs, y = points[at : at + 8 : 2], page.height - sum(points[at + 1 : at + 8 : 2]) / 4
+                yield {"x0": min(xs), "x1": max(xs), "top": y, "bottom": y}
+            if not points:
+                yield each
+
+
+def _annotations(page: Any, words: list[_Box]) -> list[_Box]:
+    """Add each link's address to its last word. Return the texts typed onto the page."""
+    typed = []
+    for each in page.annots:
+        area = (each["x0"], each["top"], each["x1"], each["bottom"])
+        kind, value = getattr(each["data"].get("Subtype"), "name", ""), each["data"].get("V")
+        if each["uri"] and (linked := [word for word in words if _is_inside(word, area)]):
+            linked[-1]["text"] = with_address(linked[-1]["text"], each["uri"])
+        elif kind == "FreeText" and each["contents"]:
+            typed.append(each | {"text": each["contents"], "height": 10})
+        elif kind == "Widget" and isinstance(value, bytes) and value:
+            typed.append(each | {"text": decode_text(value), "height": 10})
+    return typed
+
+
+def _ruled_tables(page: Any, words: list[_Box]) -> Iterator[tuple[Any, list[list[str]]]]:
+    """Yield the tables that have a border around each cell. The others are read by alignment."""
+    rules = page.filter(
+        lambda each: (
+            each["object_type"] == "line"
+            or (
+                each["object_type"] in ("rect", "curve")
+                and (each["stroke"] or min(each["width"], each["height"]) < _MAX_RULE_WIDTH)
+            )
+        )
+    )
+    tables = rules.find_tables()
+    outside = [each for each in words if not any(_is_inside(each, table.bbox) for table in tables)]
+    for table in tables:
+        xs, ys = (sorted({cell[axis] for cell in table.cells}) for axis in (0, 1))
+        _, top, _, bottom = table.bbox
+        beside = [each for each in outside if top < each["top"] < bottom]
+        # without outer borders, the first and last columns are beside the table that is found
+        if len(xs) < 2 or len(ys) < 2 or len(_lines(beside)) >= len(ys) - 1:
+            continue
+        inside = [each for each in words if _is_inside(each, table.bbox)]
+        cells = {cell: _lines([w for w in inside if _is_inside(w, cell)]) for cell in table.cells}
+        # several prices below each other in a cell: the rows have no lines between them
+        if any(sum(is_amount(line.text) for line in lines) > 1 for lines in cells.values()):
+            continue
+        rows = [[""] * len(xs) for _ in ys]
+        for (x0, y0, x1, y1), lines in cells.items():
+            for row in rows[ys.index(y0) : bisect_left(ys, y1)]:
+                for column in range(xs.index(x0), bisect_left(xs, x1)):
+                    row[column] = " ".join(line.text for line in lines)
+        yield table.bbox, rows
+
+
+def _is_inside(word: _Box, area: tuple[float, float, float, float]) -> bool:
+    x, y = (word["x0"] + word["x1"]) / 2, (word["top"] + word["bottom"]) / 2
+    return bool(area[0] <= x < area[2] and area[1] <= y < area[3])
+
+
+def _lines(words: list[_Box]) -> list[Line]:
+    if not words:
+        return []
+    tolerance = 0.3 * median(each["height"] for each in words)
+    groups = cluster_objects(words, lambda each: each["bottom"] - each["height"] * 0.3, tolerance)
+    return [_line(sorted(group, key=lambda each: each["x0"])) for group in groups]
+
+
+def _line(words: list[_Box]) -> Line:
+    """Join the words of a line into pieces, which wide gaps separate."""
+    size = median(each["height"] for each in words)
+    pieces: list[Piece] = []
+    for word in words:
+        piece = Piece(word["x0"], word["x1"], word["text"])
+        if pieces and _belongs_to(pieces[-1], piece, size):
+            last = pieces.pop()
+            piece = Piece(last.x0, piece.x1, f"{last.text} {piece.text}")
+        pieces.append(piece)
+    return Line(median(each["bottom"] for each in words), size, pieces)
+
+
+def _belongs_to(piece: Piece, word: Piece, size: float) -> bool:
+    gap = (word.x0 - piece.x1) / (size or 1)
+    if _CURRENCY.fullmatch(piece.text):  # an accounting format puts it at the cell's left edge
+        return word.text[0] in "-(0123456789" or gap < 0.9
+    if _BULLET.fullmatch(piece.text) and word.text[0].isalpha():
+        return gap < 3
+    if is_amount(piece.text) and (is_amount(word.text) or _CURRENCY.fullmatch(word.text)):
+        return gap < 0.4 and not _CURRENCY.fullmatch(word.text)
+    return gap < 0.9

@@ -1,0 +1,90 @@
+"""Decodes a text file, and reads it as HTML, CSV or plain text."""
+
+import codecs
+import re
+from collections import Counter
+from contextlib import suppress
+from typing import Final
+
+from commerce_agent.application.ports.documents import Document
+from commerce_agent.application.ports.imports.sheets import UnreadableFile
+from commerce_agent.application.services.imports.report import Warnings
+from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
+from commerce_agent.domain.services.knowledge.plain_text import with_tables, without_struck_text
+from commerce_agent.domain.services.knowledge.tables import is_amount, table_text
+from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
+from commerce_agent.infrastructure.documents.html import read_html
+from commerce_agent.infrastructure.imports.csv_reader import read_csv
+from commerce_agent.infrastructure.imports.encoding import decode
+
+_META_CHARSET: Final = re.compile(rb"<meta[^<>]{0,200}charset\s*=\s*[\"']?([\w-]+)", re.IGNORECASE)
+_PAGE: Final = re.compile(r"<(?:html|body)[\s>]", re.IGNORECASE)
+_HTML_TABLE: Final = re.compile(r"<table[\s>].*?(?:</table>|\Z)", re.IGNORECASE | re.DOTALL)
+_MARKDOWN: Final = re.compile(r"^(?:#{1,6} \w[^,;\n]*|[|: ]*---[-|: ]*)$", re.MULTILINE)
+
+
+def read_text(
+    content: bytes, warnings: set[ReadWarning], *, is_html: bool, charset: str, url: str
+) -> Document:
+    """Read HTML, CSV, Markdown or plain text. Raises `UnreadableDocument`."""
+    text = re.sub(r"\r\n?", "\n", _decode(content, charset, warnings))
+    is_markdown = _MARKDOWN.search(text) is not None
+    if _PAGE.search(text) or (is_html and not is_markdown):
+        return read_html(text, warnings, url=url)
+    if len(text) > 4 * MAX_TEXT_LENGTH:
+        raise UnreadableDocument(ReadFailure.TOO_LONG)
+    text = _HTML_TABLE.sub(lambda match: read_html(match[0], warnings, url=url).text, text)
+    if (valid := without_struck_text(text)) != text:
+        warnings.add(ReadWarning.STRUCK_TEXT)
+    if re.search(r"!\[[^\[\]]*\]\(|<img\s", text):
+        warnings.add(ReadWarning.PICTURES)
+    return Document((not is_markdown and _csv_table(valid, warnings)) or with_tables(valid))
+
+
+def _decode(content: bytes, charset: str, warnings: set[ReadWarning]) -> str:
+    """Decode as declared, unless the bytes are UTF-8: servers often declare a wrong default."""
+    meta = _META_CHARSET.search(content)
+    if not content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) and b"\0" not in content:
+        for name in ("utf-8-sig", charset, meta[1].decode() if meta else ""):
+            with suppress(LookupError, ValueError):
+                # browsers read these two as Windows-1252
+                is_latin = codecs.lookup(name).name in ("iso8859-1", "ascii")
+                return content.decode("cp1252" if is_latin else name).removesuffix("\x1a")
+    guesses = Warnings()
+    try:
+        text = decode(content, None, guesses)
+    except UnreadableFile as error:
+        raise UnreadableDocument(ReadFailure.BROKEN) from error
+    if guesses.summary():
+        warnings.add(ReadWarning.UNCLEAR_CHARACTERS)
+    return text
+
+
+def _csv_table(text: str, warnings: set[ReadWarning]) -> str | None:
+    """Write CSV as a table. Return ``None`` for other text, such as prose with commas."""
+    table = read_csv(text)
+    records = list(table.records())
+    split = [each.cells for each in records if len(each.cells) > 1]
+    if table.separator == "|" or len(split) < max(2, len(records) / 2):
+        return None
+    [(width, count)] = Counter(map(len, split)).most_common(1)
+    # in prose a space follows a comma, and in "Rp14,000" or "1,5 kg" a digit precedes it
+    bare = re.compile(rf"^.*[^\d\n]{re.escape(table.separator)}(?! )", re.MULTILINE)
+    has_prices = sum(any(is_amount(str(cell)) for cell in row) for row in split) >= len(split) / 2
+    has_names = not re.search(r"\d", str(split[0][0]))
+    is_even = count >= 0.8 * len(split)
+    if table.separator == "\t":
+        is_table = is_even and len(split) == len(records) and any(row[0] for row in split)
+        is_table = is_table and has_prices and '"' in text  # `with_tables` reads the others
+    else:
+        is_bare = len(bare.findall(text)) >= len(split) / 2
+        is_table = (is_even or has_prices) if is_bare else is_even and has_prices and has_names
+    if not is_table:
+        return None
+    header = next(row for row in split if len(row) >= width)
+    if any(each.problem or any(each.cells[len(header) :]) for each in records):
+        warnings.add(ReadWarning.UNCLEAR_LAYOUT)
+    rows: list[list[str]] = [[] for _ in range(records[-1].number)]
+    for each in records:
+        rows[each.number - 1] = [str(cell or "") for cell in each.cells]
+    return table_text(rows)
