@@ -73,7 +73,7 @@ LONG_TABLES = {
 
 @pytest.mark.parametrize("form", LONG_TABLES)
 def test_every_passage_of_a_table_has_its_header_and_whole_rows(form):
-    parts = [each for each in passages(extract(LONG_TABLES[form]([HEADER, *RATES])).text)]
+    parts = passages(extract(LONG_TABLES[form]([HEADER, *RATES])).text)
     tables = [[line for line in each.splitlines() if "|" in line] for each in parts if "|" in each]
     assert len(tables) > 2
     assert {each[0] for each in tables} == {"Kota | Hemat | Kilat"}
@@ -156,7 +156,7 @@ def test_html_cells_that_span_or_hold_a_table():
         "<strike>65.000</strike>",
         "<span style='color:red;TEXT-DECORATION: underline line-through'>65.000</span>",
         "<span class='text-decoration-line-through'>65.000</span>",
-        "<i>65.000</i><style>/* x */ @media screen{a::before, p > i {text-decoration:line-through}}",
+        "<i>65.000</i><style>/**/ @media all{a::before, p > i {text-decoration:line-through}}",
     ],
 )
 def test_struck_html_is_left_out(old):
@@ -271,8 +271,8 @@ def test_a_workbook_gives_only_what_its_owner_sees():
         (7, "000", "007"),
         (7, ";;;", ""),
         (date(2026, 8, 2), "mm-dd-yy", "2 Agustus 2026"),
-        (datetime(2026, 8, 2, 14, 5), "dd/mm/yyyy hh:mm", "02/08/2026 14:05"),
-        (datetime(2026, 8, 2), "[$-421]dddd, d mmmm yyyy;@", "Minggu, 2 Agustus 2026"),
+        (datetime.fromisoformat("2026-08-02 14:05"), "dd/mm/yyyy hh:mm", "02/08/2026 14:05"),
+        (date(2026, 8, 2), "[$-421]dddd, d mmmm yyyy;@", "Minggu, 2 Agustus 2026"),
         (time(8, 30), "h:mm", "8:30"),
     ],
 )
