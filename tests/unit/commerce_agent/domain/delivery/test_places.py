@@ -33,6 +33,13 @@ JAYAPURA = ["Kabupaten Jayapura", "Kota Jayapura"]
         ("Jl. Riau 5, Bandung, Kota Bandung", ["Kota Bandung"]),
         ("Jl. Juanda 5, Dago, Bandung", ["Dago, Coblong, Kota Bandung"]),
         ("Jl. Juanda 5 Coblong", ["Coblong, Kota Bandung"]),
+        ("Jl Sudirman 3, Ilir Timur I, Palembang", ["Ilir Timur Satu, Kota Palembang"]),
+        ("jl sudirman 3 ilir timur 2 palembang", ["Ilir Timur Dua, Kota Palembang"]),
+        ("Kec. Banyuasin Tiga, Banyuasin", ["Banyuasin III, Kabupaten Banyuasin"]),
+        ("Lubuklinggau Timur 2", ["Lubuk Linggau Timur II, Kota Lubuk Linggau"]),
+        ("Kec. 4 Koto, Agam", ["IV Koto, Kabupaten Agam"]),
+        ("Jl. Kelapa 2 Coblong", ["Coblong, Kota Bandung"]),
+        ("Mawar 4 Lawang, Malang", ["Lawang, Kabupaten Malang"]),
         ("Buah Batu, Bandung", ["Buahbatu, Kota Bandung"]),
         ("Sukasari, Bandung", ["Sukasari, Kota Bandung"]),
         ("Lembang, Bandung", ["Lembang, Kabupaten Bandung Barat"]),
@@ -99,3 +106,8 @@ def test_an_entry_must_name_one_place(entry, error):
 def test_an_answer_about_the_place_is_told_from_a_new_address():
     assert all(map(is_place_only, ["Kec. Coblong, Bandung", "kota bandung", "40135", "coblong ya"]))
     assert not any(map(is_place_only, ["Jl. Riau, Bandung", "Riau 5 Bandung", "ya betul"]))
+
+
+def test_a_district_with_a_digit_is_a_place_without_a_street():
+    assert is_place_only("Ilir Timur 1, Palembang")
+    assert not is_place_only("Jl. Ilir Timur 1, Palembang")

@@ -11,10 +11,7 @@ from commerce_agent.application.agent_tools.prices import quantity_price_facts, 
 from commerce_agent.application.agent_tools.variants import Interest, stock_data, variants_data
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow, for_sale
-from commerce_agent.application.services.follow_ups.stock_requests import (
-    StockAlertsOff,
-    StockRequestService,
-)
+from commerce_agent.application.services.follow_ups.stock_requests import StockRequestService
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.axes import image_of
@@ -112,14 +109,18 @@ class CatalogueTools:
         if not notify or any(each.in_stock for each in wanted):
             return outcome
         if self.stock_requests is not None:
-            recorded = replace(outcome, result=as_result(data | {"will_notify": True}))
-            with suppress(StockAlertsOff, RecipientOptedOut):
+
+            def recorded(will_notify: bool) -> ToolOutcome:
+                told = {"will_notify": True} if will_notify else _WILL_NOT_NOTIFY
+                return replace(outcome, result=as_result(data | {"recorded": True} | told))
+
+            with suppress(RecipientOptedOut):
                 await self.stock_requests.record(
                     context.tenant_id,
                     context.conversation_id,
                     handle.product_id,
                     handle.variant_id,
-                    effect=context.change(lambda _: recorded),
+                    effect=context.change(recorded),
                 )
                 return None
         return replace(outcome, result=as_result(data | _WILL_NOT_NOTIFY))

@@ -74,10 +74,15 @@ def estimate(context: AgentContext, offer: ShippingOffer) -> ToolOutcome:
 
 
 def service_question(
-    context: AgentContext, error: DomainError, order: Order, offer: ShippingOffer
+    context: AgentContext,
+    error: DomainError,
+    order: Order,
+    offer: ShippingOffer,
+    requested: str | None = None,
 ) -> ToolOutcome:
-    text = texts.offer_text(offer, context.language, asks=True)
-    outcome = _refusal(context, error.code, text, order, rates=_rates(context, offer))
+    """Build the result that asks for a courier. It is an error only if ``requested`` fits none."""
+    text, rates = texts.offer_text(offer, context.language, asks=True), _rates(context, offer)
+    outcome = _refusal(context, error.code, text, order, is_question=not requested, rates=rates)
     withdrawn = Block(name=SHIPPING_BLOCK, text="")  # an estimate made earlier in this turn
     return replace(outcome, blocks=(*outcome.blocks, withdrawn), known=outcome.known | _fees(offer))
 
@@ -96,7 +101,7 @@ def problem(context: AgentContext, error: DomainError, order: Order | None) -> T
         text = texts.outside_text(named, language, has_pick_up=context.shipping.pick_up)
     else:
         return ToolOutcome(result=error_result(error.code, error.message))
-    return _refusal(context, error.code, text, order)
+    return _refusal(context, error.code, text, order, is_question=isinstance(error, PlaceUnclear))
 
 
 def time_unclear(context: AgentContext, order: Order) -> ToolOutcome:
@@ -127,14 +132,21 @@ def _refusal(
     order: Order | None,
     *,
     advice: str = "",
+    is_question: bool = False,
     **data: Any,
 ) -> ToolOutcome:
-    """At the checkout the text follows the basket, so that a later recap replaces both."""
+    """Build the result of a call that gave no fee, with a block that tells the customer why.
+
+    A question for a missing detail is no error, so the reply that came with the call is kept. At
+    the checkout the text follows the basket, so that a later recap replaces both.
+    """
     block = Block(name=SHIPPING_BLOCK, text=text)
     if order is not None:
         block = Block(name=BASKET_BLOCK, text=f"{basket_text(order, context.language)}\n\n{text}")
+    advice, data = advice or _ADVICE[code], {"block": block.mark, **data}
+    question = {"needs": code, "note": advice, **data}
     return ToolOutcome(
-        result=error_result(code, advice or _ADVICE[code], block=block.mark, **data),
+        result=as_result(question) if is_question else error_result(code, advice, **data),
         blocks=(block,),
         known=TurnFacts(orders=(order_fact(order),) if order else ()),
     )
@@ -244,7 +256,7 @@ class DeliveryTools:
                 context.tenant_id, order.id, offer, requested or earlier, fence=context.effect()
             )
         except ServiceUnclear as error:
-            return service_question(context, error, order, offer)
+            return service_question(context, error, order, offer, requested)
         return None
 
     async def _explain(

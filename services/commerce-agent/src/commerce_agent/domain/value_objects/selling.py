@@ -27,7 +27,7 @@ class SellingRules:
     """The prefix of order numbers; empty for the initials of the shop's name."""
     hold: timedelta = timedelta(minutes=60)
     """Time for which a confirmed, unpaid order reserves its stock."""
-    most_per_line: int = 100
+    most_per_line: int = 10_000
     most_holds: int = 3
     """Limit on one customer's unpaid orders with reserved stock."""
     shipping: ShippingRule = field(default_factory=ShippingRule)

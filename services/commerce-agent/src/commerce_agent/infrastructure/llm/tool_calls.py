@@ -34,6 +34,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
     Turn,
 )
+from commerce_agent.domain.entities.order_errors import BadQuantity
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
@@ -64,6 +65,9 @@ _OUTAGE_NOTE: Final = (
     "A service that this tool needs is not responding. Do not call it again now. Say that you"
     " cannot do this at the moment, and answer the rest. If it cannot wait, call"
     " hand_over_to_human."
+)
+_LIMIT_NOTE: Final = (
+    "Nothing was changed. Tell them the limit, `most`. If they need more, call hand_over_to_human."
 )
 
 
@@ -294,9 +298,8 @@ def _result_step(request: ToolRequest, outcome: ToolOutcome) -> ToolResultStep:
 
 def _data(error: DomainError) -> dict[str, object]:
     """Return the error data that the model may see: plain values, no ids."""
-    return {
-        name: value for name, value in error.data.items() if isinstance(value, str | int | list)
-    }
+    data = error.data | ({"note": _LIMIT_NOTE} if isinstance(error, BadQuantity) else {})
+    return {name: value for name, value in data.items() if isinstance(value, str | int | list)}
 
 
 def _check_readable(request: ToolRequest) -> None:

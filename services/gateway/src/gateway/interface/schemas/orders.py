@@ -121,7 +121,7 @@ class SellingBody(RequestBody):
         le=10_080,
         description="How long stock stays reserved for a confirmed, unpaid order.",
     )
-    most_per_line: int = Field(default=100, strict=True, ge=1, le=100_000)
+    most_per_line: int = Field(default=10_000, strict=True, ge=1, le=100_000)
     most_holds: int = Field(
         default=3,
         strict=True,

@@ -43,9 +43,12 @@ class StockRequestService:
         variant_id: VariantId | None,
         *,
         actor: str | None = None,
-        effect: Effect[None] | None = None,
+        effect: Effect[bool] | None = None,
     ) -> FollowUp:
         """Record a request, or return the open one that covers it. The AI passes no ``actor``.
+
+        The AI's request is recorded even while the messages are switched off, so that the shop
+        sees the demand. ``effect`` is told whether a message will follow.
 
         Raises:
             ConversationNotFound, ProductNotFound, VariantNotFound: nothing is recorded.
@@ -56,7 +59,8 @@ class StockRequestService:
             conversation = await uow.conversations.get(conversation_id)
             product = await uow.products.get(product_id)
             tenant = await uow.tenants.get(tenant_id)
-            if not tenant.follow_ups[FollowUpKind.BACK_IN_STOCK].enabled:
+            will_notify = tenant.follow_ups[FollowUpKind.BACK_IN_STOCK].enabled
+            if not will_notify and effect is None:
                 raise StockAlertsOff
             if is_in_stock(product, variant_id):
                 raise AlreadyInStock
@@ -74,6 +78,6 @@ class StockRequestService:
                 uow.follow_ups.add(request)
             elif variant_id is None:
                 request.variant_id = None
-            await uow.commit(journal_step_for(effect, None))
+            await uow.commit(journal_step_for(effect, will_notify))
         await self.announcements.conversation_changed(tenant_id, conversation_id)
         return request

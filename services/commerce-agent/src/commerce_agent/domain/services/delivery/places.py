@@ -57,7 +57,7 @@ class AddressWords:
 def read_address(address: str) -> AddressWords:
     """Read an address from left to right."""
     text = re.sub(r"https?://\S+|['’]", "", address.lower())
-    parts = [re.findall(r"[a-z]+|\d+", each) for each in re.split(r"[,;\n()]| - ", text)]
+    parts = _parts(text)
     runs = [run for part in parts for run in _runs(part)]
     mentions = [each for run in runs for each in _mentions(run)]
     if not any(each.regions[0].level <= Level.CITY for each in mentions):
@@ -73,11 +73,37 @@ def read_address(address: str) -> AddressWords:
 
 def is_place_only(text: str) -> bool:
     """Check that a text names only regions or a postal code, such as "Kec. Coblong, Bandung"."""
-    words = re.findall(r"[a-z]+|\d+", _POSTAL_CODE.sub("", text.lower()))
+    words = [each for part in _parts(_POSTAL_CODE.sub("", text.lower())) for each in part]
     if any(each.isdecimal() or _NAME_FOLLOWS.fullmatch(each) for each in words):
         return False
     found = read_address(text)
     return bool(found.postal_code) or any(e.has_title or e.stands_alone for e in found.mentions)
+
+
+def _parts(text: str) -> list[list[str]]:
+    """Split an address into its parts, and those into words."""
+    parts = re.split(r"[,;\n()]| - ", text)
+    return [list(_spelled(re.findall(r"[a-z]+|\d+", each))) for each in parts]
+
+
+def _spelled(words: Sequence[str]) -> Iterator[str]:
+    """Spell out Roman numerals, and the digits that belong to a region's name, not a street's."""
+    is_street = False
+    for at, word in enumerate(words):
+        is_kept = word.isdecimal() and (is_street or not _is_in_region_name(words, at))
+        yield word if is_kept else name_key(word)
+        ends_street = word.isdecimal() or word in _TITLES
+        is_street = bool(_NAME_FOLLOWS.fullmatch(word)) or (is_street and not ends_street)
+
+
+def _is_in_region_name(words: Sequence[str], at: int) -> bool:
+    """Check a number, as in "Ilir Timur 1" or "Kec. 4 Koto". "Mawar 4 Lawang" has a house's."""
+    may_lead = at == 0 or words[at - 1] in _TITLES
+    return any(
+        regions_named(name_key(" ".join(words[start:end])))
+        for start in range(max(0, at - _MAX_NAME_WORDS + 1), at + may_lead)
+        for end in range(max(at + 1, start + 2), min(len(words), start + _MAX_NAME_WORDS) + 1)
+    )
 
 
 def _runs(words: Sequence[str]) -> Iterator[list[str]]:

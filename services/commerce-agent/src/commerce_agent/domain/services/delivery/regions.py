@@ -90,9 +90,26 @@ class Region:
         return _regions()[".".join(self.code.split(".")[:level])]
 
 
+_UNITS: Final = ("", "satu", "dua", "tiga", "empat", "lima", "enam", "tujuh", "delapan", "sembilan")
+_ROMAN_UNITS: Final = ("", "i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix")
+
+
+def _in_words(number: int) -> str:
+    tens, unit = divmod(number, 10)
+    if tens == 1:
+        return {0: "sepuluh", 1: "sebelas"}.get(unit, f"{_UNITS[unit]}belas")
+    return f"{_UNITS[tens]}puluh{_UNITS[unit]}" if tens else _UNITS[unit]
+
+
+_NUMBER_WORDS: Final = {str(n): _in_words(n) for n in range(1, 100)} | {
+    "x" * (n // 10) + _ROMAN_UNITS[n % 10]: _in_words(n) for n in range(1, 40)
+}
+
+
 def name_key(name: str) -> str:
-    """Reduce a name to letters and digits, so that "Buah Batu" equals "Buahbatu"."""
-    return re.sub(r"[^a-z0-9]", "", name.lower())
+    """Reduce a name to letters: "Buah Batu" equals "Buahbatu", and "Satu" equals "I" and "1"."""
+    words = re.findall(r"[a-z]+|\d+", re.sub("['’]", "", name.lower()))
+    return "".join(_NUMBER_WORDS.get(each, each) for each in words)
 
 
 def regions_named(key: str) -> list[Region]:
