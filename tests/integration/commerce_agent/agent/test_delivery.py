@@ -26,6 +26,13 @@ async def test_a_model_states_only_fees_that_were_quoted(shop):
     assert "JNE YES [demo] – Rp26.000" in reply
 
 
+async def test_the_reply_that_came_with_the_call_is_sent_with_the_courier_question(shop):
+    reply = await order_to_surabaya(shop, reply="Siap, Kak.\n[[order]]")
+
+    assert reply.startswith("Siap, Kak.")
+    assert "JNE YES [demo]" in reply
+
+
 async def test_a_model_cannot_invent_a_fee_a_service_or_a_recipient(shop):
     await order_to_surabaya(shop, says("[[order]]"), courier="Kurir gratis Rp0")
     assert shop.error["code"] == "service_unclear"

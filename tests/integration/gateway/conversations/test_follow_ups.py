@@ -85,6 +85,7 @@ async def test_staff_record_a_stock_request_once(api, chat, http, owner):
         request["id"]
     ]
     assert "Waiting for stock" in (await http.get(f"/console/inbox/{chat}", headers=owner)).text
+    assert "Danish</a> (1)" in (await http.get("/console/products", headers=owner)).text
 
 
 async def test_the_chat_shows_what_is_scheduled_and_why_it_will_be_skipped(

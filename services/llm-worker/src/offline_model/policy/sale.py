@@ -347,7 +347,7 @@ class Sale:
         if quote.error == "not_their_words" and note:
             self._order.say("note_refused")
             self._quote(wanted, "")
-        elif quote.failed:
+        elif quote.failed or "needs" in quote.data:
             self._not_quoted(quote, wanted)
         else:
             self._order.say("bill")

@@ -1,5 +1,6 @@
 """The catalogue's pages: the list with inline prices and stock, and each product's editor."""
 
+from collections import Counter
 from collections.abc import Sequence
 from enum import StrEnum
 from typing import Annotated, Any, Final
@@ -9,11 +10,14 @@ from pydantic import Field
 from starlette.datastructures import FormData
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
+from commerce_agent.application.queries.follow_up_queries import FollowUpFilter, FollowUpStatus
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.variants import VariantChange
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.product_errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.imports.cells import make_sku
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
@@ -113,7 +117,17 @@ async def products_page(
         category=category,
         show=show,
         may_export=view.caller.has_right(Right.EXPORT),
+        awaited=await _awaited(view),
     )
+
+
+async def _awaited(view: View) -> list[tuple[tuple[ProductId | None, str | None], int]]:
+    """List the sold-out products that most customers wait for, with their number."""
+    which = FollowUpFilter(kind=FollowUpKind.BACK_IN_STOCK, is_open=True)
+    queries = view.container.follow_ups.queries
+    requests = (await queries.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)).data
+    waiting = (each for each in requests if each.status is FollowUpStatus.WAITING)
+    return Counter((each.product_id, each.product_name) for each in waiting).most_common(5)
 
 
 @router.get("/export")
