@@ -40,7 +40,7 @@ from commerce_agent.domain.value_objects.custom_tool import CustomTool
 from commerce_agent.domain.value_objects.replies import Question, TurnFacts
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.code_steps import has_file
-from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments, WithReply
 from commerce_agent.infrastructure.llm.tools.custom_tools import (
     MAX_CUSTOM_CALLS,
     custom_results,
@@ -49,7 +49,7 @@ from commerce_agent.infrastructure.llm.tools.custom_tools import (
 )
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.offer import ShopShape
-from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY, BasketChange
+from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from shared.kernel.errors import DomainError, Invalid, NotFound, Unavailable
@@ -138,7 +138,8 @@ class ToolCalls:
     @property
     def agreed(self) -> Question | None:
         """The recap that the customer's pending messages confirm, if any."""
-        return confirmed_recap(self._turn.asked, list(view.customer_messages(self._journal.steps)))
+        heard = list(view.customer_messages(self._journal.steps))
+        return confirmed_recap(self._turn.asked, heard, self._turn.history)
 
     async def execute_call(self, call: int, request: ToolRequest, parting_words: str = "") -> None:
         """Execute a tool call and journal its result. ``parting_words`` go with a hand-over.
@@ -315,7 +316,7 @@ def _parse_arguments(tool: BaseTool, request: ToolRequest) -> dict[str, object]:
         read = schema.model_validate(dict(request.args))
     except ValidationError as error:
         raise BadArguments(_describe_errors(error)) from error
-    names = read.model_fields_set - ({REPLY} if isinstance(read, BasketChange) else set())
+    names = read.model_fields_set - ({REPLY} if isinstance(read, WithReply) else set())
     return {name: getattr(read, name) for name in names}
 
 

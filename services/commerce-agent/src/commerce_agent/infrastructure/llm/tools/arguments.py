@@ -12,6 +12,12 @@ class ToolArguments(BaseModel):
     model_config = ConfigDict(extra="forbid", strict=True)
 
 
+class WithReply(ToolArguments):
+    """Arguments that may carry the turn's reply, which saves a model call."""
+
+    reply: Annotated[str | None, Field(max_length=2000)] = None
+
+
 Handle = Annotated[str, Field(max_length=12, pattern=r"^[pP]\d{1,6}[a-zA-Z]{0,3}$")]
 """A code that was shown: p1 is a product, p1a a variant of it."""
 

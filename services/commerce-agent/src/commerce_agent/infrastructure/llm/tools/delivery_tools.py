@@ -7,10 +7,10 @@ from langchain_core.tools import BaseTool, tool
 from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
-from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import Handle, WithReply
 
 
-class QuoteShipping(ToolArguments):
+class QuoteShipping(WithReply):
     place: Annotated[str, Field(min_length=1, max_length=500)]
     product: Handle | None = None
     quantity: Annotated[int, Field(ge=1, le=100_000)] = 1

@@ -7,16 +7,14 @@ from langchain_core.tools import BaseTool, tool
 from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
-from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import WithReply
 
 HAND_OVER = "hand_over_to_human"
 
 
-class HandOverToHuman(ToolArguments):
+class HandOverToHuman(WithReply):
     reason: Annotated[str, Field(min_length=1, max_length=200)]
     summary: Annotated[str, Field(min_length=1, max_length=1000)]
-    reply: Annotated[str | None, Field(max_length=2000)] = None
-    """The model's last message to the customer. The runner reads it from the request."""
 
 
 def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
@@ -24,7 +22,7 @@ def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=HandOverToHuman)
     async def hand_over_to_human(
-        context: AgentContext, reason: str, summary: str, **_: str | None
+        context: AgentContext, reason: str, summary: str
     ) -> ToolOutcome | None:
         """Give staff the chat: they want a person, complain, or need what no tool does."""
         return await executors[HAND_OVER](context, reason=reason, summary=summary)

@@ -8,7 +8,12 @@ from pydantic import Field, model_validator
 
 from commerce_agent.application.agent_tools.basket_lines import WantedLine
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
-from commerce_agent.infrastructure.llm.tools.arguments import Handle, OrderNumber, ToolArguments
+from commerce_agent.infrastructure.llm.tools.arguments import (
+    Handle,
+    OrderNumber,
+    ToolArguments,
+    WithReply,
+)
 
 CONFIRM = "confirm_order"
 REPLY = "reply"
@@ -24,8 +29,8 @@ class Nothing(ToolArguments):
     pass
 
 
-class BasketChange(ToolArguments):
-    reply: Annotated[str | None, Field(max_length=2000)] = None
+class BasketChange(WithReply):
+    pass
 
 
 class CreateOrder(ToolArguments):
@@ -80,6 +85,7 @@ class QuoteTotal(BasketChange):
 
 class ConfirmOrder(ToolArguments):
     consent: Annotated[str | None, Field(max_length=500)] = None
+    note: Annotated[str | None, Field(max_length=200, description="A wish, not the yes")] = None
 
 
 class OneOrder(ToolArguments):
@@ -170,11 +176,11 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=ConfirmOrder)
     async def confirm_order(
-        context: AgentContext, consent: str | None = None
+        context: AgentContext, consent: str | None = None, **note: str | None
     ) -> ToolOutcome | None:
         """Place the order if their latest message agrees to the recap without doubt or change.
         Quote it as consent."""
-        return await executors[CONFIRM](context, consent=consent)
+        return await executors[CONFIRM](context, consent=consent, **note)
 
     @tool(args_schema=OneOrder)
     async def cancel_order(context: AgentContext, order: str | None = None) -> ToolOutcome | None:
