@@ -44,3 +44,25 @@ def test_the_latest_text_that_tells_decides() -> None:
 def test_without_a_sign_the_shop_decides() -> None:
     assert choose_language(None, ["ok", "2"], "en") == "en"
     assert choose_language("fr", [], "fr") == "id"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "FORMAT ORDER\nNama : Dewi\nOrder : gamis kirana maroon L 1\nNote : please do not fold",
+        "FORMAT ORDER / Nama : Dewi / Order : gamis kirana maroon L 1 / Pembayaran : COD",
+        "kaos the north face for men 1",
+        "order mug I Love You 2",
+        "The Peak at Sudirman Tower A no 5",
+        "iced coffee no sugar",
+        "yes, thank you",
+    ],
+)
+def test_forms_addresses_names_and_loan_words_change_no_language(text: str) -> None:
+    assert choose_language(None, [text], "id") == "id"
+    assert choose_language(None, [text, "do you have shirts?"], "id") == "en"
+
+
+def test_an_english_shop_leaves_its_language_for_a_sentence_only() -> None:
+    assert choose_language(None, ["2 es kopi susu"], "en") == "en"
+    assert choose_language(None, ["ada kopi apa kak?"], "en") == "id"

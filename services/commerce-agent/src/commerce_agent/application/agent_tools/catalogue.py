@@ -3,11 +3,17 @@
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import reduce
+from operator import or_
 from typing import Any
 
 from commerce_agent.application.agent_tools.basket_lines import options_data, surcharge_facts
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
-from commerce_agent.application.agent_tools.prices import quantity_price_facts, terms_data
+from commerce_agent.application.agent_tools.prices import (
+    derived_prices,
+    quantity_price_facts,
+    terms_data,
+)
 from commerce_agent.application.agent_tools.variants import Interest, stock_data, variants_data
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow, for_sale
@@ -16,7 +22,7 @@ from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.customer import RecipientOptedOut
 from commerce_agent.domain.value_objects.axes import image_of
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
-from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
+from commerce_agent.domain.value_objects.replies import NO_FACTS, ProductFact, TurnFacts
 from shared.kernel.errors import Conflict
 from shared.media.shop import first_image
 
@@ -25,8 +31,8 @@ MAX_PRODUCTS = 8
 
 _MAX_SUMMARY_LENGTH = 160
 _MAX_EARLIER_DESCRIPTION = 600
-_MAX_WITH_CODES = 3
-"""The best matches, which list the code of every variant."""
+_MAX_IN_FOCUS = 3
+"""The best matches, which list the code of every variant and the derived prices."""
 _WILL_NOT_NOTIFY = {"will_notify": False, "note": "No message will follow. Do not promise one."}
 _STATES_BEFORE_BROWSING = frozenset(
     {ConversationState.GREETING, ConversationState.COMPLETED, ConversationState.SUPPORT}
@@ -58,7 +64,7 @@ class CatalogueTools:
         interest = Interest.of(query, context.said)
         data: dict[str, Any] = {
             "products": [
-                _product_data(context, row, interest, with_codes=place < _MAX_WITH_CODES)
+                _product_data(context, row, interest, in_focus=place < _MAX_IN_FOCUS)
                 | {"category": row.category, "description": _cut(row, _MAX_SUMMARY_LENGTH)}
                 for place, row in enumerate(rows)
             ],
@@ -72,6 +78,11 @@ class CatalogueTools:
             data["note"] = "nothing fits exactly; these are the nearest"
         if not rows:
             data["categories"] = list(await self.search.categories(context.tenant_id))
+        elif found.has_budget:
+            whole = for_sale(await self.products.get_many(context.tenant_id, [r.id for r in rows]))
+            if sum(len(each.variants) for each in whole) > sum(len(r.variants) for r in rows):
+                data["left_out"] = "variants outside the budget; get_product_details has all"
+                rows = await at_their_prices(context, self.price_lists, whole)
         return _outcome(context, data, rows)
 
     async def get_product_details(self, context: AgentContext, *, product: str) -> ToolOutcome:
@@ -97,11 +108,10 @@ class CatalogueTools:
         wanted = tuple(v for v in row.variants if handle.variant_id in (None, v.id))
         if not wanted:
             raise NotForSale
-        row = replace(row, variants=wanted)
         data = {
             "code": handle.code,
             "name": row.name,
-            **variants_data(context, row, None),
+            **variants_data(context, replace(row, variants=wanted), None),
             **terms_data(row),
             **stock_data(context, *wanted),
         }
@@ -161,8 +171,8 @@ def describe_products(
 ) -> ToolOutcome:
     """Describe products that were shown before. The one under discussion has its description."""
     interest = interest or Interest()
-    best = by_interest(rows, interest)[:_MAX_WITH_CODES]
-    cards = [_product_data(context, row, interest, with_codes=row in best) for row in rows]
+    best = by_interest(rows, interest)[:_MAX_IN_FOCUS]
+    cards = [_product_data(context, row, interest, in_focus=row in best) for row in rows]
     if best and best[0].description and any(interest.in_name(best[0].name)):
         cards[rows.index(best[0])]["description"] = _cut(best[0], _MAX_EARLIER_DESCRIPTION)
     return _outcome(context, {"products_shown_earlier": cards}, rows)
@@ -174,12 +184,13 @@ def by_interest(rows: Sequence[ProductRow], interest: Interest) -> list[ProductR
 
 
 def _product_data(
-    context: AgentContext, row: ProductRow, interest: Interest | None, *, with_codes: bool = True
+    context: AgentContext, row: ProductRow, interest: Interest | None, *, in_focus: bool = True
 ) -> dict[str, Any]:
     return {
         "code": context.handles.show(row.id, ())[0],
         "name": row.name,
-        **variants_data(context, row, interest, with_codes=with_codes),
+        **variants_data(context, row, interest, with_codes=in_focus),
+        **(derived_prices(context, row)[0] if in_focus else {}),
         **options_data(context, row.option_groups),
         **terms_data(row),
     }
@@ -207,9 +218,10 @@ def _outcome(
         for row in rows
         for each in row.variants
     )
+    derived = (derived_prices(context, row)[1] for row in rows)
     return ToolOutcome(
         result=as_result(data),
-        known=TurnFacts(products=tuple(products)),
+        known=reduce(or_, derived, NO_FACTS) | TurnFacts(products=tuple(products)),
         handles=context.handles.take_new(),
         state=ConversationState.BROWSING
         if context.state in _STATES_BEFORE_BROWSING and rows

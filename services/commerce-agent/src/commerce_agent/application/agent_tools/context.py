@@ -9,6 +9,7 @@ from typing import Any, Protocol, TypeAlias, TypeVar
 import orjson
 
 from commerce_agent.application.agent_tools.handles import HandleRegistry
+from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
     CustomerMessageStep,
@@ -89,6 +90,9 @@ class AgentContext:
     """The blocks that this turn's reply has so far."""
     parting_words: str = ""
     """The model's checked words that came with a hand-over."""
+    background: Background = field(default_factory=Background)
+    shop_texts: tuple[str, ...] = ()
+    """The shop's profile and policies, and the passages that this turn has retrieved."""
     ask_consent: AskConsent = always_unsure
     """Calls a model and writes to the journal, so it must not run inside a transaction."""
 

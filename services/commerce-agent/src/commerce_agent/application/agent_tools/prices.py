@@ -1,10 +1,19 @@
-"""A product's quantity prices and order terms as the model sees them."""
+"""A product's quantity prices, voucher prices, deposits and order terms as the model sees them."""
 
-from typing import Any
+from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, TurnFacts
+from shared.kernel.money import Money
+
+MAX_PRICES: Final = 4
+"""The most different prices of one product that are listed, each with what follows from it."""
+
+
+def money_text(context: AgentContext, amount: int) -> str:
+    return format_money(Money(amount, context.currency), context.language)
 
 
 def price_data(context: AgentContext, variant: VariantRow) -> dict[str, Any]:
@@ -19,13 +28,42 @@ def price_data(context: AgentContext, variant: VariantRow) -> dict[str, Any]:
     }
 
 
+def derived_prices(context: AgentContext, row: ProductRow) -> tuple[dict[str, Any], TurnFacts]:
+    """Compute, for one unit at each price, the price after a public voucher and the deposit."""
+    prices = sorted({each.price.amount for each in row.variants})[:MAX_PRICES]
+    derived = {
+        f"price_with_{each.code}": {
+            price: price - terms.off(price) for price in prices if price >= terms.min_spend
+        }
+        for each in context.background.vouchers
+        if not (terms := each.discount).free_shipping and row.id in (terms.product_ids or {row.id})
+    }
+    shop = context.payment_settings.deposits
+    if rule := row.deposit or shop.rule:
+        derived["deposit"] = {
+            price: rule.of(price)
+            for price in prices
+            if rule.of(price) < price and (row.deposit or price >= shop.min_total)
+        }
+    data = {
+        name: {money_text(context, old): money_text(context, new) for old, new in each.items()}
+        for name, each in derived.items()
+        if each
+    }
+    amounts = (AmountFact(AmountRole.OTHER, n) for each in derived.values() for n in each.values())
+    percent = row.deposit and row.deposit.percent
+    texts = (f"Deposit (DP) for {row.name}: {percent}%",) if percent else ()
+    return data, TurnFacts(amounts=tuple(amounts), shop=texts)
+
+
 def terms_data(row: ProductRow) -> dict[str, Any]:
-    """Describe the minimum quantity and the lead time, or nothing if the product has neither."""
+    """Describe the minimum quantity, the lead time and the deposit, if the product has any."""
     has_counts = row.min_quantity > 1 or any(each.lower_prices for each in row.variants)
     terms = {
         "minimum_order": row.min_quantity if row.min_quantity > 1 else 0,
         "variants_count_together": has_counts and len(row.variants) > 1,
         "ready_in_days": row.lead_days,
+        "deposit_percent": row.deposit and row.deposit.percent,
     }
     given = {name: value for name, value in terms.items() if value}
     return {"terms": given} if given else {}

@@ -1,10 +1,13 @@
-"""The state of a sale that the model sees without a tool call: basket and earlier products."""
+"""The state of a sale that the model sees without a tool call."""
 
 from contextlib import suppress
-from dataclasses import dataclass
-from typing import Any, Final
+from dataclasses import dataclass, replace
+from functools import reduce
+from operator import or_
+from typing import Final
 
 from commerce_agent.application.agent_tools import order_results
+from commerce_agent.application.agent_tools.background import describe_background
 from commerce_agent.application.agent_tools.catalogue import (
     at_their_prices,
     by_interest,
@@ -18,6 +21,7 @@ from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.replies import NO_FACTS
 
 SALE_OVERVIEW: Final = "sale_overview"
 """The name of the executor. The runner calls it; it is not a tool."""
@@ -29,27 +33,32 @@ _RECENT_MESSAGES: Final = 8
 
 @dataclass(frozen=True, slots=True)
 class SaleOverview:
-    """Reads the basket and the products shown most recently, with current prices and stock."""
+    """Reads the basket, open orders and earlier products as they are now."""
 
     customer_orders: CustomerOrders
     products: ProductQueries
     price_lists: PriceListService | None = None
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
-        order = None
-        if context.state is not ConversationState.GREETING:
+        basket = None
+        if context.state is not ConversationState.GREETING and context.background.may_have_basket:
             with suppress(NoOrder):
-                order = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
-        products = await self._products(context, order)
-        if order is None:
-            return products
-        basket = order_results.basket(context, order)
-        data: dict[str, Any] = {"basket": order_results.order_data(context, order)}
+                basket = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
+        wanted = context.background.order_ids
+        placed = await self.customer_orders.placed(context) if wanted else ()
+        parts = [
+            describe_background(context, [each for each in placed if each.id in wanted], basket),
+            await self._products(context, basket),
+        ]
+        if basket is not None:
+            shown = order_results.basket(context, basket)
+            data = {"basket": order_results.order_data(context, basket)}
+            parts.append(replace(shown, result=as_result(data)))
         return ToolOutcome(
-            result=f"{products.result}\n{as_result(data)}".strip(),
-            facts=(*products.facts, *basket.facts),
-            known=products.known | basket.known,
-            handles=(*products.handles, *basket.handles),
+            result="\n".join(each.result for each in parts if each.result),
+            facts=tuple(fact for each in parts for fact in each.facts),
+            known=reduce(or_, (each.known for each in parts), NO_FACTS),
+            handles=tuple(handle for each in parts for handle in each.handles),
         )
 
     async def _products(self, context: AgentContext, basket: Order | None) -> ToolOutcome:

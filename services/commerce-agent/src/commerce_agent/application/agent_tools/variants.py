@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.application.agent_tools.prices import price_data
+from commerce_agent.application.agent_tools.prices import MAX_PRICES, price_data
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.services.search.query_terms import pieces_of
 from commerce_agent.domain.services.text.money_format import format_money
@@ -14,7 +14,6 @@ from commerce_agent.domain.value_objects.ids import VariantId
 
 MAX_ROWS: Final = 8
 
-_MAX_PRICES: Final = 4
 _MAX_CODES: Final = 60
 _NO_COUNT: Final = {"id": "selalu ada", "en": "plenty"}
 """The stock of what is made to order, in words that a reply can quote."""
@@ -134,7 +133,7 @@ def _prices(
     prices = sorted({each.price for each in variants}, key=lambda price: price.amount)
     ends = dict.fromkeys(format_money(prices[end], context.language) for end in (0, -1))
     data: dict[str, Any] = {"price": " - ".join(ends)}
-    if len(groups) <= _MAX_PRICES:
+    if len(groups) <= MAX_PRICES:
         data["prices"] = [
             *({"for": _named(each, places), **price_data(context, each[0])} for each in others),
             {"for": "the rest", **price_data(context, usual[0])},

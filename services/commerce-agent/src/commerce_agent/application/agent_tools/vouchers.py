@@ -1,11 +1,15 @@
-"""The voucher argument of ``quote_total``: the model passes on a code and decides nothing."""
+"""Vouchers in a chat: the model offers public ones, passes on a code and decides nothing."""
 
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Final
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, error_result
+from commerce_agent.application.agent_tools.prices import money_text
+from commerce_agent.application.ports.turns.background import PublicVoucher
 from commerce_agent.application.services.orders.adjustments import (
     OrderAdjustmentService,
     TooManyWrongCodes,
@@ -17,7 +21,6 @@ from commerce_agent.domain.entities.voucher import (
     VoucherRefused,
     normalize_code,
 )
-from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.replies import (
     AmountFact,
     AmountRole,
@@ -26,7 +29,6 @@ from commerce_agent.domain.value_objects.replies import (
     TurnFacts,
 )
 from shared.kernel.errors import DomainError, Invalid
-from shared.kernel.money import Money
 
 _REMOVE: Final = "NONE"
 """Not the empty text, which models send for an argument that they mean to leave out."""
@@ -34,7 +36,7 @@ _REMOVE: Final = "NONE"
 
 class CodeNotTyped(Invalid):
     code = "code_not_typed"
-    message = "The customer has not typed this code. Ask for their code; never make one up."
+    message = "Neither the customer nor the shop gave this code. Ask for theirs; never make one up."
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,13 +46,13 @@ class VoucherTools:
     adjustments: OrderAdjustmentService
 
     async def set_code(self, context: AgentContext, draft: Order, typed: str) -> ToolOutcome | None:
-        """Apply the customer's code to the basket, or remove the voucher for ``none``.
+        """Apply a code to the basket, or remove the voucher for ``none``.
 
         Returns:
             The refusal, with the facts that a reply needs to explain it; otherwise ``None``.
 
         Raises:
-            CodeNotTyped: the code is not in the customer's messages. It is not looked up.
+            CodeNotTyped: neither the customer nor the shop gave the code. It is not looked up.
         """
         code, current = normalize_code(typed), draft.adjustments.voucher
         if not code or (current is not None and code == current.code):
@@ -59,7 +61,7 @@ class VoucherTools:
         if code == _REMOVE:
             await self.adjustments.remove_voucher(tenant_id, draft.id, fence=fence)
             return None
-        if not was_typed(code, context.written):
+        if not (was_typed(code, context.written) or _was_offered(context, code)):
             raise CodeNotTyped
         try:
             await self.adjustments.apply_customer_code(tenant_id, draft.id, code, fence=fence)
@@ -72,6 +74,55 @@ def was_typed(code: str, written: str) -> bool:
     """Check that a text holds the whole code, in any case and perhaps with spaces in it."""
     spaced = " ?".join(map(re.escape, code))
     return re.search(rf"(?<![\w-]){spaced}(?![\w-])", written, re.IGNORECASE) is not None
+
+
+def is_stated(code: str, text: str) -> bool:
+    """Check that a text of the shop names a code, and not a word or a number that equals it.
+
+    The code must have a letter and four characters. Without a digit it must be in capitals.
+    """
+    case = re.IGNORECASE if any(map(str.isdigit, code)) else re.NOFLAG
+    is_distinct = len(code) > 3 and any(map(str.isalpha, code))
+    return is_distinct and bool(re.search(rf"(?<![\w-]){re.escape(code)}(?![\w-])", text, case))
+
+
+def _was_offered(context: AgentContext, code: str) -> bool:
+    texts = (
+        *context.shop_texts,
+        *(text for each in context.background.lookups for text in each.known.knowledge),
+        *(each.text for each in context.history if each.by == "staff"),
+    )
+    is_public = any(each.code == code for each in context.background.vouchers)
+    return is_public or any(is_stated(code, text) for text in texts)
+
+
+def public_vouchers(context: AgentContext, basket: Order | None) -> tuple[list[str], TurnFacts]:
+    """Describe each public voucher, with what it takes off the basket, and give the facts."""
+    lines, terms, amounts = [], [], []
+    for voucher in context.background.vouchers:
+        discount, line = voucher.discount, _terms(context, voucher)
+        terms.append(f"Voucher {line}")
+        if basket and not discount.free_shipping and discount.is_earned_by(basket.lines):
+            saved = discount.off(discount.spend(basket.lines))
+            line += f"; takes {money_text(context, saved)} off the basket"
+            amounts.append(AmountFact(AmountRole.DISCOUNT, saved))
+        lines.append(line)
+    codes = (fact for each in context.background.vouchers for fact in _code_facts(each.code))
+    return lines, TurnFacts(shop=tuple(terms), amounts=tuple(amounts), values=tuple(codes))
+
+
+def _terms(context: AgentContext, voucher: PublicVoucher) -> str:
+    discount = voucher.discount
+    size = discount.percent_off or money_text(context, discount.amount_off or 0)
+    end = voucher.ends_at and voucher.ends_at - timedelta.resolution
+    parts = (
+        "free shipping" if discount.free_shipping else f"discount {size}",
+        discount.max_discount and f"max {money_text(context, discount.max_discount)}",
+        discount.min_spend and f"minimum spend {money_text(context, discount.min_spend)}",
+        discount.product_ids and "some products only",
+        end and f"last day {end.astimezone(ZoneInfo(context.timezone)):%Y-%m-%d}",
+    )
+    return f"{voucher.code}: {', '.join(str(each) for each in parts if each)}"
 
 
 def discount_facts(order: Order) -> Iterator[Fact]:
@@ -92,10 +143,7 @@ def _code_facts(code: str) -> tuple[Fact, ...]:
 
 def _refusal(context: AgentContext, code: str, error: DomainError) -> ToolOutcome:
     amounts = error.data if isinstance(error, BelowMinimumSpend) else {}
-    shown = {
-        name: format_money(Money(value, context.currency), context.language)
-        for name, value in amounts.items()
-    }
+    shown = {name: money_text(context, value) for name, value in amounts.items()}
     return ToolOutcome(
         result=error_result(error.code, error.detail, voucher=code, **shown),
         facts=_code_facts(code),

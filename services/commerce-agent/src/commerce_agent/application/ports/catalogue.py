@@ -26,6 +26,8 @@ class SearchResult:
     """The order that the query asked for."""
     lacks_sales: bool = False
     """True if best sellers were asked for and none of these has sold lately."""
+    has_budget: bool = False
+    """True if the query limits the price. Variants outside the limit are then left out."""
 
 
 class CatalogueSearch(Protocol):

@@ -12,7 +12,6 @@ from commerce_agent.domain.services.refund_shares import allocate
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from commerce_agent.domain.value_objects.pricing import divide_half_up
 
 _REQUEST_TIME: Final = time(9)
 """The time on the due date at which the rest is asked for, unless it is due earlier."""
@@ -47,7 +46,7 @@ def deposit_for(
     Lines without any rule are paid in full.
     """
     if order.adjustments.deposit is not None:
-        return _part(order.adjustments.deposit, total)
+        return order.adjustments.deposit.of(total)
     shop_rule = settings.rule if total >= settings.min_total else None
     if shop_rule is None and not any(product_rules.values()):
         return 0
@@ -55,15 +54,9 @@ def deposit_for(
     deposit, others = 0, total
     for line, share in zip(order.lines, shares, strict=True):
         if rule := product_rules.get(line.product_id):
-            deposit += _part(rule, share, units=line.quantity)
+            deposit += rule.of(share, units=line.quantity)
             others -= share
-    return deposit + (_part(shop_rule, others) if shop_rule else others)
-
-
-def _part(rule: DepositRule, amount: int, *, units: int = 1) -> int:
-    if rule.percent is not None:
-        return divide_half_up(amount * rule.percent, 100)
-    return min((rule.amount or 0) * units, amount)
+    return deposit + (shop_rule.of(others) if shop_rule else others)
 
 
 def rest_request_time(tenant: Tenant, order: Order, at: datetime) -> datetime | None:

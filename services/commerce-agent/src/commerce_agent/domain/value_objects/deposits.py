@@ -28,6 +28,12 @@ class DepositRule:
         if None not in (self.percent, self.amount) or not 1 <= (value or 0) <= most:
             raise BadDeposit
 
+    def of(self, amount: int, *, units: int = 1) -> int:
+        """Return the part of an amount that is paid in advance."""
+        if self.percent is not None:
+            return (amount * self.percent + 50) // 100
+        return min((self.amount or 0) * units, amount)
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DepositSettings:

@@ -505,5 +505,5 @@ def _response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelRespo
 def _language(turn: Turn, journal: Journal) -> str:
     current = [each.words for each in view.customer_messages(journal.steps) if not each.is_unheard]
     earlier = [text.text for text in turn.history if text.by == "customer"]
-    recent = reversed([*earlier[-5:], *current])
+    recent = reversed([*earlier, *current])
     return choose_language(turn.customer.language, recent, turn.shop.language)

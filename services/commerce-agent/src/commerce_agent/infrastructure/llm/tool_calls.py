@@ -228,6 +228,8 @@ class ToolCalls:
         heard = tuple(view.customer_messages(self._journal.steps))
         text = unquoted_customer_text(heard)
         before = (each.text for each in turn.history if each.by == "customer")
+        steps = view.tool_result_steps(self._journal.steps)
+        passages = (text for done in steps for text in done.known.knowledge)
         return AgentContext(
             tenant_id=turn.tenant_id,
             customer_id=turn.customer_id,
@@ -247,6 +249,8 @@ class ToolCalls:
             asked=turn.asked,
             heard=heard,
             history=turn.history,
+            background=turn.background,
+            shop_texts=(turn.shop.about, *turn.shop.policies, *passages),
             payment_settings=turn.shop.payment_settings,
             delivery=turn.shop.delivery,
             opening_hours=turn.shop.opening_hours,

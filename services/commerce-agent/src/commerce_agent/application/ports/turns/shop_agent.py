@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, Protocol, TypeAlias, TypeVar
 
+from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.domain.services.delivery.rules import DeliveryRules
 from commerce_agent.domain.services.pricing import ShippingRule
 from commerce_agent.domain.services.text.message_text import PAYMENT_PROOF
@@ -172,6 +173,7 @@ class Turn:
     now: datetime
     deadline: timedelta
     """The time left for this turn."""
+    background: Background = field(default_factory=Background)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

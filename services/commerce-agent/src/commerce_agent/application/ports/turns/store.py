@@ -10,6 +10,7 @@ from enum import StrEnum
 from typing import Protocol
 
 from commerce_agent.application.ports.conversations.message_store import PendingMessage
+from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.shop_agent import (
     AnyHandle,
     CustomerInfo,
@@ -138,6 +139,7 @@ class TurnSnapshot:
     """True if the shop has spent today's model budget."""
     inbox_is_behind: bool = False
     """The shop has accepted events that are not stored yet."""
+    background: Background = field(default_factory=Background)
 
 
 class TurnSnapshotReader(Protocol):

@@ -256,6 +256,7 @@ def _build_turn(
         asked=snapshot.asked,
         now=snapshot.now,
         deadline=left,
+        background=snapshot.background,
     )
 
 

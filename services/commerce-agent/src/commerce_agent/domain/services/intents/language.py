@@ -22,23 +22,34 @@ _INDONESIAN = _words(
     abdi hoyong meser
     """
 )
-_ENGLISH = _words(
-    """
-    the a an and or is are am was were do does did have has had what which how much many price cost
-    stock available i you we it my your can could will would please thanks thank hello hi hey good
-    morning afternoon evening want need like buy order send pay not no yes yeah with without for of
-    to in on at this that there any some one two three coffee tea bread milk sugar hot iced cheap
-    recommend open close today tomorrow where when why who got sell about tell me speak human agent
-    delivery deliver
-    """
-)
 _MENU_WORDS = _words("kopi teh roti susu gula es panas dingin")
 """Indonesian, but also part of product names, which an English sentence quotes unchanged."""
 _ENGLISH_GRAMMAR = _words("i we my is are does have can could would what which how")
 """Words of a whole English sentence; Indonesians mix in others, such as "order" or "no sugar"."""
+_SENTENCE_WORDS = _ENGLISH_GRAMMAR | _words(
+    "am was were do did has had you your will please want need where when why who"
+)
+"""English words that product names and addresses rarely have."""
+_LOAN_WORDS = _words(
+    """
+    price cost stock order no yes yeah thanks thank hi hey good coffee tea bread milk sugar hot iced
+    open close delivery in on
+    """
+)
+"""English words that Indonesians mix in."""
+_ENGLISH = (_SENTENCE_WORDS | _LOAN_WORDS) | _words(
+    """
+    the a an and or much many available it hello morning afternoon evening like buy send pay not
+    with without for of to at this that there any some one two three cheap recommend today tomorrow
+    got sell about tell me speak human agent deliver
+    """
+)
 _WORD = re.compile(r"(?<![a-z0-9])[a-z]+(?![a-z0-9])")
 _HOUSE = re.compile(r"\b(?:no|blok|block)\b\.? *\w+")
 """A house or block number, whose "no" must not count as English."""
+_FORM_LINE = re.compile(r"^[^\n:=]{1,30}[:=](?![/\d)]).*$", re.MULTILINE)
+_NAME = re.compile(r"(?<=[\w,] )(?!I\b)[A-Z][a-z]*\b")
+"""A capitalised word inside a sentence: part of a product's name or an address."""
 
 
 def choose_language(
@@ -50,14 +61,25 @@ def choose_language(
 ) -> str:
     """Choose the customer's stored language, else that of their messages, else the shop's.
 
-    ``recent`` holds their messages, newest first; the first with a detectable language decides.
+    ``recent`` holds their messages, newest first; the first with clear evidence decides.
     """
     if customer in spoken:
         return customer
-    for text in recent:
-        if (detected := detect_language(text)) is not None:
-            return detected
-    return shop if shop in spoken else spoken[0]
+    own = shop if shop in spoken else spoken[0]
+    return next(filter(None, (_clear_language(text, own) for text in recent)), own)
+
+
+def _clear_language(text: str, shop: str) -> str | None:
+    """Detect a language without forms, names and loan words. Leaving the shop's takes more."""
+    prose, fields = _FORM_LINE.subn("", text)
+    prose = _NAME.sub("", prose if fields > 1 else text)
+    words = set(_WORD.findall(_HOUSE.sub(" ", prose.lower().replace("thank you", ""))))
+    found = {"id": words & _INDONESIAN, "en": (words & _ENGLISH) - _LOAN_WORDS}
+    if len(found["id"]) == len(found["en"]):
+        return None
+    language = max(found, key=lambda each: len(found[each]))
+    least = 3 if language == "en" and words.isdisjoint(_SENTENCE_WORDS) else 2
+    return language if language == shop or len(found[language]) >= least else None
 
 
 def detect_language(text: str) -> str | None:

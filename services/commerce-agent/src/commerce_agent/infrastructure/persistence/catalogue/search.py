@@ -158,6 +158,9 @@ class SqlCatalogueSearch:
             else:
                 statement = browse_statement("categories" in values, wanted.order)
                 found = await _page(tx.connection, statement, values)
+        limits = Preferences(words="")
+        has_budget = (wanted.min_price, wanted.max_price) != (limits.min_price, limits.max_price)
+        found = replace(found, has_budget=has_budget)
         if wanted.order is not None:
             lacks_sales = wanted.order is ProductOrder.BEST_SELLING and not any(
                 product.id in values["best_sellers"] for product in found.products
@@ -186,7 +189,8 @@ class SqlCatalogueSearch:
         async with Transaction(self._database, tenant_id) as tx:
             statement = listed_statement("categories" in values)
             fused = await _page(tx.connection, statement, {**values, "ids": ids})
-        return replace(fused, total=max(found.total, fused.total), near=bool(fused.products))
+        total = max(found.total, fused.total)
+        return replace(found, products=fused.products, total=total, near=bool(fused.products))
 
     async def names_product(
         self, tenant_id: TenantId, words: Sequence[str], *, besides: str

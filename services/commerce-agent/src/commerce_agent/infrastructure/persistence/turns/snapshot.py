@@ -32,6 +32,7 @@ from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.infrastructure.persistence.delivery import to_delivery
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.tenants.repository import to_tenant
+from commerce_agent.infrastructure.persistence.turns.background import BACKGROUND_SQL, to_background
 from commerce_agent.infrastructure.persistence.turns.journal_codec import handle_from_json
 from llm_worker.infrastructure.persistence.llm_usage import BUDGET_SPENT_SQL
 from shared.kernel.ids import TenantId
@@ -166,7 +167,7 @@ _SNAPSHOT = Prepared(
            t.id AS turn_id, t.discards, {_FEATURES},
            customer.name AS customer_name, customer.language AS customer_language,
            coalesce(customer.address, '') <> '' AS has_address, customer.note,
-           ({_LAST_DELIVERY}) AS last_delivery,
+           ({_LAST_DELIVERY}) AS last_delivery, {BACKGROUND_SQL} AS background,
            EXISTS (SELECT FROM price_list_customers l WHERE l.tenant_id = c.tenant_id
                    AND l.customer_id = c.customer_id) AS has_price_list,
            ({_WAITING}) AS waiting, ({_PENDING_RECAP}) AS asked,
@@ -222,6 +223,7 @@ class SqlTurnSnapshotReader:
                 has_tickets=row["has_tickets"],
                 has_vouchers=row["has_vouchers"],
             ),
+            background=to_background(row["background"], tenant, row["customer_name"]),
             customer=CustomerInfo(
                 name=row["customer_name"],
                 language=row["customer_language"],

@@ -1,0 +1,149 @@
+"""The part of a turn's snapshot that reads its `Background`.
+
+Lookups come from the journals of earlier turns, so erasure and retention remove them too.
+"""
+
+from collections.abc import Iterator, Mapping
+from datetime import datetime
+from typing import Any, Final
+from uuid import UUID
+
+import orjson
+from pydantic import TypeAdapter
+
+from commerce_agent.application.ports.turns.background import Background, Lookup, PublicVoucher
+from commerce_agent.domain.entities.tenant import Tenant
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import (
+    ENDED_UNPAID_STATUSES,
+    IN_PROGRESS_STATUSES,
+)
+from commerce_agent.domain.value_objects.replies import Fact, FactKind, TurnFacts
+from commerce_agent.infrastructure.persistence.orders.pricing_rows import to_discount
+from shared.persistence.metadata import sql_list
+
+_MAX_CATEGORIES: Final = 20
+_FACTS: Final = TypeAdapter(TurnFacts)
+
+_CATEGORIES = f"""
+    WITH RECURSIVE found (name) AS (
+        SELECT CAST('' AS text)
+        UNION ALL
+        SELECT (SELECT p.category FROM products p
+                WHERE p.tenant_id = :tenant AND p.active AND p.category > found.name
+                ORDER BY p.category LIMIT 1)
+        FROM found WHERE name IS NOT NULL)
+    SELECT name FROM found WHERE name <> '' LIMIT {_MAX_CATEGORIES + 1}
+"""  # noqa: S608 - constants
+"""One index probe for each category. ``DISTINCT`` would read every product."""
+_USES = f"""
+    SELECT count(*) FROM orders o WHERE o.tenant_id = :tenant AND o.voucher_id = v.id
+      AND o.status NOT IN ({sql_list(ENDED_UNPAID_STATUSES)}) AND NOT o.is_test
+"""  # noqa: S608 - constants
+_IS_STATED = r"""
+    SELECT FROM (
+        SELECT shop.profile ->> 'about'
+        UNION ALL SELECT jsonb_array_elements_text(shop.profile -> 'policies')
+        UNION ALL SELECT concat_ws(' ', e.title, e.text) FROM knowledge_entries e
+                  WHERE e.tenant_id = :tenant AND e.kind IN ('qa', 'text')) AS own (text)
+    WHERE v.code ~ '[A-Z]' AND length(v.code) > 3 AND own.text ~ concat(
+        CASE WHEN v.code ~ '\d' THEN '(?i)' END, '(?<![\w-])', v.code, '(?![\w-])')
+"""
+"""The rule of `agent_tools.vouchers.is_stated`, for the texts that the owner typed."""
+_VOUCHERS = f"""
+    SELECT jsonb_build_array(code, discount, ends_at) FROM (
+        SELECT * FROM vouchers v WHERE v.tenant_id = :tenant AND active
+          AND tstzrange(starts_at, ends_at) @> moment.now
+        ORDER BY public DESC, id DESC LIMIT 20) AS v
+    WHERE (public OR EXISTS ({_IS_STATED}))
+      AND (max_uses IS NULL OR max_uses > ({_USES}))
+      AND (max_uses_per_customer IS NULL
+           OR max_uses_per_customer > ({_USES} AND o.customer_id = c.customer_id))
+    ORDER BY public DESC, id DESC LIMIT 5
+"""  # noqa: S608 - constants
+_VALID_PASSAGES = """
+    SELECT DISTINCT concat(e.title, chr(10), p.text)
+    FROM jsonb_array_elements(s.body -> 'facts') AS fact
+    JOIN knowledge_entries e ON e.tenant_id = :tenant
+        AND e.id = CAST(CASE WHEN fact ->> 0 = 'source' THEN fact ->> 1 END AS uuid)
+    JOIN knowledge_passages p ON p.tenant_id = :tenant AND p.entry_id = e.id
+    WHERE s.body #> '{known,knowledge}' @> to_jsonb(concat(e.title, chr(10), p.text))
+"""
+"""The passages of a step that the knowledge still has, word for word."""
+_LOOKUPS = f"""
+    SELECT jsonb_build_array(s.name, s.body #> '{{request,args}}', s.result, s.body -> 'known',
+                             s.body -> 'facts', ARRAY({_VALID_PASSAGES}))
+    FROM (SELECT id, started_at FROM turns
+          WHERE tenant_id = :tenant AND conversation_id = :conversation AND state = 'ended'
+            AND journal_removed_at IS NULL AND started_at > moment.now - interval '2 days'
+          ORDER BY started_at DESC LIMIT 15) AS earlier,
+    LATERAL (SELECT * FROM turn_steps
+             WHERE tenant_id = :tenant AND turn_id = earlier.id AND kind = 'tool' OFFSET 0) AS s
+    WHERE s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
+       OR s.name IN ('quote_shipping', 'quote_total') AND strpos(s.result, '"rates"') > 0
+       OR starts_with(s.result, '{{"untrusted_data"')
+    ORDER BY earlier.started_at DESC, earlier.id DESC, s.step DESC, s.call LIMIT 8
+"""  # noqa: S608 - constants
+_THEIR_ORDERS = "FROM orders o WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id"
+BACKGROUND_SQL: Final = f"""
+    jsonb_build_object(
+        'categories', ARRAY({_CATEGORIES}), 'vouchers', ARRAY({_VOUCHERS}),
+        'lookups', ARRAY({_LOOKUPS}),
+        'has_basket', EXISTS (SELECT {_THEIR_ORDERS} AND o.status = 'draft'),
+        'orders', ARRAY(
+            SELECT o.id {_THEIR_ORDERS} AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})
+              AND (o.status = 'confirmed' OR o.confirmed_at > moment.now - interval '14 days')
+            ORDER BY o.created_at DESC LIMIT 3))
+"""
+"""An expression over the snapshot's ``c``, ``shop`` and ``moment``.
+
+Many shops never mark an order as delivered, so a paid one counts as open for two weeks only.
+"""
+
+
+def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | None) -> Background:
+    categories = row["categories"]
+    looked_up = (
+        order["id"]
+        for name, _, _, known, *_ in row["lookups"]
+        if name == "get_order_status"
+        for order in (known or {}).get("orders", ())
+        if order.get("id") and order.get("number")
+    )
+    return Background(
+        customer_name=customer_name or "",
+        categories=(*categories[:_MAX_CATEGORIES], *("…" for _ in categories[_MAX_CATEGORIES:])),
+        vouchers=tuple(
+            PublicVoucher(
+                code=code, discount=to_discount(terms), ends_at=end and datetime.fromisoformat(end)
+            )
+            for code, terms, end in row["vouchers"]
+        ),
+        lookups=tuple(_lookups(row["lookups"], tenant)),
+        order_ids=frozenset(OrderId(UUID(each)) for each in (*row["orders"], *looked_up)),
+        may_have_basket=row["has_basket"],
+    )
+
+
+def _lookups(rows: list[Any], tenant: Tenant) -> Iterator[Lookup]:
+    """Yield the newest result of each call. Orders are left out, because they are read anew."""
+    custom = {each.definition.prompt_name for each in tenant.custom_tools if each.definition.active}
+    seen: list[Any] = []
+    for name, args, result, stored, facts, passages in rows:
+        if name == "get_order_status" or ((name, args) in seen and not passages):
+            continue
+        data, known = orjson.loads(result), _FACTS.validate_python(stored or {})
+        for text in (each for each in known.knowledge if each in passages and each not in seen):
+            shown = {"passage": text} if data.get("found") else {}
+            yield Lookup(shown=shown, known=TurnFacts(knowledge=(text,)))
+        seen += [(name, args), *passages]
+        if rates := data.get("error", data).get("rates"):
+            place = args.get("place") or args.get("address") or "the basket's address"
+            shown = {"shipping_to": place, "rates": rates}
+            yield Lookup(shown=shown, known=TurnFacts(amounts=known.amounts))
+        elif name in custom:
+            shown = {"tool": name, "arguments": args, "untrusted_data": data["untrusted_data"]}
+            yield Lookup(shown=shown, known=known)
+        elif numbers := [value for kind, value in facts if kind == FactKind.ORDER_NUMBER]:
+            values = tuple(Fact(FactKind.ORDER_NUMBER, each) for each in numbers)
+            yield Lookup(shown={}, known=TurnFacts(values=values))
