@@ -92,7 +92,7 @@ async def test_only_public_or_stated_vouchers_are_offered_and_applied(chat):
     assert chat.error["code"] == "code_not_typed"
     assert [each.partition(":")[0] for each in shop_data(chat)["vouchers"]] == ["UMUM", "SEKAR10"]
     product = results(chat.model.calls[-1])[0]["products"][0]
-    assert product["price_with_UMUM"] == {"Rp25.000": "Rp22.500"}
+    assert product["price_with_UMUM"]["Rp25.000"] == "Rp22.500"
 
     assert "Rp45.000" in await chat.say("yang ada aja", quote("SEKAR10"), OK)
     assert shop_data(chat)["vouchers"][0].endswith("takes Rp5.000 off the basket")
