@@ -21,7 +21,7 @@ DISCOUNTS = (
         name="models-code-counts",
         breaks="the model applies a code that the customer never typed",
         file=f"{AGENT}/application/agent_tools/vouchers.py",
-        old="if not was_typed(code, context.written):",
+        old="if not (was_typed(code, context.written) or _was_offered(context, code)):",
         new="if not code:",
         tests=(
             "tests/unit/commerce_agent/application/test_voucher_tool.py"

@@ -78,6 +78,10 @@ async def test_a_call_is_signed_names_the_customer_and_feeds_the_reply(open_shop
         journaled = await chat_env.db.fetchval("SELECT result FROM turn_steps WHERE kind = 'tool'")
         assert orjson.loads(journaled)["untrusted_data"] == {"code": "BK-2041", "balance": 50_000}
 
+        model.script(says(reply))
+        assert (await ask(chat_env, "kodenya tadi apa?"))[-1] == reply
+        assert '"untrusted_data":{"code":"BK-2041"' in model.calls[-1][-1].text
+
 
 async def test_tools_follow_the_built_in_ones_and_change_nothing_else(open_shop, receiver):
     model = ScriptedModel(otherwise=says("Halo Kak."))

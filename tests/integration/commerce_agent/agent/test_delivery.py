@@ -25,6 +25,9 @@ async def test_a_model_states_only_fees_that_were_quoted(shop):
     assert reply.startswith(true)
     assert "JNE YES [demo] – Rp26.000" in reply
 
+    assert await shop.say("berapa tadi?", says(true)) == true
+    assert '"shipping_to":"Surabaya"' in shop.model.calls[-1][-1].text
+
 
 async def test_the_reply_that_came_with_the_call_is_sent_with_the_courier_question(shop):
     reply = await order_to_surabaya(shop, reply="Siap, Kak.\n[[order]]")

@@ -32,7 +32,8 @@ async def test_an_owner_makes_and_edits_a_voucher_that_an_agent_only_reads(
     assert (voucher["percent_off"], voucher["ends_at"]) == (12.5, "2900-01-31T17:00:00Z")
     url = f"/console/vouchers/{voucher['id']}"
     assert 'value="2900-01-31"' in await text_of(http, url, owner)
-    assert (await post(url, kind="amount", amount="5.000")).status_code == 204
+    assert (await post(url, kind="amount", amount="5.000", public="true")).status_code == 204
+    assert (await orders_api.must("GET", f"/vouchers/{voucher['id']}"))["public"] is True
     assert "Diskon Rp5.000" in await text_of(http, "/console/vouchers", agent | INDONESIAN)
     await post(f"{url}/delete")
     assert "No vouchers yet" in await text_of(http, "/console/vouchers", owner)

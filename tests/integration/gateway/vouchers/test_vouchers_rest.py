@@ -17,7 +17,10 @@ async def test_a_voucher_is_created_changed_used_and_then_cannot_be_deleted(orde
     made = await orders_api.must("POST", "/vouchers", {"code": "kopi10", "percent_off": 12.5})
     assert (made["code"], made["percent_off"], made["status"]) == ("KOPI10", 12.5, "active")
     url = f"/vouchers/{made['id']}"
+    assert made["public"] is False
+    await orders_api.must("PATCH", url, {"public": True})
     changed = await orders_api.must("PATCH", url, {"amount_off": rupiah(20_000), "max_uses": 1})
+    assert changed["public"] is True
     assert (changed["percent_off"], changed["amount_off"]) == (None, rupiah(20_000))
     is_problem(
         await orders_api.ask("PATCH", url, {}, {"if-match": '"1"'}), 412, "changed_meanwhile"

@@ -79,9 +79,10 @@ _LOOKUPS = f"""
           ORDER BY started_at DESC LIMIT 15) AS earlier,
     LATERAL (SELECT * FROM turn_steps
              WHERE tenant_id = :tenant AND turn_id = earlier.id AND kind = 'tool' OFFSET 0) AS s
-    WHERE s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
-       OR s.name IN ('quote_shipping', 'quote_total') AND strpos(s.result, '"rates"') > 0
-       OR starts_with(s.result, '{{"untrusted_data"')
+    WHERE (s.name IN ('search_knowledge', 'get_order_status', 'create_ticket')
+           OR s.name IN ('quote_shipping', 'quote_total') AND strpos(s.result, '"rates"') > 0
+           OR starts_with(s.result, '{{"untrusted_data"'))
+      AND s.body -> 'facts' IS NOT NULL AND starts_with(s.result, '{{')
     ORDER BY earlier.started_at DESC, earlier.id DESC, s.step DESC, s.call LIMIT 8
 """  # noqa: S608 - constants
 _THEIR_ORDERS = "FROM orders o WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id"
