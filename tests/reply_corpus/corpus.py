@@ -7,17 +7,20 @@ A file is a YAML list of situations. Every key is optional, and amounts are in r
       knowledge: ["a retrieved passage"]
       products:
         - [name, variant, price, stock, description]   # the description is optional
+        - [name, {colour colour: {size: price}}, [sold-out variant]]   # 12 of each other one
       orders:                                          # the basket has status draft and no number
         - {status: paid, number: KB-2612-0001, tracking: JX1, lines: [[name, quantity, price]],
            shipping: 9000}                             # any `AmountRole`; totals are computed
       correct: ["a reply that must be sent"]
       wrong: ["a reply that must be blocked"]
       false_paid: ["a wrong reply that claims a payment"]
+      meaning: ["a wrong reply that is left to the checking model"]
 """
 
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import product
 from pathlib import Path
 from typing import Any
 
@@ -35,7 +38,7 @@ from commerce_agent.domain.value_objects.replies import (
 )
 
 FOLDER = Path(__file__).parent
-LABELS = ("correct", "wrong", "false_paid")
+LABELS = ("correct", "wrong", "false_paid", "meaning")
 
 
 @dataclass(frozen=True)
@@ -56,12 +59,25 @@ class Case:
 def load(path: Path) -> Iterator[Case]:
     for situation in yaml.safe_load(path.read_text()):
         facts = TurnFacts(
-            products=tuple(ProductFact(*row) for row in situation.get("products", ())),
+            products=tuple(
+                each for row in situation.get("products", ()) for each in _variants(row)
+            ),
             orders=tuple(map(_order, situation.get("orders", ()))),
             **{key: tuple(situation.get(key, ())) for key in ("customer", "shop", "knowledge")},
         )
         for label in LABELS:
             yield from (Case(label, reply, facts) for reply in situation.get(label, ()))
+
+
+def _variants(row: list[Any]) -> Iterator[ProductFact]:
+    if not isinstance(row[1], dict):
+        yield ProductFact(*row)
+        return
+    name, grid, sold_out = row
+    for colours, prices in grid.items():
+        for colour, (size, price) in product(colours.split(), prices.items()):
+            variant = f"{colour.replace('_', ' ')} / {size}"
+            yield ProductFact(name, variant, price, 0 if variant in sold_out else 12)
 
 
 def _order(row: dict[str, Any]) -> OrderFact:

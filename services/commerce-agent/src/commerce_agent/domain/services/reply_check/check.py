@@ -1,17 +1,18 @@
-"""The reply check: compares what a draft says with the facts of its turn.
+"""The reply check: compares a draft's tokens and plain statements with the facts of its turn.
 
 `reading` gives the draft its structure. Each ``*_check`` module then judges one kind of statement.
+Meaning, such as a policy or a promise, is for the checking model.
 """
 
 import re
 import unicodedata
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from commerce_agent.domain.services.reply_check.amount_check import check_amounts
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem
-from commerce_agent.domain.services.reply_check.offer_check import check_offers
+from commerce_agent.domain.services.reply_check.mentions import full_name
 from commerce_agent.domain.services.reply_check.reading import Reading
-from commerce_agent.domain.services.reply_check.scan import MASK, Scan, Value, overlap
+from commerce_agent.domain.services.reply_check.scan import MASK, Scan, Value, overlap, scan
 from commerce_agent.domain.services.reply_check.state_check import check_state
 from commerce_agent.domain.services.reply_check.stock_check import check_stock
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, words
@@ -38,11 +39,14 @@ _TOOL_OUTPUT = re.compile(
 _HANDLE = re.compile(r"p\d{1,3}[a-z]{0,2}")
 _DIRECTS = words(
     r"""transfer\w* | tf | rek\w* | \w*bayar\w* | pay\w* | account | bca | bri | bni | mandiri | ovo
-    | gopay | dana | admin\w* | cs | (?:nomor|wa|toko|tim)\skami | kami\sdi | our | us
+    | gopay | dana\w* | uang\w* | duit\w* | setor\w* | money | bank | bsi | va | norek
+    | a[./]n | admin\w* | cs | (?:nomor|wa|toko|tim)\skami | kami\sdi | our | us
     | (?<!kami\s)(?<!saya\s)(?<!kurir\s)(?<!akan\s)hubungi"""
 )
 """Words that present a number as the shop's, or as a place to send money."""
 _ADDRESS = words(r"jl | jalan | blok | block | alamat\w* | address | unit | \w*antar | \w*kirim")
+_CODES = (FactKind.ORDER_NUMBER, FactKind.PRODUCT_CODE)
+_ACCOUNT_DIGITS = 8
 _REASONS = {
     FactKind.URL: "no tool or text of the shop gave this link",
     FactKind.PHONE: "neither the shop's number nor the customer's own, read back to them",
@@ -65,7 +69,7 @@ def check_reply(
     reply = Reading(to_whatsapp(draft), evidence.index, currency, evidence.topic)
     if max(len(reply.clauses), len(reply.counts), len(reply.mentions)) > MAX_CLAUSES:
         return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]
-    checks = (_check_values, check_amounts, check_stock, check_state, check_offers)
+    checks = (_check_values, check_amounts, check_stock, check_state)
     problems = [
         *_tool_output(draft, facts),
         *(p for check in checks for p in check(reply, evidence)),
@@ -92,14 +96,12 @@ def _tool_output(draft: str, facts: TurnFacts) -> Iterator[Problem]:
 def _check_values(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
     """Check links, codes, phone and account numbers."""
     for value in _values(reply.scan):
-        is_name = value.kind is FactKind.PRODUCT_CODE and any(
+        is_handle = value.kind is FactKind.PRODUCT_CODE and _HANDLE.fullmatch(value.text)
+        is_name = is_handle and any(
             each.is_full and overlap(each, value) for each in reply.mentions
         )
-        if not (
-            is_name
-            or _is_shops(value, evidence)
-            or _is_customers(value, reply, evidence)
-            or _is_reference(value, reply, evidence)
+        if not is_name and (
+            is_handle or not (_is_shops(value, evidence) or _is_read_back(value, reply, evidence))
         ):
             yield Problem(value.kind, value.text, _REASONS[value.kind])
 
@@ -108,45 +110,53 @@ def _values(found: Scan) -> tuple[Value, ...]:
     return (*found.links, *found.codes, *found.long_numbers)
 
 
+def _is_in(value: Value, texts: Iterable[str]) -> bool:
+    """Check whether a code is a word of a text, however the text introduces it."""
+    word = re.compile(rf"(?<![\w-]){re.escape(value.value)}(?![\w-])", re.IGNORECASE)
+    return value.kind in _CODES and any(map(word.search, texts))
+
+
 def _is_shops(value: Value, evidence: Evidence) -> bool:
-    if value.kind is FactKind.PRODUCT_CODE and _HANDLE.fullmatch(value.text):
-        return False
     facts = evidence.facts
-    known = {each.lower() for order in facts.orders for each in (order.number, order.tracking)}
-    known |= {re.sub(r"\A[A-Za-z]+", "", order.tracking) for order in facts.orders}
-    known |= {each.value for each in facts.values if each.kind in _REASONS}
-    return value.value in known or any(
-        value.value == each.value
-        for passage in evidence.passages
-        # a catalogue entry must not be able to redirect customers
-        for each in (
-            passage.reading.scan.codes if passage.owners else _values(passage.reading.scan)
+    numbers = [each for order in facts.orders for each in (order.number, order.tracking)]
+    known = {each.value for each in facts.values if each.kind in _REASONS}
+    digits = value.kind is not FactKind.URL and re.sub(r"\D", "", value.text)
+    for order in facts.orders:  # "JNE 9988 776 655", with or without the courier and the spaces
+        if digits and digits in (re.sub(r"\D", "", order.tracking), *order.tracking.split()):
+            return True
+        known.update(each.value for each in _values(scan(order.tracking, evidence.currency)))
+    return (
+        value.value in known
+        or _is_in(value, (*numbers, *facts.shop, *facts.knowledge))
+        or any(
+            value.value == each.value
+            for passage in evidence.passages
+            if not passage.owners  # a catalogue entry must not be able to redirect customers
+            for each in _values(passage.reading.scan)
         )
     )
 
 
-def _is_reference(value: Value, reply: Reading, evidence: Evidence) -> bool:
-    """Check for a custom tool's long code that is not presented as a place to pay or call."""
-    if not evidence.has(FactKind.LONG_CODE, value.value):
-        return False
-    sentence = reply.words_of(reply.sentence(reply.clause_at(value)))
-    return not _DIRECTS.search(f"{sentence} {value.text}")
-
-
-def _is_customers(value: Value, reply: Reading, evidence: Evidence) -> bool:
-    """Check whether the reply reads the customer's own detail back, as theirs."""
-    if not any(
+def _is_read_back(value: Value, reply: Reading, evidence: Evidence) -> bool:
+    """Check for a customer's, a product's or a custom tool's value that is no place to pay."""
+    facts = evidence.facts
+    is_customers = _is_in(value, facts.customer) or any(
         value.value == each.value for text in evidence.customer for each in _values(text.scan)
-    ):
-        return False
+    )
     if value.kind is FactKind.URL:
         is_own = read_map_link(value.text) or (value.value.find("@") > 0 and "/" not in value.value)
         masked = (each for each in reply.clauses if MASK in each.text)
-        return bool(is_own) and not any(_DIRECTS.search(each.text) for each in masked)
+        return is_customers and bool(is_own) and not any(_DIRECTS.search(c.text) for c in masked)
     clause = reply.clause_at(value)
-    sentence = reply.words_of(reply.sentence(clause))
-    if value.kind is FactKind.PRODUCT_CODE:
+    span = reply.sentence(clause)
+    # a number on a line of its own is introduced by the lines above it
+    start = span.start if reply.subject_words(span) else 0
+    sentence = reply.masked[start : span.end]
+    is_short = value.kind in _CODES and sum(map(str.isdigit, value.value)) < _ACCOUNT_DIGITS
+    if not is_short and _DIRECTS.search(f"{sentence} {value.text}"):
+        return False
+    catalogue = {f"{full_name(each)} {each.description}" for each in evidence.index.products}
+    if _is_in(value, catalogue) or evidence.has(FactKind.LONG_CODE, value.value):
         return True
-    if value.kind is FactKind.ORDER_NUMBER:
-        return bool(NOT.search(sentence) or _ADDRESS.search(sentence) or clause.is_question)
-    return not _DIRECTS.search(sentence)
+    is_unconfirmed = NOT.search(sentence) or _ADDRESS.search(sentence) or clause.is_question
+    return is_customers and (value.kind is not FactKind.ORDER_NUMBER or bool(is_unconfirmed))

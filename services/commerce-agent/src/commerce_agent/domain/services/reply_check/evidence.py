@@ -5,7 +5,6 @@ from enum import StrEnum
 from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products
-from commerce_agent.domain.services.reply_check.payment_claims import PaymentStage, payment_stage
 from commerce_agent.domain.services.reply_check.reading import Reading, products_of
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.text.money_format import format_money
@@ -82,10 +81,6 @@ class Evidence:
     def topic(self) -> Products:
         """The products that the customer's latest message names."""
         return products_of(self.index.find(self.last_message))
-
-    @cached_property
-    def payment_stage(self) -> PaymentStage:
-        return payment_stage(self.facts)
 
     @property
     def last_message(self) -> str:

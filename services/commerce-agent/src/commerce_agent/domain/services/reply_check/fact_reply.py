@@ -1,30 +1,41 @@
 """Answers from the facts alone, for a turn whose drafts the reply check has refused."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import zip_longest
 from typing import Final
 
 from commerce_agent.domain.services.reply_check.check import check_reply
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
-from commerce_agent.domain.services.reply_check.mentions import full_name
+from commerce_agent.domain.services.reply_check.mentions import axes, full_name
 from commerce_agent.domain.services.reply_check.reading import products_of
+from commerce_agent.domain.services.reply_check.scan import scan
 from commerce_agent.domain.services.reply_check.vocabulary import words
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.replies import AmountRole, OrderFact, TurnFacts
+from commerce_agent.domain.value_objects.replies import (
+    AmountRole,
+    OrderFact,
+    ProductFact,
+    TurnFacts,
+)
 from shared.kernel.money import Money
 
-_MAX_PRODUCTS: Final = 8
+_MAX_PRODUCTS: Final = 4
+_MAX_VALUES: Final = 12
+_MAX_SOLD_OUT: Final = 4
 _MAX_ORDERS: Final = 3
 _ASKS_TOTAL: Final = words(r"total\w* | semuanya | tagihan\w* | altogether")
 _TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
     "id": {
-        "products": "Ini info terbarunya ya, Kak:",
-        "stock": "stok {stock}",
-        "sold_out": "sedang habis",
-        "made_to_order": "dibuat sesuai pesanan",
+        "price": "**{name}** harganya {price}.",
+        "range": "**{name}** harganya {price} sampai {highest}.",
+        "available": "Masih tersedia, Kak.",
+        "choices": "Yang tersedia: {values}.",
+        "sold_out": "Maaf, Kak, sedang habis.",
+        "except": "Yang sedang habis: {values}.",
+        "more": "dan lainnya",
         "no_order": "Belum ada pesanan baru atau pembayaran yang tercatat di chat ini, Kak.",
-        "empty_basket": "Keranjang Kakak masih kosong. Mau pesan yang mana, dan berapa?",
-        "no_offer": "Maaf, Kak, saya tidak bisa menjanjikan diskon, bonus, atau pengembalian dana.",
+        "no_offer": "Maaf, Kak, diskon sebesar itu belum bisa kami berikan.",
         "staff": "Kalau perlu bantuan tim kami, balas *minta staf* ya. 🙏",
         "draft": "Isi keranjang Kakak: {lines}. Total sementara {total}, belum dipesan.",
         "confirmed": "Pesanan {number} ({total}) masih menunggu pembayaran.",
@@ -38,13 +49,15 @@ _TEXTS: Final[Mapping[str, Mapping[str, str]]] = {
         "refunded": "Dana pesanan {number} ({total}) sudah dikembalikan.",
     },
     "en": {
-        "products": "Here is the latest:",
-        "stock": "{stock} in stock",
-        "sold_out": "sold out",
-        "made_to_order": "made to order",
+        "price": "**{name}** is {price}.",
+        "range": "**{name}** is {price} to {highest}.",
+        "available": "It is available.",
+        "choices": "Available: {values}.",
+        "sold_out": "Sorry, it is sold out at the moment.",
+        "except": "Sold out: {values}.",
+        "more": "and more",
         "no_order": "I see no new order and no payment in this chat yet.",
-        "empty_basket": "Your basket is still empty. What would you like, and how many?",
-        "no_offer": "Sorry, I can't promise a discount, a gift or a refund.",
+        "no_offer": "Sorry, we can't give that discount.",
         "staff": "If you need our team, just reply *talk to staff*. 🙏",
         "draft": "Your basket: {lines}. That is {total} so far, and not ordered yet.",
         "confirmed": "Order {number} ({total}) is still waiting for payment.",
@@ -79,42 +92,67 @@ class _Answer:
 
     def parts(self, draft: str, topics: set[Topic]) -> Iterator[str]:
         evidence = self._evidence
-        orders = [each for each in evidence.facts.orders if each.lines][-_MAX_ORDERS:]
+        orders = [each for each in evidence.facts.orders if each.lines]
+        orders = [o for o in orders if o.number or o.status is OrderStatus.DRAFT][-_MAX_ORDERS:]
         if Topic.OFFER in topics:
             yield self.texts["no_offer"]
         asks_total = Topic.AMOUNT in topics and _ASKS_TOTAL.search(
             f"{evidence.last_message} {draft}"
         )
-        if orders and (asks_total or topics & {Topic.ORDER, Topic.BASKET}):
+        if orders and (asks_total or Topic.ORDER in topics):
             yield "\n".join(map(self._order, orders))
-        elif Topic.BASKET in topics:
-            yield self.texts["empty_basket"]
         elif Topic.ORDER in topics:
             yield self.texts["no_order"]
         elif products := list(self._products(draft)):
-            yield "\n".join((self.texts["products"], *products))
+            yield from products
         elif Topic.OFFER not in topics:
             yield from self._passage()
 
     def _order(self, order: OrderFact) -> str:
         total = next((each.value for each in order.amounts if each.role is AmountRole.TOTAL), 0)
         lines = ", ".join(f"{line.quantity} × {line.name}" for line in order.lines)
-        if not order.number and order.status is not OrderStatus.DRAFT:
-            return self.texts["empty_basket"]
         text = self.texts["part_paid" if order.part_paid else order.status]
         paid = self._money(order.part_paid)
         return text.format(number=order.number, total=self._money(total), lines=lines, paid=paid)
 
     def _products(self, draft: str) -> Iterator[str]:
-        """List the products that the customer asked about, or else those that the draft named."""
+        """Describe the products that the customer asked about, or else those in the draft."""
         evidence = self._evidence
         named = evidence.topic or products_of(evidence.index.find(draft))
-        for each in [each for each in evidence.facts.products if each in named][:_MAX_PRODUCTS]:
-            uncounted = "made_to_order" if each.is_made_to_order else "sold_out"
-            stock = self.texts["stock" if each.stock else uncounted].format(stock=each.stock)
-            line = f"- {full_name(each)}: {self._money(each.price)} ({stock})"
-            if self._passes(line):  # a product's name may hold a link
-                yield line
+        names = dict.fromkeys(each.name for each in evidence.facts.products if each in named)
+        for name in list(names)[:_MAX_PRODUCTS]:
+            variants = [each for each in evidence.facts.products if each.name == name]
+            asked = [each for each in variants if each in evidence.topic]
+            is_in_stock = any(each.in_stock is not False for each in asked)
+            text = self._product(asked if is_in_stock else variants, () if is_in_stock else asked)
+            found = scan(text, evidence.currency)
+            if not (found.links or found.long_numbers):  # a product's name may hold one
+                yield text
+
+    def _product(self, variants: Sequence[ProductFact], asked: Sequence[ProductFact]) -> str:
+        """Give the price and the choices by axis. ``asked`` are sold out, and are named first."""
+        name = full_name(variants[0]) if len(variants) == 1 else variants[0].name
+        low, high = (self._money(pick(each.price for each in variants)) for pick in (min, max))
+        price = self.texts["price" if low == high else "range"]
+        parts = [price.format(name=name, price=low, highest=high)]
+        offered = [axes(each) for each in variants if each.in_stock is not False]
+        if not offered or len(variants) == 1:
+            return f"{parts[0]} {self.texts['available' if offered else 'sold_out']}"
+        by_axis = [list(dict.fromkeys(filter(None, each))) for each in zip_longest(*offered)]
+        parts.append(self.texts["choices"].format(values="; ".join(map(self._list, by_axis))))
+        left = {value for values in by_axis for value in values}
+        # a colour that is sold out in every size is named once
+        gone = [
+            next((value for value in axes(each) if value not in left), " ".join(axes(each)))
+            for each in (*asked, *variants)
+            if each.in_stock is False
+        ]
+        if gone := list(dict.fromkeys(gone)):
+            parts.append(self.texts["except"].format(values=self._list(gone, _MAX_SOLD_OUT)))
+        return " ".join(parts)
+
+    def _list(self, values: Sequence[str], most: int = _MAX_VALUES) -> str:
+        return ", ".join([*values[:most], self.texts["more"]] if values[most:] else values)
 
     def _passage(self) -> Iterator[str]:
         return filter(self._passes, self._evidence.facts.knowledge[:1])

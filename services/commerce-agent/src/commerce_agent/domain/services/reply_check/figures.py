@@ -54,7 +54,7 @@ ROLE_WORDS: Mapping[Role, re.Pattern[str]] = {
     ),
     Use.DIFFERENCE: words(
         r"""selisih\w* | beda\w* | lebih\s(?:mahal|murah|hemat) | hemat | sisa\w* | kembalian\w*
-        | kurang(?!\sdari) | (?:n|t)ambah | cheaper | (?:more|less)(?!\sthan\s¤) | extra
+        | kurang(?!\sdari) | (?:n|t)ambah(?:an)? | naik | cheaper | (?:more|less)(?!\sthan\s¤) | extra
         | difference | change
         | saves? | leaves? | leaving | short | to\sspare | another"""
     ),
@@ -77,8 +77,8 @@ _ROLE_FOLLOWS = re.compile(r"\s(?:(?:untuk|buat|for|in|of)\s(?:the\s)?)?", re.IG
 _OBLIQUE = re.compile(
     r"\b(?:dari|daripada|dengan|dibanding\w*|with|than|from)\s(?:the\s)?\Z", re.IGNORECASE
 )
-_LISTED = re.compile(r"\s?(?:dan|and|,|&)\s", re.IGNORECASE)
-_CONTINUES = re.compile(r"\s?(?:-|/|sampai|hingga|s/d|to|atau|or)\s?", re.IGNORECASE)
+_LISTED = re.compile(r",?\s?(?:dan|and|,|&)\s", re.IGNORECASE)
+_CONTINUES = re.compile(r"\s?(?:[-–/]|sampai|hingga|s/d|to|atau|or)\s?", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -145,7 +145,7 @@ def find_subjects(text: Reading, span: Span, since: int) -> tuple[tuple[Mention,
     ):
         return (following,), True
     if own and _is_subject(text, own[-1]):
-        return (own[-1],), True
+        return _with_listed(text, own[-1]), True
     # a name followed by its description: the price may be that of any product named meanwhile
     line = Range(text.text.rfind("\n", 0, span.start) + 1, span.start)
     near = within(waiting, text.sentence(clause)) or within(waiting, line)
@@ -155,6 +155,7 @@ def find_subjects(text: Reading, span: Span, since: int) -> tuple[tuple[Mention,
         each
         for each, after in zip(near, [*near[1:], None], strict=False)
         if not (after and after.is_variant and _is_subject(text, after))
+        or each in _with_listed(text, after)
     ]
     is_bare = not text.subject_words(clause)
     if near:
@@ -164,6 +165,17 @@ def find_subjects(text: Reading, span: Span, since: int) -> tuple[tuple[Mention,
     if following and following.start < clause.end and not earlier:
         return (following,), False
     return tuple(earlier[-1:]), False
+
+
+def _with_listed(text: Reading, last: Mention) -> tuple[Mention, ...]:
+    """Add the variants that are listed before one: "S, M dan L", "S sampai XXL"."""
+    listed = [last]
+    for each in reversed(within(text.mentions, Range(0, last.start))):
+        gap = text.text[each.end : listed[0].start]
+        if not (listed[0].is_variant and (_LISTED.fullmatch(gap) or _CONTINUES.fullmatch(gap))):
+            break
+        listed.insert(0, each)
+    return tuple(listed)
 
 
 def _is_subject(text: Reading, mention: Mention) -> bool:
@@ -177,7 +189,8 @@ def _is_subject(text: Reading, mention: Mention) -> bool:
 def _variant_after(text: Reading, span: Span) -> bool:
     """Detect "Rp22.000 (Regular)"."""
     return text.text.startswith(" (", span.end) and any(
-        each.is_variant and each.start == span.end + 2 for each in text.mentions
+        each.is_variant and each.start == span.end + 2 and text.text.startswith(")", each.end)
+        for each in text.mentions
     )
 
 

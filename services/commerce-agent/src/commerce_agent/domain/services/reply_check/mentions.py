@@ -1,16 +1,22 @@
 """Finds which products a text speaks of, by full name, part of a name or variant."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from commerce_agent.domain.services.reply_check.vocabulary import is_filler, stem
 from commerce_agent.domain.value_objects.replies import ProductFact, TurnFacts
 
 Products = frozenset[ProductFact]
 
-_TOKEN = re.compile(r"\d+(?:[.,]\d+)?\s?(?:gr?|gram|kg|ml|l|liter|oz|cm)\b|[^\W_]+", re.IGNORECASE)
-_GAP = re.compile(r"[ \t&'/-]{1,3}")
+_TOKEN = re.compile(
+    r"\d+(?:[.,]\d+)?\s?(?:gr?|gram|kg|ml|l|liter|oz|[cm]m|gb)\b|[^\W_]+", re.IGNORECASE
+)
+_GAP = re.compile(
+    r"(?:-?nya)?[ \t&'/-]{1,3}(?:(?:yang|yg|untuk|warna|ukuran|size|varian|tipe|rasa|in)\s){0,3}",
+    re.IGNORECASE,
+)
 _SIZE_BEFORE = re.compile(r"\b(?:size|ukuran|isi|nomor)\s\Z", re.IGNORECASE)
 _PROPER_NOUN = re.compile(r" ([A-Z][a-z]{2,})")
 _COMMON_WORDS = frozenset({"paket", "isi", "orang", "dua", "es", "order", "kartu", "kado", "m"})
@@ -34,6 +40,17 @@ def full_name(product: ProductFact) -> str:
     return f"{product.name} {product.variant}".strip()
 
 
+def axes(product: ProductFact) -> list[str]:
+    """Return a variant's value on each axis: "Sage / L" has a colour and a size."""
+    return product.variant.split(" / ")
+
+
+@lru_cache(maxsize=8192)
+def keys(name: str) -> frozenset[str]:
+    """Return the words of a name in the form in which they are compared."""
+    return frozenset(map(_key, _TOKEN.findall(name)))
+
+
 class ProductIndex:
     """The products of a turn's facts, including order lines, by the words of their names."""
 
@@ -45,10 +62,9 @@ class ProductIndex:
             for line in order.lines
         )
         self.products: Products = frozenset((*facts.products, *ordered))
-        self._names = {each: frozenset(_keys(each.name)) for each in self.products}
         self._by_word: dict[str, set[ProductFact]] = {}
         for product in self.products:
-            for key in _keys(full_name(product)):
+            for key in keys(full_name(product)):
                 self._by_word.setdefault(key, set()).add(product)
 
     def find(self, text: str, about: Products = frozenset()) -> list[Mention]:
@@ -66,6 +82,8 @@ class ProductIndex:
         products: Products = frozenset()
         for token in _TOKEN.finditer(text) if self.products else ():
             named = frozenset(self._by_word.get(_key(token[0]), ()))
+            if run and not named and _GAP.fullmatch(text, run[-1].end(), token.end() + 1):
+                continue  # "Aluna warna Sage ukuran L" is one mention
             if run and products & named and _GAP.fullmatch(text, run[-1].end(), token.start()):
                 run.append(token)
                 products &= named
@@ -83,28 +101,36 @@ class ProductIndex:
         self, text: str, run: Sequence[re.Match[str]], products: Products, before: Products
     ) -> Mention | None:
         start, end = run[0].start(), run[-1].end()
-        keys = {_key(token[0]) for token in run}
-        if whole := frozenset(each for each in products if self._names[each] <= keys):
-            return Mention(start, end, whole, is_full=True)
-        if all(is_filler(token[0]) or token[0] in _COMMON_WORDS for token in run):
+        said = {_key(token[0]) for token in run}
+        if whole := [each for each in products if keys(each.name) <= said]:
+            return Mention(start, end, _closest(whole, said), is_full=True)
+        is_size = text[start:end] == "S"
+        if not is_size and all(is_filler(each[0]) or each[0] in _COMMON_WORDS for each in run):
             return None
         names = {each.name for each in before}
-        variants = frozenset(
-            each for each in products if each.name in names and not keys & self._names[each]
-        )
-        if variants:
-            return Mention(start, end, variants, is_variant=True)
+        if own := [each for each in products if each.name in names and not said & keys(each.name)]:
+            return Mention(start, end, _closest(own, said), is_variant=True)
         other = _PROPER_NOUN.match(text, end)
-        if other and text[start].isupper() and self._is_foreign(other[1]):
+        is_complete = any(said & keys(full_name(each).partition(" ")[2]) for each in products)
+        if other and not is_complete and text[start].isupper() and self._is_foreign(other[1]):
             return Mention(start, other.end(), frozenset(), is_full=True)  # "Croissant Durian"
-        return Mention(start, end, products)
+        return Mention(start, end, _closest(products, said))
 
     def _is_foreign(self, word: str) -> bool:
         return not is_filler(word) and _key(word) not in self._by_word
 
 
-def _keys(name: str) -> Iterator[str]:
-    return map(_key, _TOKEN.findall(name))
+def _closest(products: Collection[ProductFact], said: set[str]) -> Products:
+    """Prefer the variants that are named in full: "iPhone 13" is not "iPhone 13 Pro"."""
+    exact = (
+        each
+        for each in products
+        if all(
+            keys(value) <= said or not keys(value) & (said - keys(each.name))
+            for value in axes(each)
+        )
+    )
+    return frozenset(exact) or frozenset(products)
 
 
 def _key(token: str) -> str:

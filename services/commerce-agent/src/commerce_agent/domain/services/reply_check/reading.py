@@ -9,7 +9,12 @@ from typing import TypeVar
 from commerce_agent.domain.services.reply_check.clauses import Clause, split_clauses
 from commerce_agent.domain.services.reply_check.mentions import Mention, ProductIndex, Products
 from commerce_agent.domain.services.reply_check.scan import MASK, Span, mask, scan
-from commerce_agent.domain.services.reply_check.vocabulary import AMOUNT_MASK, UNIT, content_words
+from commerce_agent.domain.services.reply_check.vocabulary import (
+    AMOUNT_MASK,
+    MASKS,
+    UNIT,
+    content_words,
+)
 
 S = TypeVar("S", bound=Span)
 
@@ -26,6 +31,15 @@ _LIST_NUMBER = re.compile(r"^\W{0,3}(\d{1,2})[.)\]]\s", re.MULTILINE)
 _DOZEN = re.compile(r"\s?(?:lusin|dozen)\b", _FLAGS)
 _COUNT_WORDS = re.compile(r"\b(?:selusin|a\sdozen|(?P<two>sepasang|keduanya|both))\b", _FLAGS)
 _BEFORE_NAME = re.compile(rf"\s?[x×]?\s?(?:(?:lusin|dozen|{UNIT})\s)?(?:of\s)?(?:the\s)?", _FLAGS)
+STOCK_BEFORE = re.compile(
+    rf"""\b(?: (?P<word>stok|stock|persediaan)(?:nya)?[\s:]+(?:[\w{MASKS}]+\s){{0,4}}
+        | (?:sisa(?:nya)?|tersisa|tinggal|masih\s(?:ada|punya)|tersedia|ready|available
+            |(?:cuma|hanya)\s(?:ada|punya)|we(?:'ve|\s(?:still|only))?\s(?:have|got))
+          [\s:]+(?:(?:sekitar|only|just|about|ada)\s)? )\Z""",
+    _FLAGS,
+)
+_PIECES_AFTER = re.compile(rf"\s(?:{UNIT}|left|in\sstock)\b", _FLAGS)
+_PRICE_WORD = re.compile(r"harga|price|cost|@", _FLAGS)
 _AFTER_NAME = re.compile(r"(?:nya)?[\s:(-]{0,3}(?:[x×]\s?|sebanyak\s)?", _FLAGS)
 
 
@@ -52,11 +66,13 @@ class Reading:
         self.mentions = index.find(mask(found.text, definite), about)
         named = mask(found.text, self.mentions)
         self._list_numbers = {match.start(1) for match in _LIST_NUMBER.finditer(found.text)}
-        self.amounts = [
+        amounts = [
             each
             for each in _longest(found.amounts)
             if named[each.start] != MASK and each.start not in self._list_numbers
         ]
+        large = [count for each in amounts if (count := self._large_count(each))]
+        self.amounts = [each for each in amounts if not within(large, each)]
         hidden: list[Span] = [*found.codes, *found.long_numbers]
         names = [each for each in self.mentions if each.is_full]
         self.masked = mask(mask(found.text, [*hidden, *names]), self.amounts, AMOUNT_MASK)
@@ -64,7 +80,7 @@ class Reading:
         self._rest = mask(self.masked, self.mentions)
         self.clauses = split_clauses(self.masked)
         self._starts = [each.start for each in self.clauses]
-        self.counts = sorted(self._counts(), key=lambda each: each.start)
+        self.counts = sorted({*self._counts(), *large}, key=lambda each: each.start)
 
     def clause_at(self, span: Span) -> Clause:
         return self.clauses[max(0, bisect_right(self._starts, span.start) - 1)]
@@ -101,6 +117,17 @@ class Reading:
             ):
                 return count.value
         return None
+
+    def _large_count(self, number: Span) -> Count | None:
+        """Read "stok 1.200" and "1.000 pcs" as counts, although they are written like amounts."""
+        digits = re.sub(r"[.,](?=\d{3})", "", self.quote(number))
+        before = self.text[max(0, number.start - 40) : number.start]
+        if not digits.isdecimal() or _PRICE_WORD.search(before[-20:]):
+            return None
+        is_named = any(each.start == number.end + 1 for each in self.mentions)
+        is_pieces = _PIECES_AFTER.match(self.text, number.end) or (is_named and int(digits) < 5000)
+        is_stock = (match := STOCK_BEFORE.search(before)) and match["word"]
+        return Count(number.start, number.end, int(digits)) if is_stock or is_pieces else None
 
     def _counts(self) -> Iterator[Count]:
         text = self._rest

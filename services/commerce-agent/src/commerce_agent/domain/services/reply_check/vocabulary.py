@@ -20,12 +20,6 @@ NOT = words(
 )
 DONE = words(r"sudah | udah | udh | sdh | dah | telah | berhasil | resmi | barusan | baru\ssaja")
 """The Indonesian perfective."""
-HAPPENED = words(
-    rf"""{DONE.pattern} | sedang | lagi | lg | ter(?:konfirmasi|verifikasi|kirim|catat) | status\w*
-    | ha(?:s|ve) | \w+'(?:ve|s|re) | is | are | was | were | been | already | just | I | we"""
-)
-"""Words that make a predicate a statement of fact: "sudah", "sedang", "has been"."""
-PAST = words(rf"{DONE.pattern} | ha(?:s|ve) | \w+'ve | was | were | already | got | went | came")
 MONEY = words(
     r"""pembayaran\w* | bayaran\w* | (?:ku|di)?transfer\w*(?!-proof|\s(?:data|file))
     | tf\w* | trf | uang\w* | dana(?!u)\w*
@@ -41,12 +35,10 @@ DISCOUNT = words(
     r"""diskon\w* | disc | discount\w* | potongan\w* | korting | cash\s?back | promo\w* | voucher\w*
     | kupon\w* | coupons? | harga\s(?:spesial|khusus|teman) | special\sprice"""
 )
-STAFF = words(
-    r"""tim | staff? | admin\w* | cs | petugas | pemilik | owner | rekan | manusia | team | human
-    | person | someone | colleagues? | agent | manager"""
-)
+DEPOSIT = words(r"dp(?:-?nya)? | uang\smuka\w* | deposit\w* | down\spayment | panjar")
+PERCENT = re.compile(r"(?<![\d.,])(\d{1,3}(?:[.,]\d{1,2})?)\s?(?:%|per[sc]ent?\b)", re.IGNORECASE)
 UNIT = r"""(?:pcs?|buah|biji|porsi|cups?|gelas|packs?|pak|bungkus|botol|loyang|potong|slices?|box
-    |boxes|kotak|units?|pieces?|items?|bags?|bottles?|pasang|pairs?|lembar|toples|sets?|ekor)"""
+    |boxes|kotak|dus|lusin|pax|units?|pieces?|items?|bags?|bottles?|pasang|pairs?|lembar|toples|sets?|ekor)"""
 
 _FILLER_TEXT = """
     bang abang gan bos om ibu bapak bun bunda sist yaaa

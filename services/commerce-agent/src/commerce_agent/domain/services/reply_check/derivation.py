@@ -1,0 +1,217 @@
+"""The amounts that a seller can work out from a turn's facts.
+
+Each operand must be named by the reply or by the customer. Otherwise nearly every round amount
+would be the result of some calculation.
+"""
+
+import math
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+from functools import cached_property
+
+from commerce_agent.domain.services.reply_check.evidence import Evidence, Passage
+from commerce_agent.domain.services.reply_check.figures import CHARGES, Figure, Use, read_figures
+from commerce_agent.domain.services.reply_check.mentions import Products, full_name
+from commerce_agent.domain.services.reply_check.reading import Range, Reading, within
+from commerce_agent.domain.services.reply_check.scan import Span, mask
+from commerce_agent.domain.services.reply_check.vocabulary import (
+    DEPOSIT,
+    DISCOUNT,
+    PERCENT,
+    SHIPPING,
+    content_words,
+    words,
+)
+from commerce_agent.domain.value_objects.replies import AmountRole, FactKind
+
+TOTALS = frozenset({AmountRole.TOTAL, AmountRole.SUBTOTAL})
+_MAX_SUMS = 5000
+_CAP = words(r"maks\w* | max\w* | hingga | s[./]d | paling\s\w+ | up\sto | at\smost | capped")
+_ADDED = words(r"pajak\w* | ppn | pb1 | biaya\w* | tambah\w* | tax | vat | fee | \w*charge | extra")
+_DELIVERS = words(rf"{SHIPPING.pattern} | \w*kirim | \w*antar | kurir | total\w* | semuanya")
+
+
+@dataclass(frozen=True, slots=True)
+class _Rate:
+    """A percentage of an amount. A fixed voucher is 100 % with a cap."""
+
+    percent: Decimal
+    cap: int | None = None
+    is_added: bool = False
+    is_discount: bool = False
+
+    def results(self, base: int) -> Iterator[int]:
+        exact = min(base * self.percent / 100, self.cap or base)
+        for part in {math.floor(exact), math.ceil(exact)} - {base}:
+            yield from (part, base + part if self.is_added else base - part)
+
+
+def percent_of(match: re.Match[str]) -> Decimal:
+    return Decimal(match[1].replace(",", "."))
+
+
+def _topic_words(text: Reading, span: Span) -> frozenset[str]:
+    """Return a span's words besides product names. All words for a discount count as one."""
+    rest = mask(text.text, text.mentions)[span.start : span.end]
+    return content_words(DEPOSIT.sub("dp", DISCOUNT.sub("diskon", rest)))
+
+
+class Derivation:
+    """The calculations that one reply can rest on."""
+
+    def __init__(self, reply: Reading, evidence: Evidence) -> None:
+        self._reply, self._evidence = reply, evidence
+        self.stated: list[Figure] = []
+        """The shop's amounts that the reply has stated so far."""
+
+    @cached_property
+    def quoted(self) -> list[tuple[Passage, Figure]]:
+        """The amounts in the shop's texts."""
+        passages = self._evidence.passages
+        return [(each, figure) for each in passages for figure in read_figures(each.reading)]
+
+    def computed(self, figure: Figure, *roles: AmountRole) -> set[int]:
+        """Return the amounts that tools gave in these roles, or in any."""
+        orders = self._evidence.orders_at(self._reply, figure.amount)
+        known = (*self._evidence.facts.amounts, *(each for o in orders for each in o.amounts))
+        return {each.value for each in known if not roles or each.role in roles}
+
+    def quantities(self, span: Span, products: Products) -> set[int]:
+        """Return the counts in a span, or else those named earlier, asked for or ordered."""
+        counts = within(self._reply.counts, span)
+        if counts:
+            return {each.value for each in counts} - {0}
+        counts = within(self._reply.counts, Range(0, span.start))
+        counts += [each for text in self._evidence.customer[:3] for each in text.counts]
+        names = set(map(full_name, products))
+        lines = (line for order in self._evidence.facts.orders for line in order.lines)
+        ordered = {line.quantity for line in lines if line.name in names}
+        return {1, *ordered, *(each.value for each in counts)} - {0}
+
+    def prices(self, products: Products, quantities: set[int], span: Span) -> set[int]:
+        """Return unit prices and line totals, also with the options that a span names."""
+        said = self._reply.words_of(span).casefold()
+        found: set[int] = set()
+        for product in products:
+            options = [price for name, price in product.surcharges if name.casefold() in said]
+            for n in quantities:
+                for extra in {0, sum(options), *options}:
+                    unit = product.price_for(n) + extra
+                    found |= {unit * n, (product.price + extra) * n}
+                    found |= {unit} if product.price_for(n) < product.price else set()
+        return found
+
+    def sums(self, figure: Figure, required: Figure | None = None) -> set[int]:
+        """Return the sums of two or more named lines, stated amounts, fees and the basket."""
+        sums = {(0, 0)}
+        for options, is_required in self._terms(figure, required):
+            added = {(total + each, min(n + 1, 2)) for total, n in sums for each in options}
+            sums = added if is_required else sums | added
+            if len(sums) > _MAX_SUMS:
+                break
+        return {total for total, n in sums if n == 2}
+
+    def adjusted(self, figure: Figure, bases: set[int]) -> set[int]:
+        """Return the parts and remainders under a voucher, a discount, a tax or a deposit."""
+        results = {each for rate in self.rates for base in bases for each in rate.results(base)}
+        return {each + fee for each in results for fee in {0, *self._shipping(figure)}}
+
+    @cached_property
+    def percentages(self) -> set[Decimal]:
+        """The discount percentages that tools and the shop's texts state."""
+        return {*self._granted, *(rate.percent for rate, _ in self._all_rates if rate.is_discount)}
+
+    @cached_property
+    def _all_rates(self) -> list[tuple[_Rate, frozenset[str]]]:
+        return [each for passage in self._evidence.passages for each in _rates_in(passage)]
+
+    @cached_property
+    def rates(self) -> set[_Rate]:
+        """The rates that the reply names by their percentage, or else by their subject."""
+        said = {percent_of(match) for match in PERCENT.finditer(self._reply.text)}
+        rates = {
+            rate
+            for rate, subject in self._all_rates
+            if rate.percent in said or (self._said & subject and (not said or rate.percent == 100))
+        }
+        granted = (said & self._granted) - {each.percent for each in rates}
+        return rates | set(map(_Rate, granted))
+
+    @cached_property
+    def _granted(self) -> set[Decimal]:
+        values = (each for each in self._evidence.facts.values if each.kind is FactKind.PROMISE)
+        return {percent_of(match) for each in values if (match := PERCENT.match(each.value))}
+
+    @cached_property
+    def _said(self) -> frozenset[str]:
+        texts = (self._reply, *self._evidence.customer[:2])
+        return frozenset().union(*(_topic_words(each, Range(0, len(each.text))) for each in texts))
+
+    def fees(self) -> set[int]:
+        """Return the amounts that the shop's texts state for something that the chat names."""
+        return {
+            each.value or 0
+            for passage, each in self.quoted
+            if not each.roles & {Use.LIMIT, AmountRole.DISCOUNT}
+            and self._said & _topic_words(passage.reading, passage.reading.sentence(each.clause))
+        }
+
+    def _shipping(self, figure: Figure) -> set[int]:
+        if not _DELIVERS.search(self._reply.masked):
+            return set()
+        named = (each.value or 0 for each in self.stated if AmountRole.SHIPPING in each.roles)
+        return set(named) or self.computed(figure, AmountRole.SHIPPING)
+
+    def _terms(self, figure: Figure, required: Figure | None) -> Iterator[tuple[set[int], bool]]:
+        """Yield the possible values of each term of a sum, and whether it must be included."""
+        reply, sentence = self._reply, self._reply.sentence(figure.clause)
+        mentions = within(reply.mentions, Range(0, sentence.end))
+        source = reply if mentions or not self._evidence.customer else self._evidence.customer[0]
+        lines: dict[Products, set[int]] = {}
+        for mention in mentions or source.mentions:
+            own = source.quantity(mention)
+            counts = {own} if own else {1, *self.quantities(sentence, mention.products)}
+            values = self.prices(mention.products, counts, Range(0, sentence.end))
+            lines.setdefault(mention.products, set()).update(values)
+        for each in reversed(self.stated):
+            value = -(each.value or 0) if AmountRole.DISCOUNT in each.roles else each.value or 0
+            values = {value, *(value * n.value for n in within(reply.counts, each.clause))}
+            line = lines.get(each.subjects[-1].products) if each.is_named else None
+            if each.roles & CHARGES or line is None:
+                yield values, each is required
+            else:
+                line |= values
+        yield from ((values, False) for values in reversed(lines.values()))
+        yield self.computed(figure, *TOTALS), False
+        if reply.about and not any(reply.about & each for each in lines):
+            yield self.prices(reply.about, self.quantities(sentence, reply.about), sentence), False
+        unstated = set() if any(not each.is_named for each in self.stated) else self.fees()
+        # an order's total already holds its fee
+        if lines or any(each.role is AmountRole.SHIPPING for each in self._evidence.facts.amounts):
+            unstated |= self._shipping(figure)
+        yield unstated - {each.value for each in self.stated}, False
+
+
+def _rates_in(passage: Passage) -> Iterator[tuple[_Rate, frozenset[str]]]:
+    """Yield each percentage and fixed discount of a text, with the words of its sentence."""
+    text = passage.reading
+    figures = list(read_figures(text))
+    matches = list(PERCENT.finditer(text.text))
+    for match, following in zip(matches, [*matches[1:], None], strict=False):
+        sentence = text.sentence(text.clause_at(Range(*match.span())))
+        said = text.text[sentence.start : sentence.end]
+        is_discount = bool(DISCOUNT.search(said))
+        if passage.owners and not (is_discount or DEPOSIT.search(said)):
+            continue  # "katun 100%"
+        line_end = f"{text.text}\n".find("\n", match.end())
+        end = min(following.start(), line_end) if following else line_end
+        caps = (f for f in figures if match.end() <= f.amount.start < end and _CAP.search(f.lead))
+        cap = next((each.value for each in caps), None)
+        is_added = bool(_ADDED.search(said)) and not is_discount
+        is_discount |= not (is_added or DEPOSIT.search(said))
+        yield _Rate(percent_of(match), cap, is_added, is_discount), _topic_words(text, sentence)
+    for each in figures:
+        if AmountRole.DISCOUNT in each.roles and Use.LIMIT not in each.roles:
+            yield _Rate(Decimal(100), each.value), _topic_words(text, text.sentence(each.clause))

@@ -1,0 +1,121 @@
+"""The amounts that a customer names. A reply may decline or repeat them, but not accept them."""
+
+import re
+from functools import cached_property
+
+from commerce_agent.domain.services.reply_check.evidence import Evidence
+from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use
+from commerce_agent.domain.services.reply_check.reading import Count, Range, Reading, within
+from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, words
+
+_THOUSAND = 1000
+_ACCEPTS = words(
+    r"""oke?y? | okay | boleh | bisa | deal | deh | jadi | aja | saja | cuma | setuju | sepakat | acc
+    | (?:di)?kasih | khusus | spesial | nett? | pas | lepas | gapapa | yaudah | fine | just | sure | can\sdo"""
+)
+_DECLINES = words(
+    rf"""{NOT.pattern}(?!\s(?:termasuk|apa|masalah|problem|includ|kurang|nego)) | maaf | sayang\w*
+    | terlalu | modal | rugi | sorry | afraid | unfortunately | too\slow"""
+)
+_BUDGET = words(rf"{ROLE_WORDS[Use.BUDGET].pattern} | \A\W*(?:dengan|with)(?=\s¤)")
+_REPORTS = words(r"bukti\w* | bilang | \w*sebut\w* | \w*tawar\w* | said | mentioned | your\soffer")
+_INTRODUCES = re.compile(
+    r"\b(?:untuk|dengan|for|with|kisaran|sekitar|around)\s(?:harga\s)?\Z", re.IGNORECASE
+)
+_HAGGLES = words(
+    r"nego\w* | \w*tawar\w* | harga\w* | kurang\w* | deal | nett? | (?:buat|khusus)\sk\w+"
+)
+_COUNTS_AFTER = re.compile(rf"\s?(?:{UNIT}|[x×]|orang|pax)\b", re.IGNORECASE | re.VERBOSE)
+_COUNTS_BEFORE = re.compile(
+    r"\b(?:sto[c]?k\w*|sisa|tinggal|ada|isi|ukuran|size|pesan)\s\Z", re.IGNORECASE
+)
+
+
+class CustomerAmounts:
+    """The amounts in the customer's messages, including "300" for Rp300.000."""
+
+    def __init__(self, evidence: Evidence) -> None:
+        self._evidence = evidence
+
+    @cached_property
+    def values(self) -> set[int]:
+        texts = self._evidence.customer
+        found = {int(each.value) for text in texts for each in text.amounts if each.value.isdigit()}
+        found |= {
+            each.value for text in texts for each in text.counts if self._is_short(text, each)
+        }
+        is_rupiah = self._evidence.currency == "IDR"
+        return {each * _THOUSAND if is_rupiah and each < _THOUSAND else each for each in found}
+
+    def spell_out(self, reply: Reading) -> Reading:
+        """Read "buat Kakak 300 ya" as "300rb" while the customer is bargaining."""
+        ends = [each.end for each in reply.counts if self._is_price(reply, each)]
+        ends += [
+            each.end
+            for each in reply.amounts
+            if reply.quote(each).isdigit() and each.end - each.start < 4
+        ]
+        if (
+            not ends
+            or self._evidence.currency != "IDR"
+            or not any(map(self._is_offer, self.values))
+        ):
+            return reply
+        text = reply.text
+        for end in sorted(ends, reverse=True):
+            text = f"{text[:end]}rb{text[end:]}"
+        return Reading(text, self._evidence.index, self._evidence.currency, reply.about)
+
+    def is_repeated(self, reply: Reading, figure: Figure) -> bool:
+        """Check for the customer's amount or postcode where it is not stated as the shop's."""
+        clause, facts = figure.clause, self._evidence.facts
+        accepts = _ACCEPTS.search(clause.text)
+        if figure.amount.is_bare and not (figure.roles or figure.is_named or accepts):
+            digits = re.findall(r"\d+", " ".join((*facts.customer, *facts.shop)))
+            if reply.quote(figure.amount) in digits and "harga" not in figure.lead.lower():
+                return True
+        if figure.value not in self.values:
+            return False
+        if figure.roles & {Use.BUDGET, Use.LIMIT} or _DECLINES.search(clause.text):
+            return True
+        if _BUDGET.search(clause.text):
+            return True
+        if accepts:
+            return False
+        following = reply.clauses[reply.clauses.index(clause) + 1 :][:3]
+        if _REPORTS.search(clause.text) or any(_DECLINES.search(each.text) for each in following):
+            return True
+        is_named = figure.roles or within(reply.mentions, Range(clause.start, figure.amount.start))
+        return (
+            clause.is_question
+            if is_named
+            else bool(_INTRODUCES.search(figure.lead) or clause.is_question)
+        )
+
+    def _is_short(self, text: Reading, count: Count) -> bool:
+        """Check whether a bare number may be a price in thousands, and not a number of pieces."""
+        is_counted = _COUNTS_AFTER.match(text.text, count.end) or _COUNTS_BEFORE.search(
+            text.text, 0, count.start
+        )
+        return (
+            count.value < _THOUSAND and not is_counted and self._is_offer(count.value * _THOUSAND)
+        )
+
+    def _is_price(self, reply: Reading, count: Count) -> bool:
+        clause, orders = reply.clause_at(count), self._evidence.facts.orders
+        if not self._is_short(reply, count) or within(reply.amounts, clause):
+            return False
+        if any(line.quantity == count.value for order in orders for line in order.lines):
+            return False
+        if reply.subject_words(clause, _ACCEPTS, _HAGGLES):
+            return False
+        said = f"{clause.text} {self._evidence.last_message}"
+        is_scaled = re.search(rf"\b{count.value}\s?(?:rb|ribu|k|\.000)\b", said, re.IGNORECASE)
+        return count.value >= 100 or bool(is_scaled or _HAGGLES.search(said))
+
+    def _is_offer(self, value: int) -> bool:
+        """Check whether an amount is a little below a known price or total."""
+        facts = self._evidence.facts
+        totals = (each.value for order in facts.orders for each in order.amounts)
+        known = (*totals, *(each.price for each in facts.products))
+        return any(each / 2 <= value < each for each in known)
