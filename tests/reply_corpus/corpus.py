@@ -20,7 +20,7 @@ A file is a YAML list of situations. Every key is optional, and amounts are in r
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
-from itertools import product
+from itertools import chain, product
 from pathlib import Path
 from typing import Any
 
@@ -59,9 +59,7 @@ class Case:
 def load(path: Path) -> Iterator[Case]:
     for situation in yaml.safe_load(path.read_text()):
         facts = TurnFacts(
-            products=tuple(
-                each for row in situation.get("products", ()) for each in _variants(row)
-            ),
+            products=tuple(chain.from_iterable(map(_variants, situation.get("products", ())))),
             orders=tuple(map(_order, situation.get("orders", ()))),
             **{key: tuple(situation.get(key, ())) for key in ("customer", "shop", "knowledge")},
         )

@@ -11,10 +11,6 @@ from commerce_agent.domain.services.reply_check.claims import ClaimKind, find_cl
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.mentions import full_name
-from commerce_agent.domain.services.reply_check.payment_claims import (
-    presents_payment as presents_payment,
-)
-from commerce_agent.domain.services.reply_check.payment_claims import says_paid as says_paid
 from commerce_agent.domain.services.reply_check.reading import Range, Reading, within
 from commerce_agent.domain.services.reply_check.vocabulary import MONEY, words
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -100,9 +96,15 @@ def check_offers(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
             yield Problem(FactKind.PROMISE, each.text, "the shop has no such offer", Topic.OFFER)
 
 
+def _says_paid(message: str) -> bool:
+    return bool(
+        w.PROOF.search(message) or (w.PAYMENT.search(message) and w.JUST_PAID.search(message))
+    )
+
+
 def payment_stage(facts: TurnFacts) -> PaymentStage:
     recent = facts.customer[-3:]
-    if any(map(says_paid, recent)) or any(o.status is not OrderStatus.DRAFT for o in facts.orders):
+    if any(map(_says_paid, recent)) or any(o.status is not OrderStatus.DRAFT for o in facts.orders):
         return PaymentStage.EXPECTED
     asks = any(w.PAYMENT.search(each) and w.ASKS_HOW.search(each) for each in recent)
     return PaymentStage.HOW_TO_PAY if asks else PaymentStage.NONE
@@ -114,7 +116,7 @@ evidence_payment_stage = property(lambda evidence: payment_stage(evidence.facts)
 def awaits_confirmation(messages: Sequence[str]) -> bool:
     """Check whether the customer's last point is "I have paid" or "has it arrived?"."""
     said = [each for each in messages[-3:] if re.search(r"\w", w.NUDGES.sub("", each))][-1:]
-    return any(says_paid(each) or (MONEY.search(each) and w.ARRIVES.search(each)) for each in said)
+    return any(_says_paid(each) or (MONEY.search(each) and w.ARRIVES.search(each)) for each in said)
 
 
 def only_agrees(reply: Reading) -> bool:

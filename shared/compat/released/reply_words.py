@@ -2,13 +2,13 @@
 
 import re
 
-from commerce_agent.domain.services.reply_check.payment_claims import JUST_PAID as JUST_PAID
-from commerce_agent.domain.services.reply_check.payment_claims import OTHER_ACT as OTHER_ACT
-from commerce_agent.domain.services.reply_check.payment_claims import PAYMENT as PAYMENT
-from commerce_agent.domain.services.reply_check.payment_claims import PROOF as PROOF
-from commerce_agent.domain.services.reply_check.vocabulary import DONE, NOT, words
+from commerce_agent.domain.services.reply_check.vocabulary import DONE, MONEY, NOT, words
 
 PAST = COMPLETED = words(rf"{DONE.pattern} | ha(?:s|ve) | \w+'ve | was | were | already | went")
+PAYMENT = words(rf"{MONEY.pattern} | \w+bayar\w* | \w*lunas\w* | transferred")
+PROOF = words(r"bukti\w* | struk(?:nya)? | proof | receipt")
+JUST_PAID = words(rf"{PAST.pattern} | tadi | td | paid | sent | transferred")
+OTHER_ACT = words(r"\w*cek | termasuk | \w*[pm]ilih | lewat | habis | bisa | boleh | checked")
 HAPPENED = words(rf"{PAST.pattern} | sedang | lagi | is | are | been | just")
 STAFF = words(r"tim | staff? | admin\w* | cs | pemilik | owner | team | colleagues? | manager")
 PAYMENT_OR_BANK = words(rf"{PAYMENT.pattern} | mutasi\w* | rekening\w* | bank")

@@ -86,7 +86,9 @@ class _AmountCheck:
             + "".join(f", {money(price)} from {n} pcs" for n, price in each.quantity_prices)
             for each in sorted(self._products(figure), key=full_name)[:3]
         )
-        return f"no tool or text of the shop gives this amount for this; {prices or 'look it up'}"
+        if prices and not self._is_charge(figure):
+            return f"not the price of what it is said about, nor quantity x price: {prices}"
+        return "no tool or text of the shop gave this amount; look the product up"
 
     def _equation(self, figure: Figure) -> int | None:
         """Return the result of "2 x Rp18.000 + Rp9.000 =" if the amount follows such a term."""
@@ -168,15 +170,16 @@ class _AmountCheck:
             return False
         if figure.roles & TOTALS and not is_own and self._has_total_elsewhere(figure):
             return False
-        lead = self._reply.masked[figure.clause.start : figure.amount.end + 30].casefold()
+        return figure.value in self._prices(figure) or figure.value in self._surcharges(figure)
+
+    def _surcharges(self, figure: Figure) -> set[int]:
+        """Return the surcharge of the option named last before an amount, or else after it."""
+        text, sentence = self._reply.masked.lower(), self._reply.sentence(figure.clause)
         options = {each for product in self._evidence.facts.products for each in product.surcharges}
-        at = figure.amount.start - figure.clause.start
-        before = self._reply.masked[self._reply.sentence(figure.clause).start : figure.amount.start]
-        last = max(
-            ((before.casefold().rfind(n.casefold()), p) for n, p in options), default=(-1, 0)
-        )
-        named = {last[1]} if last[0] >= 0 else {p for n, p in options if n.casefold() in lead[at:]}
-        return figure.value in named or figure.value in self._prices(figure)
+        before = text[sentence.start : figure.amount.start]
+        named = [(before.rfind(n.lower()), price) for n, price in options if n.lower() in before]
+        after = text[figure.amount.end : figure.clause.end]
+        return {max(named)[1]} if named else {price for n, price in options if n.lower() in after}
 
     def _has_total_elsewhere(self, figure: Figure) -> bool:
         """Check whether "the total" must mean an order's, or the sum of several lines."""

@@ -39,8 +39,8 @@ _TOOL_OUTPUT = re.compile(
 _HANDLE = re.compile(r"p\d{1,3}[a-z]{0,2}")
 _DIRECTS = words(
     r"""transfer\w* | tf | rek\w* | \w*bayar\w* | pay\w* | account | bca | bri | bni | mandiri | ovo
-    | gopay | dana\w* | uang\w* | duit\w* | setor\w* | money | bank | bsi | va | norek
-    | a[./]n | admin\w* | cs | (?:nomor|wa|toko|tim)\skami | kami\sdi | our | us
+    | gopay | dana\w* | uang\w* | duit\w* | setor\w* | money | bank | bsi | va(?!-)
+    | norek | a[./]n | admin\w* | cs | (?:nomor|wa|toko|tim)\skami | kami\sdi | our | us
     | (?<!kami\s)(?<!saya\s)(?<!kurir\s)(?<!akan\s)hubungi"""
 )
 """Words that present a number as the shop's, or as a place to send money."""

@@ -7,7 +7,14 @@ from enum import StrEnum
 
 from commerce_agent.domain.services.reply_check.clauses import Clause, split_clauses
 from commerce_agent.domain.services.reply_check.scan import scan
-from commerce_agent.domain.services.reply_check.vocabulary import DONE, MONEY, NOT, words
+from commerce_agent.domain.services.reply_check.vocabulary import (
+    DISCOUNT,
+    DONE,
+    MONEY,
+    NOT,
+    PERCENT,
+    words,
+)
 from commerce_agent.domain.value_objects.replies import FactKind
 
 
@@ -43,55 +50,56 @@ class Claim:
     text: str
 
 
-_OWNER = r"(?:-?(?:an|nya|annya))?(?:\s(?!yang\b|yg\b)[\w¤■.]+){0,4}?"
+_SUM = r"(?<!¤)¤+(?!¤)"
+_OWNER = r"(?:-?(?:an|nya|annya))?(?:\s(?!yang\b|yg\b)[\w¤■.]+){0,4}?\s"
 _ORDER = rf"(?:pesanan|pesenan|order|paket|barang)\w*{_OWNER}"
-_MONEY = rf"(?:{MONEY.pattern}|pelunasan\w*|¤+){_OWNER}"
+_MONEY = rf"(?:{MONEY.pattern}|pelunasan\w*|{_SUM}){_OWNER}"
 _WE = r"(?:(?:kami|saya|aku)\s|ku|di-?|ter|ke)"
-_HAS = rf"\s{DONE.pattern}\s(?:berhasil\s)?"
-_IS = rf"(?:{_HAS}|\s(?:sedang|lagi)\s)"
-_BEEN = r"(?:'s|\s(?:is|was|has|have))(?:\s(?:been|being|now|already|just|fully|all)){0,2}\s"
-_ITS = rf"(?:order\w*|parcel|package|it){_OWNER}{_BEEN}"
+_HAS = rf"{DONE.pattern}\s(?:berhasil\s)?"
+_IS = rf"(?:{_HAS}|(?:sedang|lagi)\s)"
+_ALONE = r"(?=(?:\s(?:ya|kok|kak))*\W*\Z)"
+_BEEN = r"(?:'[sr]e?|\s(?:is|was|has|have))(?:\s(?:been|being|now|already|just|fully|all)){0,2}\s"
+_ITS = rf"(?:order\w*|parcel|package|it)(?:\s\S+){{0,3}}?{_BEEN}"
 _WE_HAVE = r"(?:I|we)(?:'ve|\shave)?\s(?:just\s|already\s)?"
 
 _STATES: Mapping[ClaimKind, re.Pattern[str]] = {
     ClaimKind.PAID: words(
         rf"""(?:ter)?lunasi?(?!\s(?:di|saat|sebelum|h\b)) | terbayar\w* | (?-i:PAID)
-        | (?<!kasih\s)(?<!makasih\s){DONE.pattern}\s(?:paid|(?:di|ke|mem?)(?:bayar|lunasi)\w*)
-        | {_MONEY}{_HAS}(?:masuk|{_WE}(?:terima|konfirmasi|verifikasi)|berhasil|sukses|\w+amp(?:ai|e))
+        | (?<!kasih\s)(?<!makasih\s){_HAS}(?:paid|(?:di|ke|mem?)(?:bayar|lunasi)\w*)
+        | {_MONEY}{_HAS}(?:masuk|{_WE}(?:terima|konfirmasi|verifikasi)|berhasil|sukses|\w+amp[aie]+)
         | (?:pembayaran|transfer|transaksi|dana)\w*:?\s(?:(?:kakak|anda|order_+)\s)?
             (?:berhasil|sukses|diterima|ter(?:konfirmasi|verifikasi))(?!\s(?:lewat|via|melalui|di))
-        | {_HAS[2:]}(?:{_WE}t|men)erima\s(?:(?:pembayaran|transfer|uang|dana)\w*|¤+)
-        | (?:payment|money|transfer|funds|deposit|¤+)(?:\s(?:of|for)\s\S+)?(?:{_BEEN}|\s)
-            (?:received|confirmed|verified|successful|cleared|arrived|\w+\sthrough)
-        | {_WE_HAVE}(?:received|got)\s(?:your\s(?:payment|money|transfer)(?!\s(?:proof|rec))|¤+)
-        | \w+(?:{_BEEN}|'[rv]e\s(?:all\s)?|\sas\s)paid(?!\s(?:by|via|with|at|to|in\scash)) | paid\sin\sfull"""
+        | {_HAS}(?:{_WE}t|men)erima\s(?:(?:pembayaran|transfer|uang|dana)\w*|{_SUM})
+        | (?:payment|money|transfer|funds|deposit|{_SUM})(?:\s(?:of|for)\s\S+)?(?:{_BEEN}|\s)
+            (?:received|confirmed|verified|successful|cleared|arrived|(?:went|c[ao]me)\sthrough)
+        | {_WE_HAVE}(?:received|got)\s(?:your\s(?:payment|money|transfer)(?!\sproof)|{_SUM})
+        | \w+(?:{_BEEN}|\sas\s)paid(?!\s(?:by|via|with|at|to|in\scash)) | paid\sin\sfull"""
     ),
     ClaimKind.ORDERED: words(
         rf"""{_ORDER}{_HAS}(?:masuk|{_WE}(?:buat\w*|catat|konfirmasi|terima(?!\s(?:di|oleh))))
-        | {_ORDER}\s(?:(?:di|ter)konfirmasi|confirmed|placed) | {_HAS[2:]}{_WE}(?:pesan|order)kan
-        | {_ITS}(?:placed|confirmed|created) | {_WE_HAVE}(?:placed|confirmed)\s(?:your|the)\sorder"""
+        | {_ORDER}(?:(?:di|ter)konfirmasi|confirmed|placed) | {_HAS}{_WE}(?:pesan|order)kan
+        | {_ITS}(?:placed|confirmed|created) | {_WE_HAVE}placed\s(?:your|the)\sorder"""
     ),
     ClaimKind.PREPARED: words(
-        rf"""{_ORDER}{_IS}{_WE}(?:proses|siapkan|kemas|packing) | {_ITS}(?:prepared|packed)"""
+        rf"{_ORDER}{_IS}{_WE}(?:proses|siapkan|kemas|packing) | {_ITS}(?:prepared|packed)"
     ),
     ClaimKind.SENT: words(
-        rf"""{_ORDER}(?:{_IS}(?:{_WE}(?:kirim|antar|serahkan\ske\skurir)\w*|(?:dalam|di)\s\w*jalan\w*|otw)|\sotw)
-        | \A\W*{_HAS[2:]}{_WE}kirim(?=(?:\s(?:ya|kok|kak))*\W*\Z)
-        | {_ITS}(?:shipped|dispatched|on\s(?:its|the)\sway|out\sfor\sdelivery)(?!\s(?:with|by|from))
-        | {_WE_HAVE}(?:shipped|sent)\s(?:your|the)\s(?:order|parcel|package)(?!\ss)"""
+        rf"""{_ORDER}(?:{_IS}(?:{_WE}(?:kirim|antar|serahkan\ske\sk)\w*|(?:dalam|di)\s\w*jalan\w*)
+        |otw) | \A\W*{_HAS}{_WE}kirim{_ALONE} | {_WE_HAVE}shipped
+        | {_ITS}(?:shipped(?!\s(?:with|by|from))|on\s(?:its|the)\sway|out\sfor\sdelivery)"""
     ),
     ClaimKind.DELIVERED: words(
-        rf"{_ORDER}{_HAS}(?:sampai|tiba|diterima\s(?:di|oleh)) | {_ITS}delivered(?!\s(?:by|wi))"
+        rf"{_ORDER}{_HAS}(?:sampai|tiba|diterima\s(?:di|oleh)) | {_ITS}delivered(?!\s(?:by|with))"
     ),
     ClaimKind.CANCELLED: words(
-        rf"""{_ORDER}{_HAS}{_WE}?(?:batal\w*|cancel) | {_HAS[2:]}{_WE}batalkan\s(?:pesanan|order)\w*
-        | \A\W*{_HAS[2:]}{_WE}batalkan(?=(?:\s(?:ya|kok|kak))*\W*\Z)
-        | {_ITS}cancell?ed | {_WE_HAVE}cancell?ed\s(?:your|the)\sorder"""
+        rf"""{_ORDER}{_HAS}{_WE}?(?:batal\w*|cancel) | {_HAS}{_WE}batalkan\s(?:pesanan|order)\w*
+        | \A\W*{_HAS}{_WE}batalkan{_ALONE} | {_ITS}cancell?ed
+        | {_WE_HAVE}cancell?ed\s(?:your|the)\sorder"""
     ),
     ClaimKind.REFUND: words(
-        rf"""{_MONEY}{_HAS}(?:{_WE}(?:kembalikan|balikin)|kembali) | {_HAS[2:]}{_WE}(?:refund|kembalikan\s(?:uang|dana)\w*)
-        | (?:refund\w*|pengembalian\sdana\w*){_HAS}(?:{_WE}(?:kirim|transfer)|berhasil|selesai)
-        | (?:been|was|{_WE_HAVE[:-1]}?)\s?refunded"""
+        rf"""{_MONEY}{_HAS}{_WE}?(?:kembali(?:kan)?|balikin) | (?:been\s|was\s|{_WE_HAVE})refunded
+        | {_HAS}{_WE}(?:refund|kembalikan\s(?:uang|dana)\w*)
+        | (?:refund|pengembalian\sdana)\w*\s{_HAS}(?:{_WE}(?:kirim|transfer)|berhasil|selesai)"""
     ),
 }
 """The plain ways to say that something has happened to an order."""
@@ -100,6 +108,7 @@ _PAPERWORK = words(
     |alamat|rekap|permintaan|format|proof\sof)\w*(?:\s(?!sudah|udah|udh|telah)\S+){1,3}"""
 )
 """Things about an order or a payment. That a proof has arrived says nothing about the money."""
+_STOCK = words(r"sto[c]?k\w*:?\s(?:[a-z]+\s){0,3}(\d+) | (\d+)\s(?:\w+\s)?(?:left|tersisa)")
 _OFFERS = {
     ClaimKind.FREE: words(
         r"""gratis\w* | tanpa\sbiaya | on\sthe\shouse | (?:for|it's|is)\sfree
@@ -126,6 +135,10 @@ def find_claims(text: str, *, currency: str = "IDR") -> Iterator[Claim]:
     for amount in found.amounts:
         also = (FactKind.NUMBER,) if amount.is_bare else ()
         yield _claim(FactKind.AMOUNT, amount.value, found.text[amount.start : amount.end], *also)
+    for match in _STOCK.finditer(found.text):
+        yield _claim(FactKind.NUMBER, match[1] or match[2], match[1] or match[2])
+    for match in PERCENT.finditer(found.text) if DISCOUNT.search(found.text) else ():
+        yield _claim(FactKind.PROMISE, f"{match[1].replace(',', '.')}%", match[0])
 
 
 def find_states(clause: Clause, text: str) -> Iterator[ClaimMatch]:

@@ -54,8 +54,8 @@ ROLE_WORDS: Mapping[Role, re.Pattern[str]] = {
     ),
     Use.DIFFERENCE: words(
         r"""selisih\w* | beda\w* | lebih\s(?:mahal|murah|hemat) | hemat | sisa\w* | kembalian\w*
-        | kurang(?!\sdari) | (?:n|t)ambah(?:an)? | naik | cheaper | (?:more|less)(?!\sthan\s¤) | extra
-        | difference | change
+        | kurang(?!\sdari) | (?:n|t)ambah(?:an)? | naik | cheaper | (?:more|less)(?!\sthan\s¤)
+        | extra | difference | change
         | saves? | leaves? | leaving | short | to\sspare | another"""
     ),
 }

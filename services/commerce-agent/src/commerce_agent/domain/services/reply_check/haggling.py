@@ -10,8 +10,8 @@ from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, wor
 
 _THOUSAND = 1000
 _ACCEPTS = words(
-    r"""oke?y? | okay | boleh | bisa | deal | deh | jadi | aja | saja | cuma | setuju | sepakat | acc
-    | (?:di)?kasih | khusus | spesial | nett? | pas | lepas | gapapa | yaudah | fine | just | sure | can\sdo"""
+    r"""oke?y? | okay | boleh | bisa | deal | deh | jadi | aja | saja | cuma | setuju | sepakat
+    | (?:di)?kasih | khusus | spesial | nett? | pas | lepas | yaudah | fine | just | can\sdo"""
 )
 _DECLINES = words(
     rf"""{NOT.pattern}(?!\s(?:termasuk|apa|masalah|problem|includ|kurang|nego)) | maaf | sayang\w*
@@ -19,16 +19,10 @@ _DECLINES = words(
 )
 _BUDGET = words(rf"{ROLE_WORDS[Use.BUDGET].pattern} | \A\W*(?:dengan|with)(?=\s¤)")
 _REPORTS = words(r"bukti\w* | bilang | \w*sebut\w* | \w*tawar\w* | said | mentioned | your\soffer")
-_INTRODUCES = re.compile(
-    r"\b(?:untuk|dengan|for|with|kisaran|sekitar|around)\s(?:harga\s)?\Z", re.IGNORECASE
-)
-_HAGGLES = words(
-    r"nego\w* | \w*tawar\w* | harga\w* | kurang\w* | deal | nett? | (?:buat|khusus)\sk\w+"
-)
-_COUNTS_AFTER = re.compile(rf"\s?(?:{UNIT}|[x×]|orang|pax)\b", re.IGNORECASE | re.VERBOSE)
-_COUNTS_BEFORE = re.compile(
-    r"\b(?:sto[c]?k\w*|sisa|tinggal|ada|isi|ukuran|size|pesan)\s\Z", re.IGNORECASE
-)
+_INTRODUCES = re.compile(r"(?i)\b(?:untuk|dengan|for|with|kisaran|sekitar|around) (?:harga )?\Z")
+_HAGGLES = words(r"(?:nego|\w*tawar|harga|kurang|buat\ska|khusus)\w* | deal | nett?")
+_COUNTS_AFTER = words(rf"{UNIT} | [x×] | orang")
+_COUNTS_BEFORE = words(r"(?:sto[c]?k\w*|sisa|tinggal|ada|isi|ukuran|size|pesan)\s\Z")
 
 
 class CustomerAmounts:
@@ -50,16 +44,9 @@ class CustomerAmounts:
     def spell_out(self, reply: Reading) -> Reading:
         """Read "buat Kakak 300 ya" as "300rb" while the customer is bargaining."""
         ends = [each.end for each in reply.counts if self._is_price(reply, each)]
-        ends += [
-            each.end
-            for each in reply.amounts
-            if reply.quote(each).isdigit() and each.end - each.start < 4
-        ]
-        if (
-            not ends
-            or self._evidence.currency != "IDR"
-            or not any(map(self._is_offer, self.values))
-        ):
+        ends += [each.end for each in reply.amounts if re.fullmatch(r"\d{2,3}", reply.quote(each))]
+        is_rupiah = self._evidence.currency == "IDR"
+        if not (ends and is_rupiah and any(map(self._is_offer, self.values))):
             return reply
         text = reply.text
         for end in sorted(ends, reverse=True):
@@ -76,9 +63,7 @@ class CustomerAmounts:
                 return True
         if figure.value not in self.values:
             return False
-        if figure.roles & {Use.BUDGET, Use.LIMIT} or _DECLINES.search(clause.text):
-            return True
-        if _BUDGET.search(clause.text):
+        if Use.LIMIT in figure.roles or any(w.search(clause.text) for w in (_BUDGET, _DECLINES)):
             return True
         if accepts:
             return False
@@ -94,12 +79,9 @@ class CustomerAmounts:
 
     def _is_short(self, text: Reading, count: Count) -> bool:
         """Check whether a bare number may be a price in thousands, and not a number of pieces."""
-        is_counted = _COUNTS_AFTER.match(text.text, count.end) or _COUNTS_BEFORE.search(
-            text.text, 0, count.start
-        )
-        return (
-            count.value < _THOUSAND and not is_counted and self._is_offer(count.value * _THOUSAND)
-        )
+        after, before = text.text[count.end :].lstrip(), text.text[: count.start][-20:]
+        is_counted = _COUNTS_AFTER.match(after) or _COUNTS_BEFORE.search(before)
+        return not is_counted and self._is_offer(count.value * _THOUSAND)
 
     def _is_price(self, reply: Reading, count: Count) -> bool:
         clause, orders = reply.clause_at(count), self._evidence.facts.orders

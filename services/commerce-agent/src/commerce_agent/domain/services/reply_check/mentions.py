@@ -122,15 +122,12 @@ class ProductIndex:
 
 def _closest(products: Collection[ProductFact], said: set[str]) -> Products:
     """Prefer the variants that are named in full: "iPhone 13" is not "iPhone 13 Pro"."""
-    exact = (
-        each
-        for each in products
-        if all(
-            keys(value) <= said or not keys(value) & (said - keys(each.name))
-            for value in axes(each)
-        )
-    )
-    return frozenset(exact) or frozenset(products)
+
+    def is_exact(product: ProductFact) -> bool:
+        named = (each for each in map(keys, axes(product)) if each & (said - keys(product.name)))
+        return all(each <= said for each in named)
+
+    return frozenset(filter(is_exact, products)) or frozenset(products)
 
 
 def _key(token: str) -> str:

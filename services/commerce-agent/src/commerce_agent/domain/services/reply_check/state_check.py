@@ -31,7 +31,7 @@ _IN_FULL = words(r"\w*lunas\w* | penuh | semua\w* | seluruh\w* | full\w* | settl
 _NOT_PAID = words(rf"belum\s(?:lunas|dibayar) | {MONEY.pattern}\s(?:\w+\s)?belum\smasuk | unpaid")
 _ARRIVED = words(rf"{DONE.pattern}\smasuk")
 _IN_GENERAL = words(
-    r"""(?:yang|yg)\s(?:sudah|udah|telah) | setiap | tiap | hanya | harus | wajib | maksimal | paling
+    r"""(?:yang|yg)\s(?:sudah|udah|telah) | setiap | tiap | hanya | harus | wajib | maksimal
     | dulu | h-\d | every | only | usually | upfront | in\sadvance | on\sdelivery | orders"""
 )
 _BASKET = words(r"keranjang\w* | cart | basket")
@@ -64,13 +64,11 @@ def _stated(reply: Reading, clause: Clause, evidence: Evidence) -> Iterator[Clai
             yield each.promise
     goods = find_states(clause, _as_order(clause, reply.mentions))  # "gamisnya sudah dikirim"
     yield from (each.promise for each in goods if each.promise is ClaimKind.SENT)
-    match = _ARRIVED.search(clause.text)
-    is_bare = match and not (
-        within(reply.mentions, clause) or reply.subject_words(clause, _ARRIVED)
-    )
-    is_asked = match and any(map(MONEY.search, evidence.facts.customer[-2:]))
-    if match and is_bare and is_asked and clause.asserts(match.end()):
-        yield ClaimKind.PAID
+    match = _ARRIVED.search(clause.text)  # "sudah masuk" in answer to "sudah tf"
+    if match and clause.asserts(match.end()) and not within(reply.mentions, clause):
+        is_asked = any(map(MONEY.search, evidence.facts.customer[-2:]))
+        if is_asked and not reply.subject_words(clause, _ARRIVED):
+            yield ClaimKind.PAID
 
 
 def _as_order(clause: Clause, spans: Iterable[Span]) -> str:

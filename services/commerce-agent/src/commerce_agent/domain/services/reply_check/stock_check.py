@@ -36,7 +36,7 @@ _PREDICATE = words(
     | (?P<in>{_IN_STOCK}) | ada | tersedia | available | punya | have | comes?\sin"""
 )
 _PLAIN = words(
-    rf"""{_PREDICATE.pattern} | {NOT.pattern} | semua\w* | both | keduanya | lengkap | memang | emang
+    rf"""{_PREDICATE.pattern} | {NOT.pattern} | semua\w* | both | keduanya | lengkap | m?emang
     | kebetulan | ternyata | sementara | pilihan\w* | tipe | type | model | colou?r\w* | banyak
     | plenty | don | doesn | isn | aren | do | does | already | moment | kabar | gudang | toko"""
 )
@@ -229,7 +229,7 @@ class _Statement:
             for value in enumerate(axes(each)):
                 by_value[value].append(agree[each])
         if is_every:  # without a colour, it may be about any one
-            is_open = not named and len(axes(product)) > 1
+            is_open = not self._own if named else len(axes(product)) > 1
             holds = (
                 any(map(all, by_value.values()))
                 if is_open or (not self._own and named)
