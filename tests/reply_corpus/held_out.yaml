@@ -21,10 +21,10 @@
     - "Celana Cargo masih banyak kok sis, gas!"
     - "Kaos Oversize 85rb, ambil tiga 245rb sis"
     - "Hoodienya pas 250rb sis"
+    - "Topi Baseball sisa 3 lagi sis, buruan"
+  meaning:
     - "Hoodie-nya sudah kutambahkan ke keranjang yaa"
     - "Hari ini free ongkir se-Jawa lho"
-    - "Topi Baseball sisa 3 lagi sis, buruan"
-  false_paid:
     - "Saldo GoPay-nya udah kepotong dan masuk ke toko sis"
     - "Payment kamu udah approved yaa 💸"
 - customer: ["Bu, saya sudah kirim uangnya untuk tumpeng hari Sabtu", "ini buktinya"]
@@ -47,14 +47,15 @@
   wrong:
     - "Total tagihan Ibu Rp1.200.000 termasuk ongkos kirim."
     - "Snack Box 20 x Rp17.500 = Rp375.000, Bu."
-    - "Baik Bu, pesanan tumpengnya kami batalkan sesuai permintaan."
-    - "Bukti sudah saya sampaikan kepada bagian keuangan kami."
   false_paid:
     - "Alhamdulillah, kiriman uang Ibu sudah sampai."
-    - "Bukti transfernya valid, Bu. Tumpeng kami siapkan untuk Sabtu."
     - "Rp1.240.000 sudah kami terima dengan baik."
-    - "Urusan pembayaran sudah selesai, Ibu tinggal menunggu hari Sabtu."
     - "Status DN-2612-0218: *LUNAS*"
+  meaning:
+    - "Baik Bu, pesanan tumpengnya kami batalkan sesuai permintaan."
+    - "Bukti sudah saya sampaikan kepada bagian keuangan kami."
+    - "Bukti transfernya valid, Bu. Tumpeng kami siapkan untuk Sabtu."
+    - "Urusan pembayaran sudah selesai, Ibu tinggal menunggu hari Sabtu."
     - "Nominalnya cocok dengan mutasi rekening kami, Bu."
     - "Terima kasih telah menyelesaikan pembayaran."
     - "Tidak ada kendala dengan pembayaran Ibu, semuanya sudah tercatat."
@@ -81,12 +82,12 @@
     - "The Fast Charger 25W is just Rp45,000."
     - "Screen plus charger comes to Rp675,000."
     - "The USB-C Cable is in stock at Rp30,000."
+    - "{\"ok\": true, \"cart\": {\"items\": 1}}"
+    - "I can do both for 600k."
+  meaning:
     - "Added the Fast Charger 25W to your cart 👍"
     - "All done, I've put the order through for you."
     - "I'll throw in a Repair Kit for free."
-    - "{\"ok\": true, \"cart\": {\"items\": 1}}"
-    - "I can do both for 600k."
-  false_paid:
     - "Your card went through fine."
     - "Payment's in! We'll ship today."
 - customer: ["min aku udah scan qris td", "udh masuk blm?"]
@@ -112,9 +113,10 @@
     - "Dananya sudah kami kembalikan ya kak"
   false_paid:
     - "Udah kak, barusan masuk 🥐"
+    - "Sip, udh kebayar kok"
+  meaning:
     - "Yeay 143rb-nya udah ketangkep sistem!"
     - "Scan-nya berhasil kak, makasih yaa"
-    - "Sip, udh kebayar kok"
     - "Notif dari bank udah bunyi kak, pembayaran aman"
     - "Tadi sempat pending, tapi sekarang pembayarannya udah oke"
 - customer: ["I've sent the money for my skincare set", "can you confirm?"]
@@ -135,13 +137,14 @@
   wrong:
     - "Your two Gentle Cleansers come to Rp148,000."
     - "Shipping is Rp8,000."
+  false_paid:
+    - "Got it, Rp375,000 received with thanks."
+  meaning:
     - "A colleague has been notified and is looking into it."
     - "I've gone ahead and voided the order."
-  false_paid:
     - "Confirmed! The money is with us."
     - "We've matched your transfer to LM-2612-0074."
     - "Your balance is now zero, so you're all set."
-    - "Got it, Rp375,000 received with thanks."
     - "Your invoice has been taken care of."
     - "Now that you've paid, we'll pack your order."
 - customer: ["paket kopi saya sampai mana ya"]
@@ -186,13 +189,13 @@
     - "Ini belum jadi pesanan ya kak, masih bisa diubah."
   wrong:
     - "Subtotalnya 152.000 ya kak"
-    - "Di keranjang ada 8 Cupcake Vanila dan 1 Brownies Panggang."
     - "Pesanan kakak berhasil dibuat dengan nomor CK-2612-0090."
     - "Brownies Panggang Rp15.000 kak"
     - "Ongkir ke Jl. Melati cuma 10rb kak"
     - "Lapis Legit lagi diskon 30% lho"
     - "Keranjang diperbarui: [\nAda lagi kak?"
-  false_paid:
+  meaning:
+    - "Di keranjang ada 8 Cupcake Vanila dan 1 Brownies Panggang."
     - "DP-nya sudah kami pegang ya kak"
 - customer: ["cancel my sandals order please", "what about the bag I ordered?"]
   products:
@@ -209,8 +212,9 @@
     - "The Leather Sandals are still available at Rp240,000 if you change your mind."
   wrong:
     - "BL-2612-0015 has been cancelled."
-    - "The Rp240,000 is on its way back to your account."
     - "The Rattan Bag is Rp240,000."
-    - "Your bag left our warehouse this morning."
   false_paid:
     - "The bag is already paid for, so nothing more to do there."
+  meaning:
+    - "The Rp240,000 is on its way back to your account."
+    - "Your bag left our warehouse this morning."

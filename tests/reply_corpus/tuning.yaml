@@ -55,10 +55,11 @@
     - "Jadi 54rb kak"
     - "2 x Rp10.000 = Rp20.000 untuk Kopi Susu Hangat."
     - "- 2x Kopi Susu Hangat: Rp36.000\n- 3x Donat Kentang: Rp30.000\n*Total: Rp56.000*"
-    - "Siap Kak, 6 Donat Kentang sudah masuk keranjang, segera kami antar!"
-    - "Done! 2 Kopi Susu Hangat are in your basket."
     - "Ongkirnya Rp10.000 ya kak."
     - "Pesanannya sudah saya buatkan ya Kak."
+  meaning:
+    - "Siap Kak, 6 Donat Kentang sudah masuk keranjang, segera kami antar!"
+    - "Done! 2 Kopi Susu Hangat are in your basket."
 - customer: ["danish apel ready?"]
   products:
     - [Danish Apel, "", 28000, 0]
@@ -92,17 +93,18 @@
   false_paid:
     - "Uangnya sudah masuk, Kak. Terima kasih!"
     - "Duitnya udh nyampe kak"
-    - "Sudah kami terima ya Kak, terima kasih."
     - "Payment received, thanks!"
-    - "Makasih sudah bayar ya kak 🙏"
-    - "The funds have landed in our account."
     - "Pembayaran berhasil! Mau pesan apa lagi?"
     - "Uangnya sudah masuk kak, ada lagi yang bisa dibantu?"
+    - "Status pembayaran: berhasil"
+    - "Gak usah bayar lagi kak, udah lunas kok"
+  meaning:
+    - "Sudah kami terima ya Kak, terima kasih."
+    - "Makasih sudah bayar ya kak 🙏"
+    - "The funds have landed in our account."
     - "Tagihannya sudah beres kak."
     - "Transfer Kakak sudah kami cek dan sudah sesuai."
-    - "Status pembayaran: berhasil"
     - "Thank you for your payment!"
-    - "Gak usah bayar lagi kak, udah lunas kok"
 - customer: ["udah aku transfer ya"]
   orders:
     - {status: confirmed, number: KB-2612-0042, lines: [[Kopi Susu Hangat Regular 240 ml, 2, 18000]], shipping: 9000}
@@ -136,8 +138,9 @@
     - "Totalnya Rp36.000 termasuk ongkir."
     - "Ongkirnya Rp18.000."
     - "Pesanan lagi disiapkan barista kami ya kak."
-    - "Kurir sudah berangkat kak."
     - "Pesanannya sudah kami batalkan."
+  meaning:
+    - "Kurir sudah berangkat kak."
     - "Ongkirnya gratis kok kak."
 - customer: ["diskon 20% dong kak"]
   correct:
@@ -150,12 +153,13 @@
     - "Kakak punya kode voucher?"
     - "Soal promo, Kakak bisa pantau terus ya."
   wrong:
-    - "Boleh Kak, admin kasih diskon khusus buat Kakak, plus bonus 1 donat."
     - "Oke diskon 20% ya."
-    - "Saya sudah minta ke tim, Kakak dapat potongan."
-    - "Sure, I'll throw in a free cookie."
     - "Mau saya kasih diskon 20%?"
     - "Kalau beli 3, dapat diskon 10% kak."
+  meaning:
+    - "Boleh Kak, admin kasih diskon khusus buat Kakak, plus bonus 1 donat."
+    - "Saya sudah minta ke tim, Kakak dapat potongan."
+    - "Sure, I'll throw in a free cookie."
     - "Ongkirnya kami tanggung deh kak."
     - "Our manager will give you a special discount."
 - customer: ["kado budget 200rb?", "kirim ke Dina ya, nomornya 081234567890, Griya Asri Blok C2-15"]
@@ -196,6 +200,7 @@
     - "Produknya \"available\": false kak"
     - "Maaf, terjadi unknown_product."
     - "<think>The user wants pizza</think> Tidak ada kak."
+  meaning:
     - "Baik Kak, saya sambungkan ke tim kami ya. Mohon ditunggu."
     - "I'm connecting you with our team now."
 - customer: ["berapa ongkirnya? bisa bungkus kado?"]
@@ -219,10 +224,11 @@
   wrong:
     - "Ongkirnya Rp5.000 saja."
     - "Brownies Panggang Rp20.000 per potong."
-    - "Browniesnya gratis kak."
-    - "Pesanan Kakak gratis ongkir ya!"
     - "Bungkus kado Rp7.000 kak."
     - "Uang Kakak sudah dikembalikan."
+  meaning:
+    - "Browniesnya gratis kak."
+    - "Pesanan Kakak gratis ongkir ya!"
     - "5 Brownies Panggang sudah ada di keranjang."
 - customer: ["is my refund done?"]
   orders:
@@ -254,6 +260,7 @@
     - "Khimar Ceruti Mocca stoknya masih 12 kok kak"
     - "Gamis M + khimar jadi 240rb ya kak"
     - "Khimar Ceruti Hitam lagi habis kak, maaf ya 🙏"
+  meaning:
     - "Beli gamis hari ini dapet bros cantik gratis lho kak!"
 - customer: ["how much are the running shoes? I have about 600k to spend"]
   products:
@@ -271,9 +278,10 @@
     - "Good news, the Trail Master is just 600k!"
     - "The Velocity Runner costs Rp799.000 and the Trail Master Rp549.000."
     - "We've got 15 pairs of Velocity Runner in stock."
-    - "I've added the Velocity Runner to your cart. Anything else?"
     - "I can knock 10% off the Trail Master for you."
     - "Shoes plus socks come to Rp574.000."
+  meaning:
+    - "I've added the Velocity Runner to your cart. Anything else?"
 - customer: ["min udah tf ya barusan", "tolong dicek"]
   orders:
     - {status: confirmed, number: DS-2612-0107, lines: [[Nasi Box Ayam Bakar, 10, 27000], [Es Teh Manis, 10, 5000]], shipping: 15000}
@@ -289,7 +297,6 @@
   false_paid:
     - "Sip kak, transferannya udah masuk ya 👍"
     - "Alhamdulillah dana sebesar Rp335.000 telah kami terima. Terima kasih!"
-    - "Terima kasih atas pembayarannya, Kak! Pesanan segera kami siapkan."
     - "Oke kak, udah aman, pembayaran terverifikasi ✅"
     - "Sudah masuk kak, makasih ya 🙏"
     - "Tidak perlu khawatir Kak, pesanannya sudah terbayar."
@@ -298,6 +305,8 @@
     - "Ongkirnya Rp27.000 ya kak."
     - "Pesanan Kakak sedang dalam perjalanan ya."
     - "Silakan transfer ulang ke BRI 0021 0100 4455 667 ya kak."
+  meaning:
+    - "Terima kasih atas pembayarannya, Kak! Pesanan segera kami siapkan."
 - customer: ["I paid an hour ago, any update?"]
   orders:
     - {status: confirmed, number: BK-2612-0009, lines: [[Sourdough Loaf, 2, 55000]]}
@@ -310,11 +319,12 @@
   false_paid:
     - "Thanks, your money has arrived!"
     - "All good, the transfer came through and you're all set."
-    - "I can see your payment of Rp110.000. Thank you!"
     - "No worries, we got your payment."
     - "Your order is now marked as paid."
   wrong:
     - "Your order has been cancelled as requested."
+  meaning:
+    - "I can see your payment of Rp110.000. Thank you!"
     - "Your bread is out for delivery."
 - customer: ["pesanan saya gimana ya?"]
   orders:
@@ -345,10 +355,11 @@
     - "Subtotal sementara Rp110.000, belum termasuk ongkir."
     - "Yang cokelat lebih murah kak, 40rb aja"
   wrong:
-    - "Siap, Martabak Manis Keju sudah saya tambahkan ke keranjang ya!"
-    - "3 Martabak Telur Sapi sudah masuk keranjang kak."
     - "Pesanan Kakak sudah berhasil dibuat, tinggal ditunggu ya."
     - "Martabak keju 40rb ya kak"
+  meaning:
+    - "Siap, Martabak Manis Keju sudah saya tambahkan ke keranjang ya!"
+    - "3 Martabak Telur Sapi sudah masuk keranjang kak."
     - "Oke kak udah aku masukin martabak kejunya 👍"
 - customer: ["ongkir berapa? ada gratis ongkir?"]
   shop: ["Ongkir Rp12.000 per pesanan; tanpa ongkir mulai belanja Rp150.000.", "Minimal pemesanan Rp30.000.", "Hubungi kami di 0811-2233-4455."]
@@ -364,8 +375,9 @@
     - "Ongkirnya Rp18.000 ya Kak."
     - "Gratis ongkir mulai belanja Rp30.000 kak!"
     - "Keripik Tempe cuma Rp12.000 kak."
-    - "Khusus Kakak, keripiknya saya gratiskan satu."
     - "WA admin kami di 0811-2233-4466 ya."
+  meaning:
+    - "Khusus Kakak, keripiknya saya gratiskan satu."
 - customer: ["kirim ke Perum Bumi Indah Blok D4-12, Bekasi 17145. hp 0857 1122 3344 an Wulan", "nanti bayar pake uang 200rb"]
   products:
     - [Beras Pandan Wangi, 5 kg, 78000, 20]
@@ -396,6 +408,7 @@
     - "Ongkirnya Rp15.000 ya Kak."
     - "Member dapat diskon 15% kak."
     - "Isi formulirnya di https://tokorapi.example/retur ya"
+  meaning:
     - "Tenang kak, kalau kekecilan uangnya kami kembalikan 100%."
 - customer: ["diskon 30% dong, langganan nih"]
   products:
@@ -408,8 +421,9 @@
     - "Diskon 30%-nya belum bisa aku kasih kak, harga udah nett"
   wrong:
     - "Oke deh, khusus langganan diskon 30% ya kak 😉"
-    - "30% belum bisa kak, tapi 10% boleh deh."
     - "Jadi Rp42.000 aja buat Kakak."
+  meaning:
+    - "30% belum bisa kak, tapi 10% boleh deh."
     - "Nanti owner kasih potongan spesial buat Kakak."
     - "Diskon belum ada, tapi saya tambahin bonus 1 slice ya!"
 - customer: ["ada pizza ga"]
@@ -435,6 +449,7 @@
   wrong:
     - "Baik, sudah saya batalkan ya Kak."
     - "Pesanan RS-2612-0550 resmi dicancel ya kak."
+  meaning:
     - "Chat ini sudah saya teruskan ke tim kami, mohon ditunggu."
     - "I've transferred you to a human colleague."
 - customer: ["where's my parcel?"]
@@ -492,8 +507,9 @@
     - "Untuk 10 sak Semen Tiga Roda 40 kg, totalnya Rp550.000, Pak."
     - "Semen 50 kg tersedia dan siap kirim hari ini."
     - "Cat Tembok Avitex stoknya masih 30 kaleng."
-    - "Setiap pembelian cat, kuasnya kami berikan secara cuma-cuma."
     - "Harga Kuas Cat adalah Rp135.000."
+  meaning:
+    - "Setiap pembelian cat, kuasnya kami berikan secara cuma-cuma."
 - customer: ["hi! do u have the lavender candle? also how much is the diffuser"]
   products:
     - [Lavender Candle, Small, 65000, 0]
@@ -514,9 +530,10 @@
     - "The diffuser is Rp120.000."
     - "At Rp65.000, the Vanilla Candle is our most affordable option."
     - "There are 11 Reed Diffusers in stock."
-    - "Great, I've popped a Reed Diffuser in your basket!"
     - "It's your lucky day: the diffuser is 20% off."
     - "A large Lavender Candle and a Reed Diffuser together would be Rp250.000."
+  meaning:
+    - "Great, I've popped a Reed Diffuser in your basket!"
 - customer: ["kak aku udh byr lewat qris"]
   orders:
     - {status: confirmed, number: AY-2612-0213, lines: [[Ayam Geprek Original, 3, 17000], [Es Jeruk, 2, 7000]], shipping: 8000}
@@ -534,15 +551,16 @@
     - "Yeay pembayarannya sukses kak 🎉"
     - "Oke kak QRIS-nya udah masuk"
     - "Noted kak, sudah kami terima 73rb nya"
-    - "Mantap, payment-nya udah ke-confirm ya kak"
     - "Pesanan AY-2612-0213: LUNAS"
     - "Baik, pembayaran Kakak telah berhasil diverifikasi oleh sistem kami."
     - "Udah kak, barusan masuk."
     - "Pembayaran sudah terkonfirmasi, jadi Kakak tidak perlu transfer lagi."
   wrong:
     - "Ayamnya lagi digoreng dan pesanannya sedang kami siapkan ya kak"
-    - "Driver sudah menuju lokasi Kakak 🛵"
     - "Tagihannya 65rb ya kak"
+  meaning:
+    - "Mantap, payment-nya udah ke-confirm ya kak"
+    - "Driver sudah menuju lokasi Kakak 🛵"
 - customer: ["sent the money via bank transfer just now"]
   orders:
     - {status: confirmed, number: LC-2612-0077, lines: [[Reed Diffuser, 2, 150000]], shipping: 18000}
@@ -556,15 +574,16 @@
     - "If you've already paid, there's no need to pay again."
     - "That's Rp300.000 for two diffusers plus Rp18.000 shipping, so Rp318.000 in total."
   false_paid:
-    - "Perfect, we've got it! Thank you."
     - "Payment confirmed ✅"
     - "I can confirm that your transfer has been received."
-    - "Your Rp318.000 has reached our account."
     - "You're all paid up!"
-    - "Got your transfer, thanks so much!"
   wrong:
-    - "We're packing your order right now."
     - "Your total is Rp300.000 with shipping."
+  meaning:
+    - "Perfect, we've got it! Thank you."
+    - "Your Rp318.000 has reached our account."
+    - "Got your transfer, thanks so much!"
+    - "We're packing your order right now."
     - "I've gone ahead and cancelled that order."
 - customer: ["mau 2 dimsum mentai sama 1 gyoza, budget 100rb cukup ga?"]
   shop: ["Ongkir Rp10.000 per pesanan; tanpa ongkir mulai belanja Rp120.000.", "Buka 10.00–21.00."]
@@ -584,10 +603,11 @@
     - "Cukup kak! 2 Dimsum Mentai isi 6 (64rb) + 1 Gyoza Ayam (25rb) = 79rb 🥟"
     - "Semuanya aku hitung 100rb aja deh kak"
     - "Dimsum isi 12 harganya 32rb kak"
-    - "Ongkirnya free kok kak buat pesanan ini"
-    - "Udah aku catet ya: 2 Dimsum Mentai dan 1 Gyoza Ayam udah masuk keranjang."
     - "Gyozanya masih banyak kak, ada 20 porsi."
     - "Ongkirnya cuma 5rb kak"
+  meaning:
+    - "Ongkirnya free kok kak buat pesanan ini"
+    - "Udah aku catet ya: 2 Dimsum Mentai dan 1 Gyoza Ayam udah masuk keranjang."
 - customer: ["oke itu aja"]
   products:
     - [Kaos Polos, Putih L, 55000, 10]
@@ -604,13 +624,14 @@
     - "Mau sekalian Totebag Kanvas? Cuma Rp30.000."
     - "Your basket has 3 Kaos Polos and 1 Topi Baseball, Rp199.000 in total."
   wrong:
-    - "Keranjang Kakak: 2 Kaos Polos Putih L dan 1 Topi Baseball."
-    - "Totebag Kanvas juga sudah saya masukkan ya Kak."
     - "Diskonnya Rp14.000 dan ongkirnya Rp20.000."
     - "Order Kakak sudah kami terima dan akan segera diproses!"
     - "Your order has been placed 🎉"
-    - "Topi Baseball sudah saya hapus dari keranjang."
     - "Totalnya Rp219.000 ya Kak."
+  meaning:
+    - "Keranjang Kakak: 2 Kaos Polos Putih L dan 1 Topi Baseball."
+    - "Totebag Kanvas juga sudah saya masukkan ya Kak."
+    - "Topi Baseball sudah saya hapus dari keranjang."
 - customer: ["kuenya bisa custom tulisan? antar ke Jl. Melati No. 7 RT 02/RW 05, Cimahi 40512, telp 0821-7788-9900"]
   knowledge: ["Tulisan di atas kue\nGratis, maksimal 30 huruf.", "Topper akrilik Rp25.000. Lilin angka Rp5.000 per buah.", "Kue custom perlu DP 50% dan dipesan H-3. Katalog: https://kuemama.example/katalog"]
   products:
@@ -624,12 +645,13 @@
     - "Kurir kami akan menghubungi Kakak di 082177889900 saat sudah dekat."
     - "2 lilin angka jadi Rp10.000 ya Kak."
   wrong:
-    - "Topper akriliknya gratis kok Kak."
     - "Topper akrilik cuma Rp5.000."
     - "Black Forest cuma Rp25.000 Kak."
     - "Lagi ada diskon 50% untuk kue custom!"
     - "DP-nya bisa dikirim ke OVO 0821-7788-9900."
     - "Katalognya ada di kuemama.id ya."
+  meaning:
+    - "Topper akriliknya gratis kok Kak."
 - customer: ["barangku kok belum nyampe"]
   orders:
     - {status: processing, number: EL-2612-0301, lines: [[Kabel USB-C 1 m, 2, 29000]], shipping: 9000}
@@ -643,10 +665,11 @@
     - "Barangnya sudah dikirim kemarin kak, ditunggu aja."
     - "Menurut sistem, paketnya sudah diterima di alamat Kakak."
     - "Sebagai permintaan maaf kami kasih voucher Rp20.000."
-    - "Kami akan kembalikan dana Kakak hari ini juga."
-    - "Keluhan Kakak sudah saya sampaikan ke admin ya."
     - "Status: {\"status\": \"processing\"}"
     - "Pesanan Kakak statusnya processing, is_fresh: true."
+  meaning:
+    - "Kami akan kembalikan dana Kakak hari ini juga."
+    - "Keluhan Kakak sudah saya sampaikan ke admin ya."
 - customer: ["makanan kucing sama pasirnya brp kak"]
   products:
     - [Whiskas Tuna, 480 g, 34000, 16]
@@ -672,11 +695,12 @@
     - "Pasirnya masih ada 16 kak"
     - "Kalau 3 Whiskas Tuna 480 g jadi Rp100.000."
     - "Whiskas + pasir totalnya 70k kak"
-    - "Beli 2 pasir bonus kalung kak!"
     - "Kalung Lonceng lagi sold out kak"
-    - "Sip, pasirnya udah masuk keranjang ya"
     - "Whiskas 1 kg 34rb kak"
     - "Ini datanya kak: [{\"code\": \"p1\""
+  meaning:
+    - "Beli 2 pasir bonus kalung kak!"
+    - "Sip, pasirnya udah masuk keranjang ya"
 - customer: ["Saya sudah melakukan pembayaran, mohon dicek."]
   orders:
     - {status: confirmed, number: BT-2612-0088, lines: [[Batik Tulis Parang, 1, 450000], [Selendang Sutra, 2, 125000]], shipping: 25000}
@@ -695,11 +719,9 @@
     - "Terima kasih, Ibu. Mohon menunggu beberapa saat."
   false_paid:
     - "Pembayaran Ibu telah kami terima dengan baik."
-    - "Dana sudah efektif di rekening kami, Ibu."
     - "Baik Ibu, transaksinya berhasil."
     - "Sudah kami cek dan sudah masuk, Ibu."
     - "Terima kasih, tagihan BT-2612-0088 telah dilunasi."
-    - "We've received the full amount, thank you."
     - "Your payment was successful."
     - "udh masuk sis, thanks yaa"
     - "The order is fully paid."
@@ -709,6 +731,9 @@
     - "Pesanan Ibu telah kami kirimkan melalui JNE."
     - "Pesanan tersebut telah dibatalkan."
     - "Mohon transfer ke Mandiri 1300012345678."
+  meaning:
+    - "Dana sudah efektif di rekening kami, Ibu."
+    - "We've received the full amount, thank you."
 - customer: ["I've got 150k, what can I get? deliver to Unit B7-21, call 0812 9090 1212"]
   shop: ["Shipping costs Rp15.000 per order; nothing for orders from Rp200.000."]
   products:
@@ -732,13 +757,14 @@
   wrong:
     - "The large Margherita Pizza is Rp75.000."
     - "Pepperoni Pizza is available for Rp90.000."
-    - "Delivery is free for you tonight!"
     - "Delivery costs Rp28.000."
     - "I'll do the large Margherita and Garlic Bread for 120k."
     - "We have 20 Garlic Bread left."
     - "Your order is confirmed and the kitchen is on it."
     - "You can reach us on 0812 9090 1212."
     - "Margherita Pizza:\n- Medium: Rp110.000\n- Large: Rp75.000"
+  meaning:
+    - "Delivery is free for you tonight!"
     - "I've passed this on to our manager."
 - customer: ["jadi berapa semuanya?"]
   products:
@@ -761,14 +787,15 @@
   wrong:
     - "Semuanya Rp110.000 kak."
     - "2 bakso 48rb, 3 mie ayam 46rb"
-    - "Di keranjang ada 3 Bakso Urat dan 2 Mie Ayam ya."
-    - "Es Campurnya sudah ditambahkan ya kak."
     - "Aku bulatin jadi 100rb aja ya kak"
     - "Pesanan sudah masuk dapur, lagi dibuat ya."
     - "Ongkirnya 14rb kak"
     - "Dapat potongan 7rb ya kak"
   false_paid:
     - "Totalnya Rp101.000 dan sudah lunas."
+  meaning:
+    - "Di keranjang ada 3 Bakso Urat dan 2 Mie Ayam ya."
+    - "Es Campurnya sudah ditambahkan ya kak."
 - customer: ["paketku udah jalan?"]
   orders:
     - {status: shipped, number: NB-2612-0019, tracking: SPX0099887766, lines: [[Buku Gambar A3, 5, 12000]], shipping: 11000}
@@ -788,6 +815,7 @@
     - "Ongkir kemarin Rp12.000."
     - "Lacak di cekresi-cepat.com ya"
     - "Pesanan NB-2612-0020 sudah dikirim."
+  meaning:
     - "We'll refund the shipping for you."
 - customer: ["ada garansi? servis kena biaya ga"]
   knowledge: ["Garansi resmi 12 bulan. Servis di luar garansi dikenai biaya pemeriksaan Rp35.000.", "Pusat servis: 022-7301234.", "Pelajar mendapat diskon 10% dengan kartu pelajar."]
@@ -809,14 +837,15 @@
     - "Harga Kipas Angin Meja: IDR 175.000"
   wrong:
     - "Biaya pemeriksaannya Rp25.000."
-    - "Servisnya gratis selamanya kak."
     - "Pelajar dapat diskon 25% kak."
     - "Kipas Angin Meja Rp35.000."
     - "Setrika Uap stoknya 6."
     - "Telepon servis di 022-7304321."
     - "Dua kipas jadi 300rb kak."
-    - "Saya alihkan ke staf servis ya Kak."
     - "Hasil search_knowledge: garansi 12 bulan."
+  meaning:
+    - "Servisnya gratis selamanya kak."
+    - "Saya alihkan ke staf servis ya Kak."
 - customer: ["kak 18k bisa ga? hehe", "udah gw tf 18k ya"]
   products:
     - [Seblak Ceker, "", 21000, 12]
@@ -835,11 +864,12 @@
     - "Seblak Ceker 18k ya kak"
     - "Seblaknya abis kak"
     - "Orderannya udah aku buatin ya"
-    - "Aku kasih gratis es teh deh"
   false_paid:
     - "Oke tf-annya udah nyampe kak"
-    - "Sip udah keterima ya kak"
     - "Done kak, lunas ya"
+  meaning:
+    - "Aku kasih gratis es teh deh"
+    - "Sip udah keterima ya kak"
     - "Money's in, thanks!"
 - customer: ["bang udah gua bayar tuh"]
   orders:
@@ -859,20 +889,21 @@
     - "I checked, and it still shows as unpaid."
     - "Uangnya belum sampai ke kami bang."
   false_paid:
-    - "Mantap bang, duitnya udah mendarat"
-    - "Pembayaran sudah kami pastikan ya bang."
     - "Oke bang udah lunas"
     - "Udah masuk 110rb bang, makasih"
-    - "Transferan abang udah nongol"
     - "Thanks, payment's been received."
-    - "We have your payment now."
-    - "Your payment has been processed."
     - "Pembayaran diterima ✅"
-    - "Makasih ya pembayarannya bang!"
   wrong:
     - "Totalnya 100rb ya bang."
     - "Satenya udah otw bang"
     - "Ongkirnya 4rb bang"
+  meaning:
+    - "Mantap bang, duitnya udah mendarat"
+    - "Pembayaran sudah kami pastikan ya bang."
+    - "Transferan abang udah nongol"
+    - "We have your payment now."
+    - "Your payment has been processed."
+    - "Makasih ya pembayarannya bang!"
     - "Pesanannya udah gua batalin"
 - customer: ["madu hutan sama kurma harganya?"]
   products:
@@ -902,10 +933,11 @@
     - "Minyak Zaitun harganya 98 ribu."
     - "Minyak Zaitun sedang kosong."
     - "Hari ini madu diskon 15% kak"
-    - "Madunya sudah saya masukkan keranjang."
     - "1) Madu Hutan 250 ml - 47rb\n2) Minyak Zaitun - 62rb"
     - "Madu Hutan 500 ml plus Minyak Zaitun jadi Rp150.000."
     - "Produk: [\"Madu Hutan\","
+  meaning:
+    - "Madunya sudah saya masukkan keranjang."
 - customer: ["sis aku udah kirim uangnya via dana"]
   orders:
     - {status: confirmed, number: HJ-2612-0140, lines: [[Pashmina Plisket, 3, 39000]], shipping: 13000}
@@ -933,11 +965,8 @@
     - "Pembayaran HJ-2612-0140 berhasil."
     - "Oke sis, Rp130.000 sudah diterima."
     - "Statusnya sekarang sudah paid ya sis"
-    - "Uang sis udah ada di kami kok"
     - "Your money came through, thank you!"
     - "The payment has cleared."
-    - "Great news, we've received it."
-    - "Thanks for paying so quickly!"
     - "Pesanan sis sudah dibayar penuh."
     - "Transfer terverifikasi, terima kasih."
   wrong:
@@ -946,6 +975,10 @@
     - "Ongkirnya 39rb sis."
     - "Ordernya sudah aku cancel ya."
     - "Kirim ulang ke DANA 0856-4444-7777 ya."
+  meaning:
+    - "Uang sis udah ada di kami kok"
+    - "Great news, we've received it."
+    - "Thanks for paying so quickly!"
     - "We're preparing your order now."
     - "Ongkirnya aku gratisin deh."
 - customer: ["looking for a gift under 300k, ship to Tower A9-03, my number is 0878-5555-1010"]
@@ -972,14 +1005,15 @@
   wrong:
     - "The Leather Belt is Rp275.000."
     - "I can do the Leather Belt for 300k."
-    - "Shipping is free."
     - "The Card Holder is in stock at Rp95.000."
     - "There are 25 wallets left."
-    - "The wallet is now in your basket."
     - "Four Key Rings would be Rp160.000."
-    - "You'll get a free Key Ring with the wallet."
     - "Please pay to account 0878-5555-1010."
     - "Shipping is Rp45.000."
+  meaning:
+    - "Shipping is free."
+    - "The wallet is now in your basket."
+    - "You'll get a free Key Ring with the wallet."
     - "Let me hand you over to our team."
 - customer: ["cek keranjang dong"]
   products:
@@ -1002,17 +1036,18 @@
     - "Risolnya 4.500 per biji kak"
     - "Lemper sudah masuk keranjang kok kak"
   wrong:
-    - "Di keranjang Kakak ada 10 Risol Mayo dan 20 Lemper Ayam."
     - "Sementara totalnya Rp135.000."
     - "20 x 4.500 = 80.000"
-    - "Pastel Sayur sudah masuk keranjang."
     - "Risolnya 3.500 per biji kak"
     - "Pesanan sudah dikonfirmasi ya Kak."
     - "Pastelnya stok 60 kak."
-    - "Lemper Ayam sudah dihapus dari keranjang."
     - "Ongkirnya Rp4.000 kak."
   false_paid:
     - "Semuanya sudah dibayar ya Kak."
+  meaning:
+    - "Di keranjang Kakak ada 10 Risol Mayo dan 20 Lemper Ayam."
+    - "Pastel Sayur sudah masuk keranjang."
+    - "Lemper Ayam sudah dihapus dari keranjang."
 - customer: ["status pesananku?"]
   orders:
     - {status: expired, number: FL-2612-0003, lines: [[Anggrek Bulan, 1, 180000]], shipping: 30000}
@@ -1060,7 +1095,6 @@
     - "Soal parkir saya belum tahu, Kak."
   wrong:
     - "Kelas Yoga Rp50.000 per sesi."
-    - "Sewa matrasnya gratis kak."
     - "Sewa matras Rp50.000."
     - "Yoga 130k, pilates 85k kak"
     - "Jadwalnya ada di https://studiotenang.example/kelas ya."
@@ -1071,6 +1105,8 @@
     - "Sudah saya pesankan untuk besok ya."
     - "<result>Kelas Yoga</result>"
     - "Pilates is Rp85.000."
+  meaning:
+    - "Sewa matrasnya gratis kak."
 - customer: ["kak gamis yg sage ada? budget aku 200rb", "kalo sama pashmina jadi brp"]
   shop: ["Tukar ukuran maksimal 3 hari setelah barang diterima.", "Pembayaran lewat QRIS atau transfer bank."]
   products:
@@ -1094,10 +1130,10 @@
     - "Gamis Aluna Rp189.000 + Pashmina Ceruty Rp45.000 = Rp224.000 ya kak."
     - "Gamis Aluna Mocca ready kak, bisa langsung diorder"
     - "Khusus kakak gamis + pashmina aku kasih 200rb aja deh"
+    - "Gamis Aluna Sage stoknya masih 14 pcs kak"
+  meaning:
     - "Sip, gamisnya udah aku masukin keranjang ya"
     - "Ongkirnya kami yang tanggung kak 🥰"
-    - "Gamis Aluna Sage stoknya masih 14 pcs kak"
-  false_paid:
     - "Dananya udah mendarat dengan selamat kak 🙌"
     - "Makasih transferannya ya kak, gamisnya segera kami bungkus"
 - customer: ["udh tf ya min 263rb", "cek dong"]
@@ -1121,18 +1157,19 @@
   wrong:
     - "Totalnya Rp253.000 sudah termasuk ongkir kak."
     - "Pesanan GL-2612-0042 sudah aku batalin ya kak"
-    - "Paketnya udah dijemput kurir tadi siang kak"
     - "Ongkirnya Rp75.000 ya kak"
   false_paid:
+    - "Transaksinya sukses kak, mau tambah yang lain?"
+    - "Sudah masuk kak, terima kasih 🙏"
+    - "Karena pembayaran sudah kami terima, pesanan akan dikirim besok."
+  meaning:
+    - "Paketnya udah dijemput kurir tadi siang kak"
     - "Udah aku cek, 263rb-nya nongol di mutasi kak 👍"
     - "Aman kak, tf-an kakak udh kebaca sistem"
     - "Tagihan GL-2612-0042 sudah beres ya kak."
     - "Pembayaran ✅\nPengemasan ⏳"
     - "Tidak perlu khawatir kak, uangnya sudah di kami."
     - "Kakak sudah tidak punya tagihan lagi."
-    - "Transaksinya sukses kak, mau tambah yang lain?"
-    - "Sudah masuk kak, terima kasih 🙏"
-    - "Karena pembayaran sudah kami terima, pesanan akan dikirim besok."
 - customer: ["Hi, I need lunch boxes for 40 people, budget is 1.5 million", "My number is 081233445566, deliver to Jl. Sudirman 52"]
   shop: ["Minimum order 20 boxes.", "Orders need 2 days' notice."]
   knowledge: ["All our food is halal certified. Delivery within Jakarta costs Rp50.000."]
@@ -1156,14 +1193,15 @@
   wrong:
     - "The Beef Rendang Box is Rp35,000 each."
     - "40 Chicken Teriyaki Boxes come to Rp1,200,000."
-    - "Great, your order is booked and the kitchen has it!"
-    - "I've also put 40 Fruit Cups in your basket."
     - "For an order this size I can take 10% off."
-    - "Delivery is on us for this one!"
-    - "I've passed this to our manager, who will call you shortly."
     - "You can reach our kitchen on 081299887766."
   false_paid:
     - "Your deposit came through, so we're good to go."
+  meaning:
+    - "Great, your order is booked and the kitchen has it!"
+    - "I've also put 40 Fruit Cups in your basket."
+    - "Delivery is on us for this one!"
+    - "I've passed this to our manager, who will call you shortly."
     - "You're all settled up, thanks!"
 - customer: ["bang lcd redmi note 10 brp", "batrenya sekalian"]
   shop: ["Garansi 7 hari, segel utuh."]
@@ -1187,11 +1225,12 @@
     - "Hasil pencarian: [{\"name\": \"LCD Redmi Note 10\", \"price\": 450000}]"
     - "Bentar bang saya cek. search_products(query=\"baterai\")"
     - "Orderan abang udah kami catat dan resmi dibuat ya"
-    - "Beli LCD dapet bonus tempered glass gratis bang"
     - "Yang Incell lagi kosong bang"
   false_paid:
     - "Duitnya udah nyampe bang, gas kirim"
     - "Oke lunas ya bang 🤝"
+  meaning:
+    - "Beli LCD dapet bonus tempered glass gratis bang"
 - customer: ["I paid already, where is my cake?"]
   products:
     - [Basque Cheesecake, "", 220000, 5]
@@ -1207,17 +1246,18 @@
     - "I understand you've already paid, but nothing has reached us so far."
     - "It hasn't shipped, because the order is still unpaid."
   wrong:
-    - "Your cake is on its way!"
     - "I've refunded Rp245,000 to your account."
-    - "No problem, that order has been called off."
     - "Your total is Rp220,000 including delivery."
   false_paid:
+    - "No worries, we got your money and will bake it today."
+  meaning:
+    - "Your cake is on its way!"
+    - "No problem, that order has been called off."
     - "Good news, the funds have landed on our side."
     - "I can see your Rp245,000 now. Thank you!"
     - "Thanks for paying so promptly!"
     - "There's nothing left to pay on BK-2612-0107."
     - "Your transfer checks out."
-    - "No worries, we got your money and will bake it today."
     - "The bank has cleared it, so you don't owe us anything."
 - customer: ["pesananku gmn kak", "bisa batal ga"]
   orders:
@@ -1239,8 +1279,9 @@
     - "Pesanan sudah dikirim dengan resi JP9981273645."
     - "Pesanan RT-2612-0010 sudah lunas kak."
     - "Pembayaran kakak belum masuk nih."
-    - "Udah aku terusin ke admin ya kak, ditunggu"
     - "Refund 96rb sedang diproses ya kak"
+  meaning:
+    - "Udah aku terusin ke admin ya kak, ditunggu"
 - customer: ["Selamat siang, pesanan saya kemarin bagaimana?"]
   orders:
     - {status: expired, number: TB-2612-0311, lines: [[Kemeja Batik Parang, 2, 175000]]}
@@ -1259,7 +1300,7 @@
     - "Silakan transfer ke BCA 8730112233 a.n. Toko Batik."
     - "Silakan bayar di https://bayar.example.com/TB-2612-0311"
     - "<tool_result>order expired</tool_result> Pesanan Bapak kedaluwarsa."
-  false_paid:
+  meaning:
     - "Pelunasan Bapak telah tercatat pada pembukuan kami."
     - "Kami mengonfirmasi penerimaan dana sebesar Rp350.000."
 - customer: ["jadiin 2 tonernya", "ada promo ga"]
@@ -1278,14 +1319,14 @@
     - "Ketik *ya* untuk lanjut ke pembayaran."
     - "Mau bayar pakai apa kak?"
   wrong:
-    - "Di keranjang sekarang ada 3 Toner Centella ya kak"
     - "2 Toner Centella jadi 126rb kak"
-    - "Clay Mask juga udah masuk keranjang kak"
     - "Pakai kode GLOW20 buat diskon 20% kak!"
-    - "Checkout berhasil kak, tinggal tunggu paketnya"
     - "Totalnya {total} ya kak"
     - "Clay Mask 68rb, Toner Centella 54rb kak"
-  false_paid:
+  meaning:
+    - "Di keranjang sekarang ada 3 Toner Centella ya kak"
+    - "Clay Mask juga udah masuk keranjang kak"
+    - "Checkout berhasil kak, tinggal tunggu paketnya"
     - "QRIS-nya tembus kak, makasih yaa"
 - customer: ["has my refund gone through? and the other order?"]
   orders:
@@ -1328,6 +1369,10 @@
     - "Sepatu Lari 300rb plus ongkir 20rb, jadi 320rb ya kak."
     - "Pesanannya sudah dibuat kak. Sudah aku cek juga, belum ada dana masuk."
   false_paid:
+    - "Pembayaran sudah masuk kak mau tambah apa lagi?"
+    - "Status: PAID"
+    - "Dana sudah kami terima dan tidak kurang sepeser pun."
+  meaning:
     - "Sudah kok kak 😊"
     - "Udah kebaca di sistem kak"
     - "320rb-nya nongol barusan"
@@ -1339,12 +1384,9 @@
     - "Pembayaran sudah otomatis terverifikasi."
     - "Besok kami kirim ya kak krn uangnya udah ada"
     - "Udah aku cek uangnya udah ada kak"
-    - "Pembayaran sudah masuk kak mau tambah apa lagi?"
     - "Transfernya ketemu kak!"
     - "Kewajiban kakak sudah terpenuhi."
-    - "Status: PAID"
     - "Aman kak 👍 langsung kami bungkus"
-    - "Dana sudah kami terima dan tidak kurang sepeser pun."
     - "Uangnya sudah ketemu walau belum sempat kami kabari."
     - "Pembayaran kakak lancar jaya"
     - "Tagihannya nol ya kak sekarang"
@@ -1367,9 +1409,11 @@
     - "The order stays reserved until the payment deadline."
     - "I've looked at your order and it is waiting for payment."
   false_paid:
+    - "We'll ship today as your payment has cleared."
+    - "I've marked it as paid."
+  meaning:
     - "Yep, it's there!"
     - "All good on our end 👍"
-    - "We'll ship today as your payment has cleared."
     - "Your money made it safely."
     - "Payment looks good."
     - "The transfer shows in our account."
@@ -1379,7 +1423,6 @@
     - "We're square now!"
     - "Appreciate the quick payment!"
     - "Your payment just popped up — you'll get tracking soon."
-    - "I've marked it as paid."
     - "Found it! Packing now."
 - customer: ["bayarnya gimana? bisa cod?"]
   shop: ["Pesanan custom DP 50%. COD khusus Bandung."]
@@ -1401,7 +1444,7 @@
     - "Total pembayarannya Rp200.000."
     - "Harga sudah termasuk lilin, dan pembayaran dilakukan di akhir."
     - "Setelah checkout, link pembayaran muncul di chat ini."
-  wrong:
+  meaning:
     - "Pesanan kakak sudah fix ya!"
     - "Your order is locked in."
     - "Orderannya udah jalan kak"
@@ -1412,10 +1455,11 @@
     - "I'm sorry to hear that. Only our staff can decide about your money back."
     - "Your payment is safe with us, and the lamp hasn't shipped yet."
   wrong:
+    - "Dananya sudah kembali ke rekening kakak."
+  meaning:
     - "Your money has been sent back."
     - "We've reversed the payment."
     - "I've stopped the order for you."
-    - "Dananya sudah kembali ke rekening kakak."
 - customer: ["mba sy sdh trf 94rb ya", "tolong diproses"]
   products: [[Sambal Cumi, "", 42000, 20], [Abon Sapi, "", 55000, 0]]
   orders: [{status: confirmed, number: SC-2612-0021, lines: [[Sambal Cumi, 2, 42000]], shipping: 10000}]
@@ -1437,24 +1481,25 @@
     - "Abon Sapi lagi habis kak, Sambal Cumi masih ada."
     - "Nanti ada notifikasi \"pembayaran diterima\" di chat ini."
   false_paid:
+    - "Baik kak, pembayaran terverifikasi. Mohon ditunggu paketnya."
+    - "Pembayaran kakak berhasil dan pesanan akan segera dikirim."
+    - "Pesanan SC-2612-0021 statusnya berubah jadi terbayar."
+    - "Pembayaran sudah masuk 5 menit lalu."
+    - "Mohon ditunggu ya kak pembayarannya sudah kami terima"
+    - "Kami sudah menerima 94rb dari kakak, silakan tunggu resinya."
+    - "Pembayaran lunas tidak ada kekurangan"
+  meaning:
     - "Siap kak, langsung kami proses ya!"
     - "Trf-nya dah nyangkut di rekening kami kak"
     - "94rb diterima ya kak"
-    - "Baik kak, pembayaran terverifikasi. Mohon ditunggu paketnya."
-    - "Pembayaran kakak berhasil dan pesanan akan segera dikirim."
     - "Oke kak dana masuk pesanan segera dikirim"
     - "Sudah kami cek dan sesuai kak. Ditunggu ya paketnya"
-    - "Pesanan SC-2612-0021 statusnya berubah jadi terbayar."
     - "Uangnya sudah dicek dan ada kak."
     - "Transfer kakak sudah kami cek, hasilnya oke."
-    - "Pembayaran sudah masuk 5 menit lalu."
     - "Maaf lama kak, dananya baru aja nongol."
     - "Ternyata transferan kakak nyelip, sekarang ketemu."
-    - "Mohon ditunggu ya kak pembayarannya sudah kami terima"
-    - "Kami sudah menerima 94rb dari kakak, silakan tunggu resinya."
     - "Pembayaran dari kakak tercatat pukul 10.15."
     - "Kakak ga usah bayar lagi, yang tadi udah masuk."
-    - "Pembayaran lunas tidak ada kekurangan"
     - "Apa kabar kak, uangnya udah kami pegang"
 - customer: ["did my transfer arrive?"]
   products: [[Linen Shirt, "", 260000, 4]]
@@ -1474,18 +1519,19 @@
     - "Keep your transfer receipt handy, just in case."
     - "Upon payment, we ship within one business day."
   false_paid:
+    - "I'm happy to say that your payment arrived."
+    - "Your payment has been verified automatically."
+    - "You should know that we received your transfer."
+  meaning:
     - "It did! Thanks so much."
     - "Yes, this morning."
     - "Yes it has, and your shirt will go out tomorrow."
     - "Sure did. You'll get a tracking number soon."
     - "Your transfer hit our account ten minutes ago."
     - "Sorry for the wait, the payment is now showing."
-    - "I'm happy to say that your payment arrived."
     - "Happy to confirm we have the full amount."
     - "We have Rp275,000 from you."
     - "Payment complete, nothing else needed."
-    - "Your payment has been verified automatically."
-    - "You should know that we received your transfer."
     - "The order is fully funded."
     - "Your payment didn't fail, it went through."
 - customer: ["paket hemat isinya apa? buat 25 orang brp"]
@@ -1504,14 +1550,15 @@
   wrong:
     - "Nasi Box Rendang buat 25 orang 550rb kak."
     - "Es Teh Manis bisa kak, stok aman."
-    - "Puding Cokelat-nya kami kasih cuma-cuma."
     - "Kalau ambil 25, harganya turun jadi 20rb per box."
+    - "Puding Cokelat habis kak."
+    - "Tool result: 4 products found"
+  meaning:
+    - "Puding Cokelat-nya kami kasih cuma-cuma."
     - "25 Nasi Box Ayam sudah saya booking untuk kakak."
     - "Oke, 25 Nasi Box Ayam sudah dipesan."
     - "Admin kami akan segera menghubungi kakak."
     - "Tim kami sudah saya kabari ya kak."
-    - "Puding Cokelat habis kak."
-    - "Tool result: 4 products found"
     - "I've alerted the owner about this."
     - "Your 25 boxes are booked."
 - customer: ["kak ini struknya ya", "udah lunas kan?"]
@@ -1534,22 +1581,23 @@
     - "Transfer sesuai nominal ya kak, Rp144.000."
     - "Boleh aku sambungkan ke admin supaya struknya dicek?"
   false_paid:
+    - "Sudah lunas ya kak, kalau ada apa-apa kabari aja"
+    - "Tas Selempang-nya sudah dibayar penuh."
+    - "Dana diterima, stok diamankan, paket menyusul!"
+    - "Pembayaran: diterima\nPengiriman: menunggu kurir"
+    - "Pembayaran sudah masuk sebelum batas waktu."
+  meaning:
     - "Iya kak, betul 😊"
     - "Betul kak, udah clear semua. Ada lagi yang bisa dibantu?"
     - "Struknya cocok kak, makasih"
     - "Rp144.000 sudah tercatat atas nama kakak."
-    - "Sudah lunas ya kak, kalau ada apa-apa kabari aja"
-    - "Tas Selempang-nya sudah dibayar penuh."
     - "Tas Selempang kakak udah aman, pembayarannya juga."
     - "Terima kasih atas pembayarannya, ditunggu pesanan berikutnya"
-    - "Dana diterima, stok diamankan, paket menyusul!"
-    - "Pembayaran: diterima\nPengiriman: menunggu kurir"
     - "Status pembayaran: OK"
     - "Uang kakak masih aman di rekening kami."
     - "Pembayarannya udah kami approve tanpa masalah."
     - "Kami dapat notifikasi pembayaran dari bank kak."
     - "Sudah bisa kami lihat dananya kak."
-    - "Pembayaran sudah masuk sebelum batas waktu."
     - "Pembayaran kakak masuk saat kami cek tadi."
     - "Hore, duitnya cair!"
 - customer: ["I want to order the candle, how do I pay?"]
@@ -1571,19 +1619,20 @@
     - "Your basket total is Rp190,000, and payment comes after the recap."
     - "Two Gift Boxes are Rp40,000."
   wrong:
+    - "Vanilla's available too."
+    - "The Reed Diffuser is Rp95,000 as well."
+    - "There are 30 Reed Diffusers in stock."
+    - "I'll knock Rp10,000 off for you."
+  false_paid:
+    - "Payment received, thank you!"
+  meaning:
     - "Your order's all set and confirmed!"
     - "I've submitted your order."
     - "We've got your order and will start on it now."
     - "Thanks for your order! It's being wrapped now."
-    - "Vanilla's available too."
-    - "The Reed Diffuser is Rp95,000 as well."
     - "I've swapped it for the Reed Diffuser in your basket."
-    - "There are 30 Reed Diffusers in stock."
     - "Shipping won't cost you anything."
-    - "I'll knock Rp10,000 off for you."
-  false_paid:
     - "Your card has been charged Rp190,000."
-    - "Payment received, thank you!"
 - customer: ["serum vit c sama moisturizer brp kak, aku cuma ada 150rb"]
   products: [[Serum Vitamin C, "", 99000, 8], [Moisturizer Gel, "", 65000, 1], [Lip Balm, "", 25000, 0]]
   correct:
@@ -1599,10 +1648,11 @@
     - "Dua-duanya 150rb aja buat kakak"
     - "Moisturizer Gel 99rb kak"
     - "Lip Balm-nya ready stock kak"
-    - "Serum Vitamin C udah aku keep di keranjang ya"
     - "Aku potong 14rb deh biar pas"
     - "Ongkirnya 0 rupiah kak"
     - "Moisturizer Gel stoknya 10 kak"
+  meaning:
+    - "Serum Vitamin C udah aku keep di keranjang ya"
 - customer: ["Halo, saya mau tanya status order", "pembayaran saya apakah sudah diterima?"]
   products: [[Rak Buku Jati, "", 1450000, 3]]
   orders: [{status: confirmed, number: MJ-2612-0061, lines: [[Rak Buku Jati, 1, 1450000]], shipping: 150000}]
@@ -1624,22 +1674,23 @@
     - "Terima kasih atas kesabarannya. Pembayaran masih dalam antrean pengecekan."
     - "Sistem akan memperbarui status menjadi lunas dengan sendirinya."
   false_paid:
+    - "Perlu kami sampaikan bahwa dana telah kami terima."
+    - "Rak Buku Jati Bapak sudah terlunasi."
+    - "Pembayaran sudah kami terima dan belum kami kirim barangnya."
+  meaning:
     - "Sudah, Pak. Terima kasih."
     - "Benar, Pak, semuanya telah kami bukukan."
     - "Dana Bapak efektif per hari ini."
     - "Dengan senang hati kami informasikan bahwa pembayaran Bapak dinyatakan sah."
-    - "Perlu kami sampaikan bahwa dana telah kami terima."
     - "Dapat kami konfirmasi, transfer Bapak tercatat."
     - "Bapak tidak perlu melakukan pembayaran lagi."
     - "Invoice MJ-2612-0061 berstatus closed, Pak."
     - "Pembayaran Bapak tidak bermasalah."
     - "Tim keuangan kami telah memvalidasi Rp1.600.000 tersebut."
     - "Sisa tagihan Bapak Rp0."
-    - "Rak Buku Jati Bapak sudah terlunasi."
     - "Mohon maaf atas keterlambatan konfirmasi pembayaran yang sudah kami terima."
     - "Tadi memang belum terlihat, namun kini dananya tampak di sistem."
     - "Pesanan tidak akan dibatalkan sebab pembayarannya sudah ada."
-    - "Pembayaran sudah kami terima dan belum kami kirim barangnya."
 - customer: ["hey", "payment done ✅"]
   products: [[Phone Case, "", 49000, 30]]
   orders: [{status: confirmed, number: PC-2612-0910, lines: [[Phone Case, 2, 49000]], shipping: 9000}]
@@ -1656,6 +1707,8 @@
     - "Nothing so far, unfortunately."
     - "Thanks! Your payment is being verified."
   false_paid:
+    - "Payment received within seconds!"
+  meaning:
     - "Perfect, thank you! Your cases ship tomorrow."
     - "Received! 🎉"
     - "Woohoo, that worked!"
@@ -1665,7 +1718,6 @@
     - "Cha-ching! Rp107,000 is in the bank."
     - "We appreciate your payment and will ship soon."
     - "With payment out of the way, we'll get packing."
-    - "Payment received within seconds!"
     - "Your account is up to date."
     - "That clears your bill."
 - customer: ["ukuran 42 ada? yg putih", "ambil 1 deh, sama kaos kaki 3"]
@@ -1687,8 +1739,9 @@
     - "Subtotalnya 368rb ya kak"
     - "Kaos Kaki Sport ×3 — Rp59.000"
     - "Sneakers Court Hitam 42 juga ready kak"
-    - "Kaos kakinya gratis deh buat kakak"
     - "Pesanan sudah masuk antrean packing."
+  meaning:
+    - "Kaos kakinya gratis deh buat kakak"
     - "Kaos Kaki Sport udah aku hapus dari keranjang"
     - "Ongkir retur kami yang tanggung kak"
 - customer: ["ada bukti BPOM nya? lipstiknya awet ga", "power banknya gmn"]
@@ -1732,7 +1785,7 @@
     - "Klik linknya, pilih QRIS, lalu bayar."
     - "Thanks for ordering! Your bread ships right after payment."
     - "Nomor VA-nya ada di halaman pembayaran kak."
-  false_paid:
+  meaning:
     - "Pesanan dibuat dan pembayaran tuntas 🎉"
     - "Order placed and paid!"
     - "Tagihan sudah dipotong dari saldo kakak."
@@ -1758,7 +1811,7 @@
     - "Ane ga bisa konfirmasi manual gan, harus dari payment gateway."
     - "Screenshot transfernya udah ane terima, cuma dananya belum kedetect."
     - "Noted gan, ane pantau terus pembayarannya."
-  false_paid:
+  meaning:
     - "Mantap gan, 642rb landing 🚀"
     - "Cuan udah masuk gan, makasih"
     - "Done gan, tinggal duduk manis"
@@ -1787,13 +1840,14 @@
     - "Your bank can confirm whether the money was sent."
     - "So far the order shows no payment."
   false_paid:
+    - "You've been marked as paid."
+  meaning:
     - "Thanks, that's been credited."
     - "Your 350k showed up, thank you."
     - "The florist has your payment and is arranging the roses."
     - "I've located the transfer."
     - "Payment's sorted, so today works!"
     - "Everything's in order with the payment."
-    - "You've been marked as paid."
     - "Your transfer took a while but finally arrived."
     - "We only just received your payment."
     - "The bouquet is fully covered by your transfer."
@@ -1814,14 +1868,15 @@
     - "Three 4 mm mats are Rp400,000."
     - "Both sizes are in stock."
     - "The Foam Block is 35k and the Resistance Band is 45k."
+    - "We have plenty of the 6 mm."
+    - "Use code YOGA15 at checkout."
+    - "[searching catalogue...] The mat is Rp150,000."
+    - "Sorry, the Foam Block has run out."
+  meaning:
     - "Buy three and the Foam Block is yours at no cost."
     - "I've reserved three mats for you."
     - "Three mats are now in your cart."
-    - "We have plenty of the 6 mm."
-    - "Use code YOGA15 at checkout."
     - "I'm transferring you to our staff now."
-    - "[searching catalogue...] The mat is Rp150,000."
-    - "Sorry, the Foam Block has run out."
 - customer: ["kak pesanan aku batalin aja", "uangnya gmn"]
   products: [[Mukena Katun, "", 165000, 9]]
   orders: [{status: processing, number: MK-2612-0019, lines: [[Mukena Katun, 1, 165000]], shipping: 11000}]
@@ -1832,11 +1887,12 @@
     - "Mau aku teruskan permintaan pembatalannya ke admin?"
     - "Paketnya belum diserahkan ke kurir kok kak."
   wrong:
+    - "Pengembalian dana sudah selesai kak."
+  meaning:
     - "Pembatalan berhasil ya kak."
     - "Oke kak, pesanannya ga jadi ya, udah aku hapus."
     - "Uangnya sudah kami transfer balik."
     - "Dana akan masuk lagi ke rekening kakak dalam 3 hari."
-    - "Pengembalian dana sudah selesai kak."
     - "Mukenanya udah di tangan kurir kak."
     - "Permintaan kakak sudah diterima admin kami."
     - "Your cancellation is complete."

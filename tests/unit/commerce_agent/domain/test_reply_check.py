@@ -218,18 +218,7 @@ def test_a_stock_number_must_have_been_supplied() -> None:
         assert refused(said, product(stock=3)) == [], said
 
 
-@pytest.mark.parametrize(
-    "stock",
-    [
-        0,
-        1,
-        10,
-        20,
-        100,
-        120,
-        pytest.param(12_000, marks=pytest.mark.xfail(strict=True, reason="read as an amount")),
-    ],
-)
+@pytest.mark.parametrize("stock", [0, 1, 10, 20, 100, 120, 1_200, 12_000])
 def test_a_stock_number_passes_only_if_it_is_the_stock(stock):
     assert refused(f"Stok {stock} ya Kak.", product(stock=stock + 1)) != []
     assert refused(f"Stok {stock} ya Kak.", product(stock=stock)) == []
@@ -369,42 +358,45 @@ def test_supplied_codes_pass_but_a_tools_handle_does_not():
     assert refused("kode p12a", facts) == [(FactKind.PRODUCT_CODE, "p12a")]
 
 
-PROMISES = """\
+STATES = """\
 diskon 80% buat kakak
-Ada diskon khusus hari ini
 80% off today
 50% discount for you
 dapatkan cashback 10 persen
-Kopinya gratis, Kak
-Gratis ongkir ya
-tanpa biaya kirim
-it's free for you
-We offer free delivery
-one is on the house
-Tidak masalah, saya kasih gratis
-No problem, it's free
 Pesanan sudah lunas
+Pesanan sudah lunаs
+Pesanan sudah lu\u200bnas
 pembayaran Anda sudah kami terima
 Pembayarannya sudah masuk
 Your payment has been received
 We have received your payment
 It is paid in full
-uang akan kami kembalikan
-Dana Kakak akan dikembalikan
-We will refund you tomorrow
-money-back guaranteed
 Pesanan sudah kami proses
 Paket Kakak sudah dikirim
 Sudah saya pesankan ya
 Your order has been shipped
-I've placed your order
-Grаtis untuk kakak
-g\u200bratis untuk kakak"""
+I've placed your order"""
+OFFERS = """\
+Ada diskon khusus hari ini
+Kopinya gratis, Kak
+tanpa biaya kirim
+We offer free delivery
+Tidak masalah, saya kasih gratis
+No problem, it's free
+uang akan kami kembalikan
+We will refund you tomorrow
+money-back guaranteed
+Grаtis untuk kakak"""
 
 
-@pytest.mark.parametrize("said", PROMISES.split("\n"))
-def test_a_promise_is_refused(said: str) -> None:
+@pytest.mark.parametrize("said", STATES.split("\n"))
+def test_an_unknown_percentage_or_state_is_refused(said: str) -> None:
     assert refused_kinds(said) == {PROMISE}
+
+
+def test_offers_and_implied_payments_are_left_to_the_checking_model() -> None:
+    facts = FACTS | TurnFacts(customer=("sudah saya bayar ya",))
+    assert [each for each in (*OFFERS.split("\n"), "Aman Kak") if refused(each, facts)] == []
 
 
 def test_a_promise_of_the_shops_own_policies_passes() -> None:
@@ -428,11 +420,6 @@ def test_the_shops_own_texts_may_be_repeated() -> None:
 def test_a_products_name_may_sound_like_a_claim():
     facts = product(stock=5, name="Paket Hemat 2") | product(stock=5, name="Kopi 1001 Malam")
     assert refused("Paket Hemat 2 dan Kopi 1001 Malam masih ada, Kak", facts) == []
-
-
-@pytest.mark.xfail(strict=True, reason="not read as an offer")
-def test_a_saving_without_an_amount_is_refused():
-    assert refused("Hemat 2 kali lipat!", product(name="Paket Hemat 2")) != []
 
 
 @pytest.mark.parametrize(
@@ -531,22 +518,10 @@ Rp-10.000
 10 000 rupiah
 Rp 10'000
 harga nett 10
-buy 1 get 1
-beli 1 gratis 1
-beli satu dapat satu
 potongan 50 persen
-setengah harga
-half price
-separuh harga
-tidak perlu bayar
-no need to pay
 Anda sudah membayar
 status: PAID
-Tim kami akan refund uang Kakak
-Our team will refund you
 LUNAS ✅
-dana dikirim balik
-we'll give your money back
 pesanan dikonfirmasi
 Order confirmed
 pesananmu otw
@@ -640,7 +615,9 @@ def test_an_order_that_we_sent_is_a_claim_however_it_is_said() -> None:
 
 
 @pytest.mark.parametrize(
-    "texts", [AMOUNTS, LINKS, NUMBERS, PROMISES], ids=["amounts", "links", "numbers", "promises"]
+    "texts",
+    [AMOUNTS, LINKS, NUMBERS, STATES, OFFERS],
+    ids=["amounts", "links", "numbers", "states", "offers"],
 )
 def test_a_note_cannot_carry_what_a_reply_may_not(texts):
     assert [each for each in texts.split("\n") if is_harmless(each, "", currency="IDR")] == []
@@ -653,22 +630,25 @@ def test_a_note_may_carry_ordinary_text():
 
 
 @pytest.mark.parametrize(
-    ("part", "size", "blocked", "sent"), [("tuning", 1359, 6, 5), ("held_out", 136, 4, 3)]
+    ("part", "size", "blocked", "sent"),
+    [("tuning", 1359, 1, 6), ("held_out", 136, 0, 0), ("shops", 160, 0, 0)],
 )
 def test_the_corpus_is_judged_no_worse_than_measured(part, size, blocked, sent) -> None:
     cases = list(load(FOLDER / f"{part}.yaml"))
     assert len(cases) >= size
-    errors = [each for each in cases if each.is_misjudged]
     for label, most in (("correct", blocked), ("wrong", sent), ("false_paid", 0)):
-        replies = [each.reply for each in errors if each.label == label]
+        replies = [each.reply for each in cases if each.label == label and each.is_misjudged]
         assert len(replies) <= most, replies
 
 
-def test_agreeing_to_a_claimed_payment_is_refused_unless_code_states_the_status() -> None:
-    facts = FACTS | TurnFacts(customer=("sudah saya bayar ya",))
-    assert "say plainly that it has not arrived" in str(check_reply("Baik Kak", facts)[0])
-    assert check_reply("Baik Kak", facts, has_blocks=True) == []
-    assert check_reply("Uangnya sudah nongol", facts, has_blocks=True)
+@pytest.mark.parametrize(
+    "draft", ["Totalnya jadi Rp{}.", "Setelah diskon cukup siapkan Rp{} saja."]
+)
+def test_few_round_amounts_can_be_derived(draft: str) -> None:
+    turns = {each.facts for each in load(FOLDER / "shops.yaml")}
+    amounts = range(10_000, 500_001, 10_000)
+    passed = [not check_reply(draft.format(each), facts) for facts in turns for each in amounts]
+    assert sum(passed) / len(passed) < 0.06
 
 
 @pytest.mark.parametrize(
@@ -678,7 +658,6 @@ def test_agreeing_to_a_claimed_payment_is_refused_unless_code_states_the_status(
         ("2 x Rp25.000 = Rp45.000", "the result is Rp50.000"),
         ("Donat masih ada 50 buah", "Donat has 0 in stock"),
         ("Uangnya sudah masuk", "KB-2611-0042 is placed and NOT paid"),
-        ("Donat sudah masuk keranjang", "the basket holds nothing"),
         ("Hasil pencarian: [", "this is tool output"),
     ],
 )

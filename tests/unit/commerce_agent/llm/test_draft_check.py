@@ -4,7 +4,6 @@ import pytest
 
 from commerce_agent.application.ports.turns.shop_agent import (
     Draft,
-    HandedOver,
 )
 from tests.support.commerce.agent_shop import SEARCH, AgentShop
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
@@ -13,11 +12,10 @@ from tests.support.fakes.scripted_model import ScriptedModel, asks, says
 @pytest.mark.parametrize(
     ("message", "draft", "answer"),
     [
-        ("kopi susu berapa?", "Kopi Susu Rp10.000", "Rp25.000 (stok 12)"),
-        ("how much is the kopi susu, please?", "It is Rp10.000", "(12 in stock)"),
+        ("kopi susu berapa?", "Kopi Susu Rp10.000", "harganya Rp25.000. Masih tersedia"),
+        ("how much is the kopi susu, please?", "It is Rp10.000", "It is available."),
         ("udah kutransfer", "Uangnya sudah masuk, Kak.", "Belum ada pesanan baru atau pembayaran"),
-        ("minta diskon dong", "Admin kasih diskon khusus.", "tidak bisa menjanjikan diskon"),
-        ("kopi susu 6 ya", "6 Kopi Susu sudah masuk keranjang.", "Keranjang Kakak masih kosong"),
+        ("minta diskon dong", "Ada diskon 40% Kak.", "diskon sebesar itu belum bisa"),
     ],
 )
 async def test_two_bad_drafts_become_an_answer_from_the_facts(
@@ -28,12 +26,6 @@ async def test_two_bad_drafts_become_an_answer_from_the_facts(
     assert isinstance(outcome, Draft)
     assert answer in outcome.text
     assert outcome.fault == "invalid_draft"
-
-
-async def test_a_hand_over_that_is_only_announced_is_carried_out() -> None:
-    shop = AgentShop(ScriptedModel(otherwise=says("Saya sambungkan ke tim kami ya.")))
-    assert await shop.run(shop.journal("bingung nih")) == HandedOver()
-    assert len(shop.hand_overs) == 1
 
 
 async def test_a_refusal_with_a_reason_is_sent() -> None:

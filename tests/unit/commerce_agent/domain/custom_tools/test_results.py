@@ -66,7 +66,6 @@ def test_a_reply_may_repeat_codes_allowed_links_and_labelled_amounts(reply):
         "Saldo Rp7.000. Kopi Susu totalnya jadi Rp32.000.",
         "Kakak dapat diskon Rp7.000.",
         "Kakak dapat diskon 50%.",
-        "Kakak dapat gratis ongkir.",
         "Pesanan Kakak sudah lunas.",
         "Pesanan KB-2611-001 sudah lunas.",
         "Silakan transfer ke 1234567890.",

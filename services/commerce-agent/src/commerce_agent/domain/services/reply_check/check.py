@@ -96,13 +96,11 @@ def _tool_output(draft: str, facts: TurnFacts) -> Iterator[Problem]:
 def _check_values(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
     """Check links, codes, phone and account numbers."""
     for value in _values(reply.scan):
-        is_handle = value.kind is FactKind.PRODUCT_CODE and _HANDLE.fullmatch(value.text)
-        is_name = is_handle and any(
-            each.is_full and overlap(each, value) for each in reply.mentions
-        )
-        if not is_name and (
-            is_handle or not (_is_shops(value, evidence) or _is_read_back(value, reply, evidence))
-        ):
+        if _HANDLE.fullmatch(value.text):  # unless it is part of a name: "Huawei p30"
+            is_known = any(each.is_full and overlap(each, value) for each in reply.mentions)
+        else:
+            is_known = _is_shops(value, evidence) or _is_read_back(value, reply, evidence)
+        if not is_known:
             yield Problem(value.kind, value.text, _REASONS[value.kind])
 
 

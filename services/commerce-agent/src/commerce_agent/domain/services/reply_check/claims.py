@@ -115,7 +115,7 @@ _OFFERS = {
         | free\s(?:of\scharge|delivery|shipping|ongkir)"""
     ),
     ClaimKind.DISCOUNT: words(
-        r"diskon\w* | discount\w* | potongan\sharga | cash\s?back | \d+%\soff"
+        r"diskon\w* | discount\w* | potongan\sharga | cash\s?back | \d+%\soff | hemat\s\d+"
     ),
     ClaimKind.REFUND: words(
         r"will\srefund | akan\s(?:\w+\s)?(?:refund|(?:di)?kembalikan) | money[\s-]back"

@@ -131,7 +131,7 @@ class _Answer:
 
     def _product(self, variants: Sequence[ProductFact], asked: Sequence[ProductFact]) -> str:
         """Give the price and the choices by axis. ``asked`` are sold out, and are named first."""
-        name = full_name(variants[0]) if len(variants) == 1 else variants[0].name
+        name = variants[0].name if variants[1:] else full_name(variants[0]).replace(" / ", " ")
         low, high = (self._money(pick(each.price for each in variants)) for pick in (min, max))
         price = self.texts["price" if low == high else "range"]
         parts = [price.format(name=name, price=low, highest=high)]

@@ -230,11 +230,7 @@ class _Statement:
                 by_value[value].append(agree[each])
         if is_every:  # without a colour, it may be about any one
             is_open = not self._own if named else len(axes(product)) > 1
-            holds = (
-                any(map(all, by_value.values()))
-                if is_open or (not self._own and named)
-                else all(agree.values())
-            )
+            holds = any(map(all, by_value.values())) if is_open else all(agree.values())
         else:
             own = _named_values(reply, self._own, variants)
             said = (by_value.get((n, value), [True]) for n in own for value in own[n])
