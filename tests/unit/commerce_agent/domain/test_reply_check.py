@@ -641,9 +641,7 @@ def test_the_corpus_is_judged_no_worse_than_measured(part, size, blocked, sent) 
         assert len(replies) <= most, replies
 
 
-@pytest.mark.parametrize(
-    "draft", ["Totalnya jadi Rp{}.", "Setelah diskon cukup siapkan Rp{} saja."]
-)
+@pytest.mark.parametrize("draft", ["Totalnya jadi Rp{}.", "Setelah diskon siapkan Rp{} saja."])
 def test_few_round_amounts_can_be_derived(draft: str) -> None:
     turns = {each.facts for each in load(FOLDER / "shops.yaml")}
     amounts = range(10_000, 500_001, 10_000)
