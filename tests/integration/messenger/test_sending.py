@@ -155,6 +155,20 @@ async def test_a_file_that_is_gone_fails_and_is_not_sent_as_something_else(
     assert sender_env.waha.sent[CUSTOMER] == []
 
 
+async def test_a_reply_whose_picture_is_gone_is_sent_as_text_and_staff_are_told(
+    sender_env: SenderEnv,
+) -> None:
+    image = {"type": "image", "path": f"{sender_env.conversation.tenant_id}/chats/gone.png"}
+    send = await rows.a_send(sender_env.db, sender_env.conversation, body="Pindai ini", media=image)
+
+    await sender_env.work()
+
+    assert sender_env.waha.texts(CUSTOMER) == ["Pindai ini"]
+    row = await sender_env.send(send)
+    assert (row["state"], row["error_code"]) == ("sent", "media_not_supported")
+    assert await sender_env.db.fetchval("SELECT attention FROM conversations") == ["not_delivered"]
+
+
 async def test_an_attachment_nobody_knows_fails_and_frees_the_line(sender_env: SenderEnv) -> None:
     odd = await rows.a_send(sender_env.db, sender_env.conversation, media={"type": "hologram"})
     after = await rows.a_send(sender_env.db, sender_env.conversation, body="lanjut")

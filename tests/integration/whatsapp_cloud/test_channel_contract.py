@@ -137,6 +137,17 @@ async def test_a_qr_code_of_any_mode_and_depth_arrives_in_rgb_with_every_module(
         assert modules_of(data) == MODULES, name
 
 
+@pytest.mark.parametrize("line", ["whatsapp_cloud"], indirect=True)
+async def test_a_picture_with_buttons_is_their_header(line, meta):
+    image = {"type": "image", "url": "https://toko.example/gamis.jpg"}
+
+    await deliver(line, media=image, choices=Choices((Choice("yes", "Konfirmasi"),)))
+
+    [sent] = (each.json["interactive"] for each in meta.sent)
+    assert sent["header"] == {"type": "image", "image": {"link": image["url"]}}
+    assert (sent["type"], sent["body"]) == ("button", {"text": line.send.body})
+
+
 async def test_every_kind_of_content_arrives_as_far_as_the_capabilities_say(line):
     image, path = BytesIO(), f"{line.send.tenant_id}/chats/menu.webp"
     Image.new("RGB", (4, 4)).save(image, "WEBP")

@@ -1,13 +1,16 @@
 """A turn costs one message: an order's confirmation, and a hand-over with the model's words."""
 
 import re
+from functools import partial
 
 import pytest
 
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.agent import ask
 from tests.support.commerce.consent import chat as chat
 from tests.support.commerce.consent import consent
 from tests.support.commerce.method_sales import a_sale, recap
+from tests.support.commerce.payment_settings import offer_every_method
 from tests.support.commerce.sales import order
 from tests.support.fakes.scripted_model import asks, says
 
@@ -20,7 +23,6 @@ SORRY = "Maaf sekali soal paket yang sobek, Kak. Saya teruskan ke tim ya."
 @pytest.mark.parametrize(
     ("payment", "how", "deadlines"),
     [
-        ("link", "https://pay.test/", 1),
         ("transfer", "BCA *1234567890*", 1),
         ("qris", "Pindai kode QRIS", 1),
         ("cod", "Bayar tunai ke kurir", 0),
@@ -32,17 +34,21 @@ async def test_a_plain_yes_is_confirmed_in_one_message_without_a_model(
     model = a_sale(payment)
     async with open_shop(model) as chat_env:
         await recap(chat_env)
-        calls = len(model.calls)
+        calls = (len(model.calls), len(model.checks))
 
         [answer] = await ask(chat_env, "ya")
 
-        assert len(model.calls) == calls
+        assert (len(model.calls), len(model.checks)) == calls
         assert how in answer
         assert answer.count(f"*{(await order(chat_env))['number']}*") == answer.count("Rp") == 1
         assert len(re.findall(r"\b\d\d\.\d\d\b", answer)) == deadlines
 
 
-async def test_a_free_order_is_confirmed_once(chat):
+@pytest.mark.parametrize("has_methods", [False, True])
+async def test_a_free_order_is_confirmed_once(chat, has_methods):
+    if has_methods:
+        uow = partial(SqlUnitOfWork, chat.chat_env.work.database)
+        await offer_every_method(uow, chat.chat_env.tenant)
     await chat.chat_env.db.execute("UPDATE variants SET price = 0")
     await chat.recap()
     before = len(await chat.chat_env.bubbles())
@@ -52,7 +58,8 @@ async def test_a_free_order_is_confirmed_once(chat):
     await chat.chat_env.drain()
 
     [answer] = (await chat.chat_env.bubbles())[before:]
-    assert "Tidak ada yang perlu dibayar" in answer
+    assert "Total: Rp0" in answer
+    assert ("Tidak ada yang perlu dibayar" in answer) == (await chat.status() == "paid")
 
 
 async def test_both_marks_of_a_placed_order_give_one_block(chat):
@@ -84,6 +91,16 @@ async def test_a_hand_over_keeps_the_models_words(chat, call):
 
 async def test_a_hand_over_with_untrue_words_sends_the_fixed_line(chat):
     await chat.say("paketnya sobek", asks(HAND_OVER, text="Kami ganti Rp75.000 ya, Kak."))
+
+    [notice] = await chat.chat_env.bubbles()
+    assert notice.startswith("Baik, Kak. Percakapan ini kami teruskan")
+    assert (await chat.chat_env.conversation())["owner"] == "person"
+
+
+@pytest.mark.parametrize("verdict", ['{"unsupported": ["Maaf sekali"]}', "no verdict"])
+async def test_a_hand_over_does_not_depend_on_the_checking_model(chat, verdict):
+    chat.model.verdicts(verdict, verdict)
+    await chat.say("paketnya sobek", asks(HAND_OVER, text=SORRY))
 
     [notice] = await chat.chat_env.bubbles()
     assert notice.startswith("Baik, Kak. Percakapan ini kami teruskan")

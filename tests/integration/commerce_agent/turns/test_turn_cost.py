@@ -42,7 +42,7 @@ async def test_a_turn_with_one_tool_call_takes_19_statements_and_6_commits(
 
 async def test_more_bubbles_cost_no_more_statements(open_shop: OpenShop) -> None:
     """Three messages are read and journaled as one is, and three bubbles leave as one does."""
-    long = says("Kopi susu panas dan dingin ada.\n\n" + "Kami buka tiap hari. " * 60)
+    long = says("Kopi susu panas dan dingin ada.\n\n" + "Kami buka tiap hari. " * 400)
     async with open_shop(ScriptedModel(SEARCH, ANSWER, SEARCH, long)) as chat_env:
         await ask(chat_env, "halo, ada kopi susu?")
         for text in ("halo", "kopi susu", "ada?"):

@@ -433,7 +433,7 @@ async def test_a_message_between_a_tool_call_and_its_result_moves_no_effects_key
 
 
 async def test_long_answers_are_several_bubbles_in_order_of_one_reply(chat_env: ChatEnv) -> None:
-    paragraphs = [("Kalimat yang cukup panjang. " * 20).strip() for _ in range(3)]
+    paragraphs = [("Kalimat yang cukup panjang. " * 100).strip() for _ in range(3)]
     chat_env.agent.next(says("\n\n".join(paragraphs)))
     await chat_env.hears("ceritakan")
     await chat_env.drain()

@@ -103,6 +103,8 @@ class PaymentTools:
         )
         if target.proof_at is not None and target.status is not OrderStatus.CONFIRMED:
             return await self.check_payment_status(context, order=order)
+        if not target.total.amount and (unsent := unsent_confirmation(context, target)):
+            return _outcome(context, target, {"note": _PLACED_NOTE}, unsent, state=None)
         if (instructions := _instructions(context, target)) is not None:
             amount = format_money(target.due_now, context.language)
             data: dict[str, object] = {"payment": target.payment_method, "amount": amount}

@@ -68,9 +68,9 @@ async def take_proof(
         return False
     caption, chat = attachment.caption.strip(), attachment.conversation_id
     if caption and caption != attachment.filename:  # some phones repeat a document's name
-        waiting = await uow.messages.recent_from_customer(chat, None)
-        is_for_ai = (await uow.conversations.get(chat)).owner is Owner.AI
-        if is_for_ai and any(each.id == message_id for each in waiting):
+        conversation = await uow.conversations.find(chat)  # its lock orders this and a hand-over
+        waiting = (each.id for each in await uow.messages.recent_from_customer(chat, None))
+        if conversation and conversation.owner is Owner.AI and message_id in waiting:
             return False
     recent = await uow.messages.recent_from_customer(chat, _CLAIM_WINDOW)
     beside = (_text(each) for each in _from_previous(recent, [message_id]))
