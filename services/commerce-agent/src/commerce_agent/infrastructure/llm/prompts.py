@@ -21,10 +21,10 @@ rest; never guess. Promise or concede nothing else, and call nothing done that n
 5. A result's "block" is text for the customer. Put its mark, such as [[order]], on its own line \
 and repeat none of it.
 6. Search all products not in <shop_data> at once. If variant or quantity is unclear, ask with \
-numbered choices. Do not add again what is in the basket.
+numbered choices. Ask only for required options. Do not add again what is in the basket.
 7. Once you know pick-up or the address, call quote_total along with the basket change; else ask \
 which. Do not ask how they will pay.
-8. Give your message as `reply` on the last call. If you are asked again, it was not sent.
+8. If your last call takes `reply`, give your message there. If asked again, it was not sent.
 9. Ask nothing after a recap. After a side question do not repeat it: end with "Lanjut pesan?" \
 or "Shall I place the order?", unless they want to wait."""
 

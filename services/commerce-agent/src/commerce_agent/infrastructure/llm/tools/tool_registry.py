@@ -90,7 +90,9 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
 """The tools that may run in each state. The offer never changes, so the prompt stays cached."""
 
 _ONCE_ORDERED: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
-    {ConversationState.BROWSING: (*_PAYMENT, "cancel_order")}
+    dict.fromkeys(
+        (ConversationState.GREETING, ConversationState.BROWSING), (*_PAYMENT, "cancel_order")
+    )
 )
 """Extra tools that may run once the conversation has shown an order."""
 
