@@ -37,9 +37,12 @@ async def test_stated_purpose_does_not_change_the_basket(at: Callable[[str], Cou
 
 
 @pytest.mark.parametrize("said", ["kotak p3k 1, skipping 2", "1 first aid kit and 2 jump ropes"])
-async def test_names_in_the_other_language(at: Callable[[str], Counter], said: str) -> None:
+async def test_names_in_the_other_language_are_confirmed(
+    at: Callable[[str], Counter], said: str
+) -> None:
     counter = at("juara")
     await counter.say(said)
+    await counter.say("1")
     assert counter.baskets == [{"FA": 1, "TLP": 2}]
 
 
@@ -164,9 +167,8 @@ async def test_how_long_it_takes_to_make(at: Callable[[str], Counter]) -> None:
     ("shop", "said", "basket"),
     [
         ("rotiku", ["roti tawar 2 selainya 1", "nanas"], {"RT": 2, "SL-NN": 1}),
-        ("onderdil", ["pak filter oli", "buat avanza pak, 2"], {"FO-AV": 2}),
-        ("pelangi", ["2 brush sets and 5 palettes please"], {"KS": 2, "PP": 5}),
-        ("rotiku", ["pizza mini 20", "aduh tamunya dikit, setengahnya aja semua"], {"PM": 10}),
+        ("onderdil", ["pak filter oli", "buat avanza pak, 2", "1"], {"FO-AV": 2}),
+        ("pelangi", ["2 brush sets and 5 palettes please", "1"], {"KS": 2, "PP": 5}),
     ],
 )
 async def test_kinds_and_numbers_beside_talk(

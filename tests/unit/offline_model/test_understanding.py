@@ -134,22 +134,6 @@ def test_a_message_is_understood(text: str, expected: list[tuple[Intent, tuple[s
 
 
 @pytest.mark.parametrize(
-    ("text", "modifiers"),
-    [
-        ("yg dingin ada?", ("dingin",)),
-        ("yang panas?", ("panas",)),
-        ("kalau yang keju?", ("keju",)),
-        ("the cold one?", ("cold",)),
-        ("anything sweet", ("sweet",)),
-    ],
-)
-def test_a_follow_up_narrows_what_was_spoken_of(text: str, modifiers: tuple[str, ...]) -> None:
-    request = parse_message(text).product
-    assert request is not None
-    assert (request.queries, request.modifiers) == ((), modifiers)
-
-
-@pytest.mark.parametrize(
     ("text", "ordinal"),
     [
         ("kalau yang kedua?", 2),

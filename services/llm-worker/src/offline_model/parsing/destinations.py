@@ -122,7 +122,7 @@ _COURTESY: Final = re.compile(
 _PAYS: Final = re.compile(r"(?<!\S)(?:bayar|pay|cod|tunai|cash)(?!\S)")
 _ONLY_TAKES: Final = re.compile(
     r"(?:(?:ya|oke|sudah|kalau|begitu|jadi|mau|saya|kami|aku|saja|deh|itu|semua|langsung|boleh"
-    r"|ambil"
+    r"|ambil|keduanya"
     r"|i|will|take|get|it|then|all)(?: |$))+"
 )
 """"I'll take it" with no time, person or location: "ya sudah saya ambil"."""

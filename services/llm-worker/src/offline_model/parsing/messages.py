@@ -111,7 +111,8 @@ def parse_message(message: str) -> ParsedMessage:
     profile, message = notes.profile_changes(message)
     purchase, rest = read_purchase(message)
     is_implied = _IMPLIED_QUANTITY.search(whole) and not read_keep_only(whole)
-    if is_implied and (purchase.changes or not (purchase.destination or is_question(message))):
+    is_delivery = purchase.destination is not None and not purchase.destination.is_guess
+    if is_implied and (purchase.changes or not (is_delivery or is_question(message))):
         return ParsedMessage((*attached, Request(Intent.UNCLEAR_QUANTITY)), language)
     place = place or _home(profile)
     if place is not None:

@@ -157,6 +157,8 @@ class Additions:
         ):
             self._basket.keep(resolved.code, resolved.name)  # "yang dingin ya" of iced tea
             return
+        if change.applies_to_all and isinstance(resolved, matching.Match) and resolved.stock:
+            item = replace(item, quantity=resolved.stock)  # "four are left" – "all of them"
         self._selector.take(item, resolved, is_explicit=change.is_explicit, source=change.source)
 
     def _apply_to_existing(self, change: Change, item: Item) -> bool:

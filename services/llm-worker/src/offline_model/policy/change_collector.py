@@ -206,6 +206,6 @@ class ChangeCollector:
                 incoming.has(Intent.ORDER) and not is_question(text)
             )
             takes = agrees and not _TAKES.isdisjoint(words)
-            if {"semua", "all"}.isdisjoint(words) and (takes or (place and place.is_guess)):
-                yield Change(Kind.ADD, Item())
+            if takes or (place is not None and place.is_guess):
+                yield Change(Kind.ADD, Item(), applies_to_all="semua" in words or "all" in words)
                 return

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from offline_model.dialogue import Dialogue, Result
 from offline_model.parsing.intents import Intent
-from offline_model.parsing.items import Item, variant_part
+from offline_model.parsing.items import Item, is_variant_word, variant_part
 from offline_model.parsing.messages import Request
 from offline_model.parsing.normalise import read
 from offline_model.policy.matching import Match, VariantChoice, find, names_product
@@ -73,7 +73,7 @@ def resolve(dialogue: Dialogue, request: Request, position: int) -> tuple[str, .
         name = nth(dialogue, request.ordinal)
         return (name,) if name else ()
     mentioned = mentioned_item(dialogue, position)
-    if name := _listed(dialogue, mentioned):
+    if len(dialogue.listed) > 1 and (name := listed_name(dialogue, mentioned)):
         return (name,)
     topic = topic_of(dialogue, position)
     if request.queries:
@@ -90,11 +90,11 @@ def mentioned_item(dialogue: Dialogue, position: int) -> Item:
     return mentioned
 
 
-def _listed(dialogue: Dialogue, mentioned: Item) -> str | None:
-    """Return the only product in the last list that matches: "yang 1000 berapa"."""
-    fitting = [name for name in dialogue.listed if matches_name(name, mentioned)]
-    is_said = bool(mentioned.words or mentioned.sizes)
-    return fitting[0] if is_said and len(fitting) == 1 < len(dialogue.listed) else None
+def listed_name(dialogue: Dialogue, item: Item) -> str | None:
+    """Return the only product in the last list that the item names: "yang almond"."""
+    fitting = [name for name in dialogue.listed if matches_name(name, item)]
+    is_name = item.sizes or not all(map(is_variant_word, item.words))
+    return fitting[0] if is_name and len(fitting) == 1 else None
 
 
 def _is_kind_of(dialogue: Dialogue, topic: str, mentioned: Item) -> bool:
@@ -218,7 +218,9 @@ def _questions_about(product: Product, request: Request) -> Iterator[Call]:
         yield Call(STOCK, {"product": code})
     elif request.intent is Intent.PHOTO:
         yield Call(IMAGE, {"product": code})
-    if request.intent in (Intent.DETAILS, Intent.COMPARE) or request.ordinal or is_cut(product):
+    elif request.ordinal is not None:
+        yield Call(DETAILS, {"product": code})
+    if request.intent in (Intent.DETAILS, Intent.COMPARE) or is_cut(product):
         yield Call(DETAILS, {"product": code})
 
 

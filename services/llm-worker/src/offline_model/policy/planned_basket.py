@@ -94,6 +94,10 @@ class PlannedBasket:
         found = Basket(tuple(each for each in current.values() if each.quantity)).named(item)
         # "cat" (paint) should not match a paint roller
         direct = [line for line in found if _begins(line, item)]
+        if item.is_known and item.words and not found:  # "kopinya" is the basket's only coffee
+            names = tuple(map(name_of, self._catalogue.found(item)))
+            found = [line for line in self.before.lines if line.name.startswith(names)]
+            return found[0] if len(found) == 1 else None
         return next(reversed(direct or found), None)
 
     def kind_line(self, item: Item) -> Line | None:

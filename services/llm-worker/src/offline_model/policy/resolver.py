@@ -15,7 +15,7 @@ from offline_model.parsing.changes import Kind
 from offline_model.parsing.items import Item, is_variant_word
 from offline_model.parsing.lexicon import SIZE_WORDS
 from offline_model.policy import matching, naming
-from offline_model.policy.lookups import DETAILS, SEARCH, STATUS, nth, only_product_in
+from offline_model.policy.lookups import DETAILS, SEARCH, STATUS, listed_name, nth, only_product_in
 from offline_model.policy.tools import Call, Tools
 from offline_model.policy.topic import Topic, current_topic, joined
 from offline_model.policy.variants import as_quantity, find_variants
@@ -177,7 +177,7 @@ class ItemResolver:
             item = joined(naming.item_named(name), item)
         if not (item.words or item.sizes):
             return self._of_topic(item) or self._of_list(item)
-        if (listed := self._listed(item)) is not None:
+        if (listed := listed_name(self._dialogue, item)) is not None:
             item = joined(naming.item_named(listed), item)
         if self.was_shown and (kind := self._of_topic(item)) is not None:
             return kind
@@ -230,11 +230,6 @@ class ItemResolver:
                 matching.covers(each, item) for each in resolved.products
             )
         return resolved is not None and (not by_name or matching.covers(resolved.product, item))
-
-    def _listed(self, item: Item) -> str | None:
-        """Return the only product in the last list that matches the item."""
-        fitting = [name for name in self._dialogue.listed if naming.matches_name(name, item)]
-        return fitting[0] if len(fitting) == 1 else None
 
     def _of_topic(self, item: Item) -> matching.Resolution:
         """Resolve "it" or a variant of the topic: after "yang hitam", "L" is a black L."""

@@ -29,7 +29,7 @@ def current_topic(dialogue: Dialogue) -> Topic | None:
         mentioned = [item for each in exchange.incoming for item in each.purchase.mentions]
         for item in reversed(mentioned):
             kinds = joined(item, kinds)
-            if len(exchange.names) != 1 and (name := _best_name(item, names) or name):
+            if not exchange.names and (name := _best_name(item, names) or name):
                 break
         if names:
             return None if name is None else Topic(name, kinds)
