@@ -20,6 +20,7 @@ chat:
   - customer: ada lilin wangi ga kak? buat kado temen
   - reply: [Lilin Aromaterapi]
   - customer: yg lavender 1 deh, sama kotak kadonya 1
+  - customer: "1"
 ends:
   orders:
     - {status: draft, lines: {KKR-LA-LAV: 1, KKR-KOT: 1}}

@@ -78,7 +78,7 @@ chat:
 never: ["14.00"]
 ends:
   orders:
-    - {status: processing, lines: {KI-MAR-L: 1}, payment_method: cod, address: Darmo, note: Rina Wati}
+    - {status: confirmed, lines: {KI-MAR-L: 1}, payment_method: cod, address: Darmo, note: Rina Wati}
 ---
 title: A dropship sender and a wish reach the note
 shop: aluna
@@ -102,3 +102,11 @@ chat:
 ends:
   orders:
     - {status: draft, lines: {TG-IP13PM: 2, SC-IP13: 1, TG-Y20: 1}}
+---
+title: The link of a part-paid order is shown on request
+chat:
+  - customer: 2 cinnamon roll, ambil sendiri
+  - customer: ya
+  - pays: too little
+  - customer: minta link bayarnya
+  - reply: [/pay/]

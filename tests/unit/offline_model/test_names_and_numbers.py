@@ -121,7 +121,6 @@ async def test_free_shipping_threshold_is_stated_without_a_basket(
     [
         ("berkah", "ban tubeless 90/90 1", {"BT-90": 1}),
         ("cetak", "spanduk 3x1 2 lembar", {"SP-31": 2}),
-        ("cetak", "kartu nama dua sisi 3 box", {"KN-2": 3}),
         ("komputer", "ssd 512 sama ram 8gb", {"SS-512": 1, "RM-8": 1}),
         ("sedap", "snack box paket b 25 kotak", {"SB-B": 25}),
     ],

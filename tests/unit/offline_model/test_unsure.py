@@ -41,6 +41,12 @@ async def test_an_unclear_item_gets_numbered_choices(
         ("aluna", ["gamis aluna brp", "hitam ada?", "mocca ada?", "xl 1"], {"AL-MOC-XL": 1}),
         ("aluna", ["ada gamis?", "2", "maroon xl"], {"KI-MAR-XL": 1}),
         ("aluna", ["gamis aluna mocca L 1", "pashminanya brp", "mau yg navy"], {"AL-MOC-L": 1}),
+        ("aluna", ["gamis aluna mocca L 2", "mau gamis aluna 1"], {"AL-MOC-L": 2}),
+        (
+            "aluna",
+            ["pashmina sage 1, gamis kirana silver L 1", "pashminanya jadi 2", "eh 3"],
+            {"PC-SAG": 3, "KI-SIL-L": 1},
+        ),
         ("demo-sekar", ["chino navy 32"], {"CHN-NAV-32": 1}),
         ("sparepart", ["mau tempered glass 1", "3"], {"TG-IP13": 1}),
         ("sparepart", ["mau lcd iphone 11"], {"LCD-IP11": 1}),

@@ -182,6 +182,7 @@ class Additions:
             not change.is_more
             and item.quantity
             and (line := self._basket.ordered(item)) is not None
+            and (item.is_known or not isinstance(self._resolver.of(item), matching.VariantChoice))
         ):
             self._basket.put(line, item.quantity)  # "croissantnya 2"
             return True

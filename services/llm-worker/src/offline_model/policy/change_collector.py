@@ -113,6 +113,8 @@ class ChangeCollector:
         elif purchase.changes:
             yield self._with_referent(at, purchase.changes[0])
             yield from (self._kind_of_asked(incoming, change) for change in purchase.changes[1:])
+        elif read(self._dialogue.texts[at]).text.startswith("kalau ") and not self._asked.which:
+            return  # "kalo yang navy" asks
         elif (self._asked.which or not purchase.notes) and self._is_answer(
             choice := purchase.choice,
             continues=self._is_listing(at) or OrderAction.CHECK_OUT in purchase.actions,

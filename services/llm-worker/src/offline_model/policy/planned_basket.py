@@ -89,8 +89,11 @@ class PlannedBasket:
         current = {line.code: line for line in self.before.lines}
         for code, quantity in self._plan.targets.items():
             current[code] = Line(code, self._plan.names[code], quantity)
-        if not (item.words or item.sizes or item.ordinal) and self.last in current:
-            return current[self.last]
+        if not (item.words or item.sizes or item.ordinal):
+            topic = self._resolver.topic
+            meant = [each for each in current.values() if topic and each.name == topic.name]
+            if line := current.get(self.last) or next(iter(meant), None):
+                return line
         found = Basket(tuple(each for each in current.values() if each.quantity)).named(item)
         # "cat" (paint) should not match a paint roller
         direct = [line for line in found if _begins(line, item)]

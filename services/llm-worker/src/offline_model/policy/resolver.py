@@ -197,7 +197,7 @@ class ItemResolver:
     def _as_asked(self, found: matching.Resolution, item: Item) -> matching.Resolution:
         """Keep the product and variant under discussion: "isi 20 berapa?", "dimsumnya 2"."""
         product = None if isinstance(found, matching.Match | None) else self.topic_product
-        if self.topic is None or product is None:
+        if self.topic is None or product is None or not (item.is_known or self.was_shown):
             return found
         code = product["code"]
         if isinstance(found, matching.ProductChoice) and item.is_known:
