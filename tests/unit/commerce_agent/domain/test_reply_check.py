@@ -631,7 +631,12 @@ def test_a_note_may_carry_ordinary_text():
 
 @pytest.mark.parametrize(
     ("part", "size", "blocked", "sent"),
-    [("tuning", 1359, 1, 6), ("held_out", 136, 0, 0), ("shops", 160, 0, 0)],
+    [
+        ("tuning", 1359, 1, 6),
+        ("held_out", 136, 0, 0),
+        ("shops", 160, 0, 0),
+        ("more_shops", 69, 1, 0),
+    ],
 )
 def test_the_corpus_is_judged_no_worse_than_measured(part, size, blocked, sent) -> None:
     cases = list(load(FOLDER / f"{part}.yaml"))

@@ -202,6 +202,11 @@ class _AmountCheck:
         products = products_of(figure.subjects) or reply.about
         if passage.owners and products and not passage.owners & products:
             return False
+        said = reply.subject_words(figure.clause, *ROLE_WORDS.values())
+        rows = (each for owner, each in self.derive.quoted if owner is passage)
+        own, *others = (said & text.subject_words(text.sentence(e.clause)) for e in (source, *rows))
+        if any(own < each for each in others):
+            return False  # another row of the price list fits better
         if self._is_charge(figure):
             if AmountRole.SHIPPING in figure.roles and self._is_plain(figure):
                 is_threshold = (
@@ -214,17 +219,14 @@ class _AmountCheck:
         if is_listed and not text.subject_words(text.sentence(source.clause)) and not source.roles:
             return False  # the catalogue has that price
         if not self._is_plain(figure) or figure.roles - TOTALS:
-            # a price list has several rows; no word in common is enough only in a translation
-            said = reply.subject_words(figure.clause, *ROLE_WORDS.values())
-            rows = (each for owner, each in self.derive.quoted if owner is passage)
-            fitting = [e for e in rows if said & text.subject_words(text.sentence(e.clause))]
-            return not fitting or any(each.value == figure.value for each in fitting)
+            return True
         if figure.roles and self.derive.computed(figure, *TOTALS):
             return False
         if within(figure.subjects, figure.clause):  # a price list may hold more than the catalogue
             is_known = any(each.is_full or each.is_variant for each in figure.subjects)
             return not is_known and bool(products & products_of(source.subjects))
-        return not products or figure.value in self.derive.fees()
+        has_subject = reply.subject_words(reply.sentence(figure.clause), *ROLE_WORDS.values())
+        return not products or bool(has_subject) or figure.value in self.derive.fees()
 
     def _is_derived(self, figure: Figure) -> bool:
         """A sum, a multiple of a stated amount, or a percentage of a known amount."""

@@ -167,14 +167,18 @@ class Derivation:
     def _terms(self, figure: Figure, required: Figure | None) -> Iterator[tuple[set[int], bool]]:
         """Yield the possible values of each term of a sum, and whether it must be included."""
         reply, sentence = self._reply, self._reply.sentence(figure.clause)
-        mentions = within(reply.mentions, Range(0, sentence.end))
-        source = reply if mentions or not self._evidence.customer else self._evidence.customer[0]
         lines: dict[Products, set[int]] = {}
-        for mention in mentions or source.mentions:
-            own = source.quantity(mention)
+        for mention in within(reply.mentions, Range(0, sentence.end)):
+            own = reply.quantity(mention)
             counts = {own} if own else {1, *self.quantities(sentence, mention.products)}
             values = self.prices(mention.products, counts, Range(0, sentence.end))
             lines.setdefault(mention.products, set()).update(values)
+        asked = next((each for each in self._evidence.customer[:3] if each.mentions), None)
+        for mention in asked.mentions if asked else ():  # the customer's list, if not repeated
+            if asked and not any(mention.products & each for each in lines):
+                own = asked.quantity(mention)
+                counts = {own} if own else self.quantities(sentence, mention.products)
+                lines[mention.products] = self.prices(mention.products, counts, sentence)
         for each in reversed(self.stated):
             value = -(each.value or 0) if AmountRole.DISCOUNT in each.roles else each.value or 0
             values = {value, *(value * n.value for n in within(reply.counts, each.clause))}
@@ -185,11 +189,10 @@ class Derivation:
                 line |= values
         yield from ((values, False) for values in reversed(lines.values()))
         yield self.computed(figure, *TOTALS), False
-        if reply.about and not any(reply.about & each for each in lines):
-            yield self.prices(reply.about, self.quantities(sentence, reply.about), sentence), False
         unstated = set() if any(not each.is_named for each in self.stated) else self.fees()
+        is_quoted = any(each.role is AmountRole.SHIPPING for each in self._evidence.facts.amounts)
         # an order's total already holds its fee
-        if lines or any(each.role is AmountRole.SHIPPING for each in self._evidence.facts.amounts):
+        if reply.mentions or not self.computed(figure, *TOTALS) or is_quoted:
             unstated |= self._shipping(figure)
         yield unstated - {each.value for each in self.stated}, False
 

@@ -244,4 +244,4 @@ def _earlier_roles(text: Reading, clause: Clause, last: Figure | None) -> frozen
         return frozenset()
     return frozenset(
         role for role, word in ROLE_WORDS.items() if word.search(text.words_of(before))
-    )
+    ) - {Use.LIMIT}

@@ -248,9 +248,9 @@ class _Statement:
         for each in self._own:  # "iPhone 15" among variants "iPhone 13" and "iPhone 14"
             word = reply.quote(each).split()[-1]
             number = re.match(r" [A-Z]?\d+\w?\b", reply.text[each.end :])
-            is_model = any(
-                re.search(rf"(?i)\b{re.escape(word)} \w?\d", v.variant) for v in variants
-            )
+            is_code = number and number[0][1].isalpha()  # otherwise it may be a quantity
+            names = (full_name(v) if is_code else v.variant for v in variants)
+            is_model = any(re.search(rf"(?i)\b{re.escape(word)} \w?\d", name) for name in names)
             said |= {number[0].strip()} if number and is_model else set()
         return ", ".join(sorted(each for each in said if not keys(each) <= known))
 
