@@ -154,13 +154,11 @@ chat:
   - customer: ya, transfer aja
   - customer: ya
   - customer: {photo: box, caption: "kak bisa dibungkus seperti ini? nanti sore saya transfer"}
-  - reply: [Kalau itu bukti]
-  - reply_lacks: [perlu dibayar]
+  - reply_lacks: [sedang kami cek, perlu dibayar]
   - customer: cara bayarnya gimana?
   - reply: ["1234567890"]
-  - staff: cancels
-  - reply: [sedang kami cek]
-  - reply_lacks: [perlu dibayar]
+  - customer: batal aja kak
+  - reply: [dibatalkan]
 ends:
   orders:
     - {status: cancelled}

@@ -32,7 +32,7 @@ from tests.support.servers.stack import until
 
 ANSWER = "Siap kak, sudah dicatat."
 BUBBLES = tuple(
-    " ".join([line] * (500 // len(line)))  # long enough that no two of them fit into one bubble
+    " ".join([line] * (2100 // len(line)))  # long enough that no two of them fit into one bubble
     for line in ("Terima kasih sudah menunggu kak.", "Kopi susu kami ada.", "Silakan dipesan ya.")
 )
 STAFF = "Halo kak, dengan Sari di sini."

@@ -83,7 +83,8 @@ class OutgoingMessage:
     @property
     def has_text_of_its_own(self) -> bool:
         """True for a reply or notification whose caption is needed even without the picture."""
-        return self.kind in ("ai", "notice") and self.attachment is not None and bool(self.body)
+        is_picture = self.media is not None and self.media.get("type") == "image"
+        return is_picture and self.kind in ("ai", "notice") and bool(self.body)
 
     @property
     def is_broadcast(self) -> bool:

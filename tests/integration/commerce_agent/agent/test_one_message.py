@@ -70,6 +70,7 @@ async def test_both_marks_of_a_placed_order_give_one_block(chat):
 
     await chat.recap()
     yes = "sip, bungkus buat saya"
+    chat.model.verdicts('{"consent": "yes"}')
     reply = await chat.say(yes, consent(yes), both_marks)
 
     assert reply.startswith("Siap!\n\n✅")

@@ -50,6 +50,7 @@ async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, 
 
     before = len(await chat.chat_env.bubbles())
 
+    chat.model.verdicts('{"consent": "yes"}')
     reply = await chat.say(YES, consent(YES), *answers)
 
     assert len(await chat.chat_env.bubbles()) == before + 1
@@ -62,6 +63,7 @@ async def test_the_order_is_announced_once_however_the_turn_ends(chat, answers, 
 async def test_looking_the_order_up_does_not_hide_it(chat):
     await chat.recap()
     lookups = asks(("get_order_status", {}), ("check_payment_status", {}))
+    chat.model.verdicts('{"consent": "yes"}')
     reply = await chat.say(YES, consent(YES), lookups, says("Baik"))
     assert ("sudah kami catat" in reply, reply.count("https://pay.test/")) == (True, 1)
 
@@ -70,6 +72,7 @@ async def test_looking_the_order_up_does_not_hide_it(chat):
 async def test_the_order_is_announced_when_the_reply_is_never_made(chat, event):
     chat_env, thinking, go_on = chat.chat_env, asyncio.Event(), asyncio.Event()
     await chat.recap()
+    chat.model.verdicts('{"consent": "yes"}')
     chat.model.script(consent(YES), lambda _: thinking.set() or go_on, says("Terima kasih!"))
     [yes] = await chat_env.hears(YES)
     turn = chat_env.thinking(await chat_env.claim("conversation.turn"))

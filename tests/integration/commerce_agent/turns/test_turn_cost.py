@@ -41,8 +41,8 @@ async def test_a_turn_with_one_tool_call_takes_19_statements_and_6_commits(
 
 
 async def test_more_bubbles_cost_no_more_statements(open_shop: OpenShop) -> None:
-    """Three messages are read and journaled as one is, and three bubbles leave as one does."""
-    long = says("Kopi susu panas dan dingin ada.\n\n" + "Kami buka tiap hari. " * 400)
+    """Three messages are read and journaled as one is, and two bubbles leave as one does."""
+    long = says("Kopi susu panas dan dingin ada.\n\n" + "Kami buka tiap hari. " * 220)
     async with open_shop(ScriptedModel(SEARCH, ANSWER, SEARCH, long)) as chat_env:
         await ask(chat_env, "halo, ada kopi susu?")
         for text in ("halo", "kopi susu", "ada?"):
@@ -52,4 +52,4 @@ async def test_more_bubbles_cost_no_more_statements(open_shop: OpenShop) -> None
             assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
 
         assert (sent.statements, sent.commits) == (19, 6), "\n".join(sent.texts)
-        assert await chat_env.count("sends") > 2
+        assert await chat_env.count("sends") == 3
