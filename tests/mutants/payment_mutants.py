@@ -181,6 +181,15 @@ MONEY = (
         says='assert (await order(chat_env))["status"] == "draft"',
     ),
     Mutant(
+        name="unsure-is-a-yes",
+        breaks="free wording places the order although the checking model is unsure, off or down",
+        file=f"{AGENT}/application/agent_tools/confirmation.py",
+        old="if verdict is Consent.YES or (",
+        new="if verdict is not Consent.NO or (",
+        tests=(f"{SALE}::test_a_model_cannot_say_yes_for_the_customer",),
+        says='assert (await order(chat_env))["status"] == "draft"',
+    ),
+    Mutant(
         name="made-up-arguments-pass",
         breaks="a model may send a price, a tenant or a customer along",
         file=f"{AGENT}/infrastructure/llm/tools/arguments.py",

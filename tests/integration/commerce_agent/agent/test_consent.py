@@ -1,5 +1,7 @@
 """A yes answers the shop's last question, whatever the model makes of it."""
 
+import json
+
 import pytest
 
 from tests.support.commerce.consent import QUOTE, consent
@@ -8,6 +10,7 @@ from tests.support.commerce.sales import ADD, order
 from tests.support.fakes.scripted_model import asks, says
 
 CONFIRM, CANCEL = ("confirm_order", {}), ("cancel_order", {})
+YES, NO = '{"consent": "yes"}', '{"consent": "no"}'
 
 
 @pytest.mark.parametrize(
@@ -50,11 +53,14 @@ async def test_a_message_of_staff_or_system_also_comes_between(chat, sender):
 
 @pytest.mark.parametrize(
     ("question", "answers", "status"),
-    [("Mau sekalian donat?", [asks(CONFIRM)], "draft"), ("Sudah sesuai, Kak?", [], "confirmed")],
+    [
+        ("Mau sekalian donat?", [asks(CONFIRM), says("Baik")], "draft"),
+        ("Sudah sesuai, Kak?", [], "confirmed"),
+    ],
 )
 async def test_a_question_after_the_recap_in_the_same_reply(chat, question, answers, status):
     await chat.recap(f"[[order]]\n{question}")
-    await chat.say("iya", *answers, says("Baik"))
+    await chat.say("iya", *answers)
     assert await chat.status() == status
 
 
@@ -66,7 +72,7 @@ async def test_a_yes_that_names_or_quotes_the_recap_counts_after_other_messages(
     await chat.say("ada donat?", says("Ada. Mau saya tambahkan?"))
 
     if how == "code":
-        await chat.say(f"ya {code.lower()}", says("Terima kasih!"))
+        await chat.say(f"ya {code.lower()}")
     else:
         await chat.say("ya", quoting="OUT1")
 
@@ -124,6 +130,37 @@ async def test_a_plain_yes_is_asked_for_twice_at_most(chat):
     replies = [await chat.say("hajar", consent("hajar"), says("Baik")) for _ in range(3)]
     assert ["Balas *YA*" in each for each in replies] == [True, True, False]
     assert (await chat.status(), chat.error["reason"]) == ("draft", "still_unclear")
+
+
+async def test_after_a_side_question_code_takes_a_yes_to_the_question_whether_to_order(chat):
+    await chat.recap()
+    await chat.say("manis ga?", says("Tidak terlalu manis kak, lanjut pesan?"))
+    reply = await chat.say("oke gas")
+    assert (await chat.status(), "🧾" in reply) == ("confirmed", False)
+
+
+async def test_a_verdict_of_yes_places_the_order_with_the_wish_as_its_note(chat):
+    await chat.recap()
+    await chat.say("manis ga?", says("Tidak, Kak. Mau dibungkus sekarang?"))
+    text = "iya kak, kalo udh siap kabarin ya"
+    chat.model.verdicts(YES)
+
+    call = ("confirm_order", {"consent": "iya kak", "note": "kalo udh siap kabarin"})
+    await chat.say(text, asks(call), says("🙏"))
+
+    placed = await order(chat.chat_env)
+    assert (placed["status"], placed["note"]) == ("confirmed", "kalo udh siap kabarin")
+    [asked] = (json.loads(each[1].text) for each in chat.model.checks if "consent" in each[0].text)
+    assert (asked["customer"], asked["since"]) == (text, "Tidak, Kak. Mau dibungkus sekarang?")
+    assert asked["recap"].startswith("🧾")
+    assert "Rp50.000" in asked["recap"]
+
+
+async def test_a_verdict_of_no_places_nothing_and_asks_nothing(chat):
+    await chat.recap()
+    chat.model.verdicts(NO)
+    reply = await chat.say("oke, saya ambil jam 4", consent("oke"), says("Baik, Kak."))
+    assert (await chat.status(), chat.error["code"], reply) == ("draft", "not_agreed", "Baik, Kak.")
 
 
 async def test_consent_does_not_cover_what_the_model_adds(chat):

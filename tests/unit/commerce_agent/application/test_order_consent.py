@@ -1,18 +1,28 @@
-"""Only a plain yes to a recap that the customer has read places an order."""
+"""Only a yes to a recap that the customer has read places an order."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from types import SimpleNamespace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
-from commerce_agent.application.agent_tools.confirmation import confirmed_recap
+from commerce_agent.application.agent_tools.confirmation import (
+    NotAgreed,
+    ProposedConsent,
+    confirmed_recap,
+    unquoted_customer_text,
+)
+from commerce_agent.application.agent_tools.context import Consent
 from commerce_agent.application.ports.turns.shop_agent import (
     CustomerMessageStep,
+    HistoryMessage,
     PendingRecap,
     Question,
 )
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
+from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.selling import Recap
 from shared.kernel.ids import new_id
 
@@ -66,3 +76,92 @@ def test_a_yes_may_repeat_where_the_order_goes() -> None:
 
 def test_without_a_recap_there_is_nothing_to_agree_to() -> None:
     assert confirmed_recap(None, [customer_step("ya")]) is None
+
+
+RECAP = f"🧾 Ringkasan\nBalas *YA* atau *{QUESTION.recap.code}* untuk memesan."
+LATER = replace(ASKED, superseded_at=AT)
+
+
+def chat_with(*shop: tuple[str, str]) -> tuple[HistoryMessage, ...]:
+    """Return the recap, a side question, and the shop's messages, two seconds apart."""
+    said = [("ai", RECAP), ("customer", "melar ga?"), *shop]
+    return tuple(
+        HistoryMessage(by=by, text=text, at=AT + timedelta(seconds=2 * index))
+        for index, (by, text) in enumerate(said)
+    )
+
+
+@pytest.mark.parametrize(
+    ("shop", "yes", "is_placed"),
+    [
+        ([("ai", "Tidak. Lanjut pesan?")], customer_step("oke gas", after=9), True),
+        (
+            [("ai", "Tidak. Lanjut pesan?")],
+            customer_step("[in reply to: Tidak. Lanjut pesan?]\nya", after=9, reply_to="ANSWER"),
+            True,
+        ),
+        (
+            [("ai", "Tidak. Lanjut pesan?")],
+            customer_step("[in reply to: Mau kerudung?]\nya", after=9, reply_to="OLDER"),
+            False,
+        ),
+        ([("ai", "Tidak. Lanjut pesan?")], customer_step("oke", after=3), False),
+        ([("ai", "Tidak. Mau tambah kerudung?")], customer_step("ya", after=9), False),
+        ([("ai", "Lanjut pesan?"), ("ai", "Besok tutup.")], customer_step("ok", after=9), False),
+        ([("staff", "Lanjut pesan?")], customer_step("ya", after=9), False),
+        ([("staff", "ganti L ya"), ("ai", "Lanjut pesan?")], customer_step("ya", after=9), False),
+    ],
+)
+def test_a_recap_stays_open_while_the_ai_asks_whether_to_order(shop, yes, is_placed) -> None:
+    assert (confirmed_recap(LATER, [yes], chat_with(*shop)) == QUESTION) is is_placed
+
+
+async def verify_with_yes(heard, *, asked=ASKED, history=None, quote=None, methods=()) -> str:
+    """Verify messages that the checking model takes for a yes."""
+    context = SimpleNamespace(
+        said=unquoted_customer_text(heard),
+        written="",
+        currency="IDR",
+        heard=heard,
+        history=history or chat_with()[:1],
+        payment_settings=SimpleNamespace(methods=methods),
+        ask_consent=AsyncMock(return_value=Consent.YES),
+    )
+    return await ProposedConsent().verify(context, asked, None, quote)
+
+
+@pytest.mark.parametrize(
+    "text", ["oke kak aku tf dulu ya", "tomorrow is fine, go ahead", "iya kan td udh gas"]
+)
+async def test_no_word_overrules_the_checking_model_or_becomes_the_note(text) -> None:
+    asked = replace(ASKED, payment_method=PaymentMethod.LINK)
+    assert await verify_with_yes([customer_step(text)], asked=asked) == ""
+
+
+@pytest.mark.parametrize(
+    ("text", "more"),
+    [
+        ("hajar", {"quote": "oke"}),
+        ("ya cod", {"asked": replace(ASKED, payment_method=PaymentMethod.LINK)}),
+        (
+            "oke aku tf dulu",
+            {
+                "asked": replace(ASKED, payment_method=PaymentMethod.QRIS),
+                "methods": (PaymentMethod.QRIS, PaymentMethod.BANK_TRANSFER),
+            },
+        ),
+        ("ya", {"asked": LATER, "history": chat_with(("ai", "Mau tambah kerudung?"))}),
+        ("hajar", {"asked": LATER, "history": chat_with(("staff", "ganti L ya"))}),
+        ("iya", {"asked": LATER, "history": chat_with(("ai", "Mau saya batalkan pesanannya?"))}),
+        ("hajar", {"asked": replace(ASKED, at=AT + timedelta(seconds=9))}),
+    ],
+)
+async def test_facts_overrule_the_checking_model(text, more) -> None:
+    with pytest.raises(NotAgreed):
+        await verify_with_yes([customer_step(text)], **more)
+
+
+@pytest.mark.parametrize("kind", ["image", "location"])
+async def test_a_picture_or_pin_overrules_the_checking_model(kind) -> None:
+    with pytest.raises(NotAgreed, match="picture or pin"):
+        await verify_with_yes([customer_step("oke"), customer_step("[x]", content_type=kind)])
