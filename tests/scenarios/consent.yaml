@@ -100,3 +100,14 @@ ends:
   owner: person
   orders:
     - status: draft
+---
+title: A yes in free wording is asked back in one line
+chat:
+  - customer: flat white 1, ambil di toko
+  - customer: oke, nanti saya bayar lewat hp anak
+  - reply: ['Balas *YA*']
+  - reply_lacks: [Ringkasan pesanan, sudah kami catat]
+  - customer: ya
+ends:
+  orders:
+    - status: confirmed

@@ -156,6 +156,15 @@ async def test_a_verdict_of_yes_places_the_order_with_the_wish_as_its_note(chat)
     assert "Rp50.000" in asked["recap"]
 
 
+@pytest.mark.parametrize("note", ["iya kan td udh gas", "iya"])
+async def test_the_yes_is_no_note_even_if_the_model_passes_it(chat, note):
+    await chat.recap()
+    chat.model.verdicts(YES)
+    await chat.say("iya kan td udh gas", asks(("confirm_order", {"note": note})), says("🙏"))
+    placed = await order(chat.chat_env)
+    assert (placed["status"], placed["note"]) == ("confirmed", "")
+
+
 async def test_a_verdict_of_no_places_nothing_and_asks_nothing(chat):
     await chat.recap()
     chat.model.verdicts(NO)
