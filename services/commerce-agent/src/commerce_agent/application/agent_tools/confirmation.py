@@ -216,7 +216,8 @@ class ProposedConsent:
             raise NotAgreed(
                 "Not placed: this is not a yes to the recap as it stands. Answer what they said."
             )
-        is_known = consent.agrees_with_details(without_method(text, asked.payment_method), *terms)
+        readings = (text, without_method(text, asked.payment_method))  # "link" is a method too
+        is_known = any(consent.agrees_with_details(each, *terms) for each in readings)
         if verdict is Consent.YES or (is_known and is_for_order):
             return ", ".join(
                 each
