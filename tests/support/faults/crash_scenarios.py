@@ -32,8 +32,12 @@ from tests.support.servers.stack import until
 
 ANSWER = "Siap kak, sudah dicatat."
 BUBBLES = tuple(
-    " ".join([line] * (2100 // len(line)))  # long enough that no two of them fit into one bubble
-    for line in ("Terima kasih sudah menunggu kak.", "Kopi susu kami ada.", "Silakan dipesan ya.")
+    " ".join([line] * (length // len(line)))  # no two neighbours fit into one message
+    for line, length in (
+        ("Kopi susu kami ada.", 1100),
+        ("Terima kasih sudah menunggu kak.", 3100),
+        ("Silakan dipesan ya.", 1100),
+    )
 )
 STAFF = "Halo kak, dengan Sari di sini."
 _ECHO = "conversation.send_progressed"
