@@ -216,6 +216,19 @@ async def test_17_an_outage_opens_the_circuit_and_costs_a_probe_a_minute(path: W
     await path.assert_clean()
 
 
+async def test_a_checking_model_that_is_down_hands_over_and_sends_no_draft(path: WholePath) -> None:
+    await path.db.execute("UPDATE tenants SET checking_off = false")
+    _llm(path).rule = lambda request: Say(ANSWER)
+    await _asks(path)
+    _llm(path).verdicts(*[Fault(503)] * FIRST_AND_RETRIES)
+    await _asks(path, "bisa tukar?")
+
+    assert path.said() == [ANSWER, hand_over_line("id")]
+    assert await path.owner() != "ai"
+    assert await path.count("turn_steps", "body->>'failures' LIKE '%model_unavailable%'") == 1
+    await path.assert_clean()
+
+
 async def test_17_while_the_first_provider_is_down_the_second_answers_once(
     path: WholePath,
 ) -> None:

@@ -300,6 +300,24 @@ async def test_existing_products_get_the_words_of_their_active_variants(
     assert await empty.fetchval("SELECT variant_words FROM products") == "Jumbo\nNavy"
 
 
+async def test_only_a_shop_that_removed_its_checking_model_stays_without_one(
+    empty: TestDatabase,
+) -> None:
+    await migrate(empty.owner_url, "0099")
+    for name, choices in (("a", ()), ("b", ("cheap",)), ("c", ("cheap", None))):
+        tenant = await a_tenant(empty)
+        await empty.execute("UPDATE tenants SET name = $2 WHERE id = $1", tenant, name)
+        for choice in choices:
+            await empty.execute(
+                "UPDATE tenants SET checking_model = $2 WHERE id = $1", tenant, choice
+            )
+
+    await migrate(empty.owner_url)
+
+    found = await empty.fetch("SELECT checking_model, checking_off FROM tenants ORDER BY name")
+    assert list(map(tuple, found)) == [(None, False), ("cheap", False), (None, True)]
+
+
 async def test_the_clock_uses_an_index(migrated: TestDatabase) -> None:
     """A VOLATILE clock would be asked for every row."""
     assert (
