@@ -24,7 +24,7 @@ async def _turn(chat_env: ChatEnv, chat: str) -> Statements:
     return sent
 
 
-async def test_a_turn_with_one_tool_call_takes_19_statements_and_6_commits(
+async def test_a_turn_with_one_tool_call_takes_21_statements_and_7_commits(
     open_shop: OpenShop,
 ) -> None:
     """At most 25 and 8 are promised. Tenant and role count, though they travel with BEGIN."""
@@ -34,9 +34,9 @@ async def test_a_turn_with_one_tool_call_takes_19_statements_and_6_commits(
 
         sent = await _turn(chat_env, "6281200000077@c.us")
 
-        assert (sent.statements, sent.commits) == (19, 6), "\n".join(sent.texts)
+        assert (sent.statements, sent.commits) == (21, 7), "\n".join(sent.texts)
         # the claim commits itself, and the transaction that only reads ends without a commit
-        assert sent.round_trips == 19 + 5 + 1
+        assert sent.round_trips == 21 + 6 + 1
         assert model.left == 0
 
 
@@ -51,5 +51,5 @@ async def test_more_bubbles_cost_no_more_statements(open_shop: OpenShop) -> None
         with Statements(chat_env.work.database) as sent:
             assert await chat_env.do(await chat_env.claim("conversation.turn")) == "done"
 
-        assert (sent.statements, sent.commits) == (19, 6), "\n".join(sent.texts)
+        assert (sent.statements, sent.commits) == (21, 7), "\n".join(sent.texts)
         assert await chat_env.count("sends") == 3

@@ -1,9 +1,7 @@
 """Choosing the checking model on ``/console/ai``."""
 
 
-async def test_declining_choosing_and_returning_to_the_default(
-    http, owner, gateway_db, shop
-):
+async def test_declining_choosing_and_returning_to_the_default(http, owner, gateway_db, shop):
     query = "SELECT checking_model, checking_off FROM tenants WHERE id = $1"
     for value, stored in (
         ("", (None, True)),

@@ -7,7 +7,13 @@ from datetime import timedelta
 import orjson
 import pytest
 
-from commerce_agent.application.agent_tools.context import AgentContext, Consent, ToolOutcome
+from commerce_agent.application.agent_tools.context import (
+    AgentContext,
+    Consent,
+    ToolOutcome,
+    as_result,
+)
+from commerce_agent.application.agent_tools.sale_overview import SALE_OVERVIEW
 from commerce_agent.application.ports.turns.shop_agent import (
     AgentUnavailable,
     Block,
@@ -15,7 +21,9 @@ from commerce_agent.application.ports.turns.shop_agent import (
     DraftRejectedStep,
     HandedOver,
     ModelResponseStep,
+    ToolRequest,
 )
+from commerce_agent.domain.value_objects.replies import TurnFacts
 from commerce_agent.infrastructure.llm.draft_check import read_verdict
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
@@ -106,6 +114,18 @@ async def test_a_turn_that_has_no_time_left_is_checked_when_it_resumes() -> None
         await shop.run(journal)
     assert (await shop.run(journal)).text == HALAL
     assert len(shop.model.checks) == 1
+
+
+async def test_a_hand_over_does_not_wait_for_a_verdict_on_its_words() -> None:
+    call = ("hand_over_to_human", {"reason": "Komplain", "summary": "Sobek", "reply": "Maaf ya."})
+    shop = checked_shop(verdicts=[asyncio.Event()], checker="test", seconds=0.4)
+    request = ToolRequest(id="1", name=call[0], args=call[1])
+    steps = [customer_step("bajunya sobek"), ModelResponseStep(text="", tool_calls=(request,))]
+    journal = MemoryJournal(shop.turn, steps)
+    times = iter([0.0])
+    shop.runner._monotonic = lambda: next(times, 0.2)
+    assert await shop.run(journal) == HandedOver()
+    assert verdicts_in(journal)[0].failures
 
 
 async def with_block(context: AgentContext) -> ToolOutcome:
@@ -224,3 +244,18 @@ async def test_the_prompt_shows_the_named_product_by_its_axes_and_what_tools_did
     assert (aluna["sold_out"], aluna["price"]) == (["Sage / L"], "25000")
     assert facts["done"] == ["search_products {'query':'gamis'}: ok"]
     assert len(instructions.text + data.text) / 4 < 450
+
+
+async def test_the_prompt_has_the_earlier_lookups_that_bear_on_the_draft() -> None:
+    passages = ("Tukar ukuran maksimal 3 hari.", "Reseller dapat potongan.")
+    rates = {"shipping_to": "Depok", "rates": ["JNE 2-3 days"]}
+    data = {"categories": ["Gamis"], "looked_up_earlier": [{"passage": passages[1]}, rates]}
+
+    async def overview(context: AgentContext) -> ToolOutcome:
+        return ToolOutcome(result=as_result(data), known=TurnFacts(knowledge=passages))
+
+    shop = checked_shop("Bisa tukar dalam tiga hari.", replaced={SALE_OVERVIEW: overview})
+    await shop.run(shop.journal("berapa lama tadi?"))
+    facts = orjson.loads(shop.model.checks[0][1].content)["facts"]
+    assert (facts["knowledge"], facts["looked_up_earlier"]) == ([passages[0]], [rates])
+    assert (facts["categories"], facts["done"]) == (["Gamis"], "nothing")

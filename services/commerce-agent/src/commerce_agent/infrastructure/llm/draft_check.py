@@ -5,7 +5,6 @@ from dataclasses import replace
 from datetime import timedelta
 from functools import partial
 from typing import Final
-from zoneinfo import ZoneInfo
 
 from commerce_agent.application.agent_tools.context import ToolOutcome
 from commerce_agent.application.ports.turns.shop_agent import (
@@ -25,14 +24,12 @@ from commerce_agent.domain.services.text.message_text import without_quote
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.replies import (
     NO_FACTS,
-    STAFF_NOTIFIED,
     FactKind,
     TurnFacts,
 )
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel, answer_under
-from commerce_agent.infrastructure.llm.draft_prompt import check_messages, tool_lines
-from commerce_agent.infrastructure.llm.tools.custom_tools import PREFIX, custom_results
+from commerce_agent.infrastructure.llm.draft_prompt import turn_messages
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.response_validator import ResponseQuality, validate_response
@@ -110,7 +107,7 @@ class DraftCheck:
         if draft.is_cut_off:
             reason = "the answer is cut off in the middle; write a shorter one"
             found.insert(0, Problem(FactKind.NAME, text[-30:], reason))
-        return found or list(await self._unsourced_claims(draft, sent, left))
+        return found or list(await self._unsourced_claims(draft, shown, sent, left))
 
     def answer(
         self, draft: ModelResponseStep, problems: Sequence[Problem], language: str
@@ -141,25 +138,18 @@ class DraftCheck:
         return replace(facts, customer=(*earlier, *facts.customer, new))
 
     async def _unsourced_claims(
-        self, draft: ModelResponseStep, sent: Sequence[str], left: timedelta
+        self, draft: ModelResponseStep, shown: ToolOutcome, sent: Sequence[str], left: timedelta
     ) -> Sequence[Problem]:
         """Ask the shop's checking model, once per draft that has words of the model's own."""
-        text, steps, shop = self._own_text(draft), self._journal.steps, self._turn.shop
+        text, steps = self._own_text(draft), self._journal.steps
         if not self._model.is_on(draft.config_name) or not any(map(str.isalnum, text)):
             return ()
-        results = [
-            s for s in view.tool_result_steps(steps) if not s.request.name.startswith(PREFIX)
-        ]
-        told = ["staff are told of this chat"] if STAFF_NOTIFIED in self._facts.values else []
-        more = {
-            "now": f"{self._turn.now.astimezone(ZoneInfo(shop.timezone)):%a %Y-%m-%d %H:%M}",
-            "done": [*tool_lines(results, sent), *told] or "nothing",
-            "sent_with_draft": sent,
-        }
-        # the owner may have put a fact, such as a gift, in the persona
-        facts = TurnFacts(shop=(shop.persona,)) | self._facts
-        lookups = custom_results(steps)
-        messages = check_messages(text, facts, lookups, currency=shop.currency, more=more)
-        subject = f"draft {view.model_calls(steps)}: {text}"
-        found = await self._model.verdict(subject, messages, read_verdict, left, may_defer=True)
+        found = await self._model.verdict(
+            f"draft {view.model_calls(steps)}: {text}",
+            turn_messages(self._turn, text, self._facts, shown, steps, sent),
+            read_verdict,
+            left,
+            # a hand-over goes ahead without its words
+            may_defer=not any(each.pending() for each in view.exchanges(steps)),
+        )
         return (NO_VERDICT,) if found is None else found

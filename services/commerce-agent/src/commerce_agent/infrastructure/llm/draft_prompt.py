@@ -2,21 +2,33 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import product
 from typing import Any, Final
+from zoneinfo import ZoneInfo
 
 from langchain_core.messages import BaseMessage, HumanMessage, SystemMessage
+from orjson import loads
 
-from commerce_agent.application.agent_tools.context import as_result
+from commerce_agent.application.agent_tools.context import ToolOutcome, as_result
 from commerce_agent.application.agent_tools.variants import Interest
-from commerce_agent.application.ports.turns.shop_agent import ToolResultStep
+from commerce_agent.application.ports.turns.shop_agent import JournalStep, ToolResultStep, Turn
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.replies import OrderFact, ProductFact, TurnFacts
+from commerce_agent.domain.value_objects.replies import (
+    STAFF_NOTIFIED,
+    OrderFact,
+    ProductFact,
+    TurnFacts,
+)
+from commerce_agent.infrastructure.llm.journal_view import tool_result_steps
+from commerce_agent.infrastructure.llm.tools.custom_tools import PREFIX, custom_results
 from shared.kernel.money import Money
 
 _MAX_CUSTOMER_MESSAGES: Final = 3
 _UNNAMED_PRODUCTS: Final = 3
+_EARLIER_PASSAGES: Final = 3
+_IN_ORDER_FACTS: Final = ("lines", "subtotal", "total")
 _MAX_TEXT_LENGTH: Final = 1000
 _STATES: Final = {
     OrderStatus.DRAFT: "basket, not ordered yet",
@@ -63,7 +75,42 @@ def check_messages(
     return [SystemMessage(_INSTRUCTIONS), HumanMessage(as_result(data))]
 
 
-def tool_lines(results: Sequence[ToolResultStep], sent: Sequence[str]) -> Iterator[str]:
+def turn_messages(
+    turn: Turn,
+    draft: str,
+    facts: TurnFacts,
+    shown: ToolOutcome,
+    steps: Sequence[JournalStep],
+    sent: Sequence[str],
+) -> list[BaseMessage]:
+    """Build the input for a draft. ``shown`` is the overview, ``sent`` the draft's blocks."""
+    parts = (loads(line) for line in shown.result.split("\n") if line.startswith("{"))
+    overview = {name: value for part in parts for name, value in part.items()}
+    results = [
+        each for each in tool_result_steps(steps) if not each.request.name.startswith(PREFIX)
+    ]
+    told = ["staff are told of this chat"] if STAFF_NOTIFIED in facts.values else []
+    earlier = [each for each in overview.get("looked_up_earlier", ()) if "passage" not in each]
+    basket = {} if any(each.known.orders for each in results) else overview.get("basket", {})
+    more = {
+        "categories": overview.get("categories"),
+        "looked_up_earlier": earlier,
+        "basket_details": {k: v for k, v in basket.items() if k not in _IN_ORDER_FACTS},
+        "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M}",
+        "done": [*_tool_lines(results, sent), *told] or "nothing",
+        "sent_with_draft": sent,
+    }
+    match = Interest.of(" ".join((draft, *facts.customer[-1:]))).in_name
+    related = sorted((each for each in shown.known.knowledge if any(match(each))), key=match)
+    new = (text for each in tool_result_steps(steps) for text in each.known.knowledge)
+    # the owner may have put a fact, such as a gift, in the persona
+    texts = (turn.shop.persona, *facts.shop)
+    facts = replace(facts, shop=texts, knowledge=(*related[-_EARLIER_PASSAGES:], *new))
+    lookups = custom_results(steps)
+    return check_messages(draft, facts, lookups, currency=turn.shop.currency, more=more)
+
+
+def _tool_lines(results: Sequence[ToolResultStep], sent: Sequence[str]) -> Iterator[str]:
     """Describe what tools did. A result is left out if facts or ``sent`` blocks repeat it."""
     for done in results:
         is_repeated = (
