@@ -63,7 +63,10 @@ LONG_TABLES = {
     "csv with semicolons": lambda rows: joined(";", rows).encode("utf-16"),
     "tabs": lambda rows: joined("\t", rows).encode(),
     "pdf": lambda rows: a_pdf(
-        *([*by_column(rows[n : n + 35]), at(60, 40, f"Hal {n // 35 + 1}")] for n in (0, 35, 70))
+        *(
+            [*by_column(rows[n : n + 10]), at(60, 40, f"Hal {n // 10 + 1}")]
+            for n in range(0, 101, 10)
+        )
     ),
     "pdf with its header on each page": lambda rows: a_pdf(
         *(by_column([rows[0], *rows[n : n + 35]]) for n in (1, 36, 71))
@@ -125,12 +128,22 @@ def test_stacked_tables_and_a_header_of_two_rows():
     csv = "Daftar harga;;\nBarang;Harga;\n;Ecer;Grosir\nKaos;50.000;45.000\n;;\nOngkir;;\n"
     assert read(f"{csv}Kota;Hemat;Kilat\nSolo;9.000;15.000")[0] == [
         "Daftar harga",
-        "Barang | Harga Ecer | Grosir",
+        "Barang | Harga Ecer | Harga Grosir",
         "Kaos | 50.000 | 45.000",
         "Ongkir",
         "Kota | Hemat | Kilat",
         "Solo | 9.000 | 15.000",
     ]
+
+
+def test_size_charts_below_each_other_keep_their_own_headers():
+    pasted = "Ukuran\tDada\nM\t96\n\nCelana\nUkuran\tPinggang\nM\t74"
+    assert valid_text(pasted) == "Ukuran | Dada\nM | 96\n\nCelana\nUkuran | Pinggang\nM | 74"
+
+
+def test_csv_with_comment_lines_and_names_of_column_groups():
+    csv = "# Diekspor hari ini\n,Dealer,,Ecer,\nModel,S,M,S,M\nKaos,40000,45000,50000,55000"
+    assert read(csv)[0][1] == "Model | Dealer S | Dealer M | Ecer S | Ecer M"
 
 
 def test_html_cells_that_span_or_hold_a_table():

@@ -6,15 +6,18 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby, pairwise
 from statistics import median
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, TypeAlias
 
 from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.services.knowledge.tables import (
     has_amount,
+    has_digit,
     is_amount,
     is_header,
     table_text,
 )
+
+_Grid: TypeAlias = list[list[str]]
 
 _HEADING_SIZE: Final = 1.2
 """Relative to the usual size of the document's text."""
@@ -39,7 +42,7 @@ class Line:
     y: float
     size: float
     pieces: list[Piece]
-    rows: list[list[str]] = field(default_factory=list)
+    rows: _Grid = field(default_factory=list)
 
     @property
     def cells(self) -> list[str]:
@@ -53,61 +56,62 @@ class Line:
 def text_of_pages(pages: list[list[Line]], warnings: set[ReadWarning]) -> str:
     """Write pages as text. A table that goes on from the page before keeps its header."""
     size = median([line.size for page in pages for line in page if line.size] or [0])
-    parts: list[str | list[list[str]]] = []
-    table: list[list[str]] = []
-    columns: list[Piece] = []
     pages, margins = _without_margins(pages)
+    parts: list[str | _Grid] = [*margins, ""]
+    table: _Grid = []
+    """The last table, while only a few notes and page breaks have followed it."""
+    columns: list[Piece] = []
     for page in pages:
-        may_continue = True
+        is_at_top = True
         for block in _blocks(_in_reading_order(page), size):
             first = block[0]
-            if not first.rows and len(block) == 1 and not (may_continue and _fits(block, columns)):
+            is_aligned = is_at_top and bool(table) and _fits(block, columns)
+            if not first.rows and len(block) == 1 and not (is_aligned and len(first.pieces) > 1):
                 is_heading = first.size > _HEADING_SIZE * size and not is_amount(first.text)
                 parts.append(f"# {first.text}" if is_heading else first.text)
-                may_continue = may_continue and not is_heading
+                if is_heading or not any(each is table for each in parts[-2 * _MARGIN_LINES :]):
+                    table = []
                 continue
-            goes_on = may_continue and _fits(block, columns)
-            columns = [] if first.rows else columns if goes_on else _columns(block)
+            columns = columns if is_aligned else _columns(block)
             rows = first.rows or _rows(block, columns, warnings)
-            has_no_header = has_amount(*rows[0]) or not any(has_amount(*row) for row in table)
-            if may_continue and table and has_no_header and len(rows[0]) == len(table[0]):
-                if goes_on or first.rows:
-                    table += rows
-                    may_continue = False
-                    continue
-                warnings.add(ReadWarning.UNCLEAR_LAYOUT)
-            parts.append(table := rows)
-            may_continue = False
-        parts.append("")
-        if not page or not any(each is table for each in parts[-_MARGIN_LINES - 2 :]):
-            table, columns = [], []
-    texts = (each if isinstance(each, str) else table_text(each) for each in parts)
-    return "\n".join([*margins, "", *texts])
+            goes_on = is_at_top and bool(table) and _lacks_header(rows, table)
+            if goes_on and (is_aligned or first.rows) and len(rows[0]) == len(table[0]):
+                table += rows
+            else:
+                warnings.update([ReadWarning.UNCLEAR_LAYOUT] if goes_on else [])
+                parts.append(table := rows)
+            is_at_top = False
+        if parts[-1] is not table:
+            parts.append("")
+    return "\n".join(each if isinstance(each, str) else table_text(each) for each in parts)
+
+
+def _lacks_header(rows: _Grid, previous: _Grid) -> bool:
+    return has_amount(*rows[0]) or not any(has_amount(*row) for row in previous)
 
 
 def _without_margins(pages: list[list[Line]]) -> tuple[list[list[Line]], list[str]]:
     """Take out the lines that most pages repeat at their top or bottom, and return them once."""
 
     def key(line: Line, number: int) -> tuple[int, str]:
-        text = (
-            line.text if has_amount(line.text) else re.sub(rf"\b{number}\b", "", line.text, count=1)
-        )
-        return round(line.y), text
+        page_number = "" if any(map(is_amount, line.cells)) else rf"\b{number}\b"
+        return round(line.y), re.sub(page_number, "", line.text, count=1)
 
     counts = Counter(key(line, n) for n, page in enumerate(pages, 1) for line in page)
     margins: dict[tuple[int, str], str] = {}
-    kept = []
-    for number, page in enumerate(pages, 1):
-        lines = list(page)
+    kept = [list(page) for page in pages]
+    for number, lines in enumerate(kept, 1):
         for end in (0, -1) * _MARGIN_LINES:
-            if len(lines) < 2 or lines[end].rows:
+            if len(lines) < 2 or lines[end].rows or (end == 0 and _starts_with_table(lines)):
                 continue
-            name = key(lines[end], number)
-            is_repeated = counts[name] > max(1, len(pages) / 2)
-            if is_repeated and (end or len(lines[0].pieces) < 2 or len(lines[1].pieces) < 2):
+            if counts[name := key(lines[end], number)] > max(1, len(pages) / 2):
                 margins.setdefault(name, lines.pop(end).text)
-        kept.append(lines)
     return kept, [text for (_, rest), text in margins.items() if rest]
+
+
+def _starts_with_table(lines: list[Line]) -> bool:
+    gaps = [b.y - a.y for a, b in pairwise(lines[:3])]
+    return len(lines[0].pieces) >= len(lines[1].pieces) > 1 and gaps[0] < 1.5 * gaps[-1]
 
 
 def _in_reading_order(lines: list[Line]) -> list[Line]:
@@ -118,7 +122,7 @@ def _in_reading_order(lines: list[Line]) -> list[Line]:
         for is_open, group in groupby(lines, lambda line: _has_gap(line, x)):  # noqa: B023
             run = list(group)
             left, right = _side(run, -1e9, x), _side(run, x, 1e9)
-            if is_open and _is_prose(left) and _is_prose(right):
+            if is_open and _is_prose(left) and _is_prose(right) and not _are_rows(left, right):
                 parts = (lines[:at], left, right, lines[at + len(run) :])
                 return [line for part in parts for line in _in_reading_order(part)]
             at += len(run)
@@ -141,14 +145,25 @@ def _is_prose(lines: list[Line]) -> bool:
     """Tell sentences that run on from line to line from the cells of a table."""
     texts = [text for line in lines for text in line.cells]
     sentences = [text for text in texts if len(text.split()) > 2]
-    runs_on = sum(text[0].islower() or text[-1] in ".?" for text in sentences)
+    if len(lines) < 2 or sum(map(is_amount, texts)) > len(lines) // 15:
+        return False
+    if all(len(text.split()) > 3 and text[-1] != "?" for text in texts[1:]) and len(lines) > 3:
+        return True
     return (
-        len(lines) > 1
-        and len(sentences) >= 0.6 * len(texts)
-        and runs_on >= 0.4 * len(sentences)
+        len(sentences) >= 0.6 * len(texts)
+        and sum(text[0].islower() or text[-1] in ".?" for text in sentences) >= 0.4 * len(sentences)
         and any(text[0].islower() for text in sentences)
-        and sum(map(is_amount, texts)) <= len(lines) // 15
     )
+
+
+def _are_rows(left: list[Line], right: list[Line]) -> bool:
+    """Tell whether all paragraphs start side by side, as questions and their answers do."""
+    starts = [
+        {round(b.y) for a, b in pairwise(side) if b.y - a.y > 1.6 * b.size and a.size == b.size}
+        for side in (left, right)
+    ]
+    has_wrapped_cells = len(starts[0]) < max(len(left), len(right)) - 2
+    return len(starts[0]) > 1 and starts[0] == starts[1] and has_wrapped_cells
 
 
 def _blocks(lines: list[Line], size: float) -> Iterator[list[Line]]:
@@ -175,10 +190,10 @@ def _ends_before(
     gaps = [b.y - a.y for a, b in pairwise([table[-1], *between, line])]
     usual = median([b.y - a.y for a, b in pairwise(table[-9:])] or [2 * line.size])
     is_apart = bool(between) or gaps[0] > 1.5 * usual
-    has_prices = any(has_amount(each.text) for each in table)
-    if is_apart and is_header(line.cells, below.cells) and (has_prices or len(table) == 1):
-        return has_prices or len(line.pieces) > len(table[0].pieces) or max(gaps) > 1.5 * usual
-    if is_apart and has_prices and not has_amount(line.text, below.text) and max(gaps) > 2 * usual:
+    has_numbers = any(has_digit(each.text) for each in table)
+    if is_apart and is_header(line.cells, below.cells) and (has_numbers or len(table) == 1):
+        return has_numbers or len(line.pieces) > len(table[0].pieces) or max(gaps) > 1.5 * usual
+    if is_apart and has_numbers and not has_digit(line.text, below.text) and max(gaps) > 2 * usual:
         return True
     return min(gaps) < 0 or any(
         each.rows
@@ -207,7 +222,7 @@ def _fits(lines: list[Line], columns: list[Piece]) -> bool:
 
 
 def _columns(lines: list[Line]) -> list[Piece]:
-    """Find the columns, starting with the fullest rows. A column's text is its header."""
+    """Find the columns, starting with the fullest rows."""
     columns: list[Piece] = []
     for line in sorted(lines, key=lambda each: -len(each.pieces)):
         for piece in line.pieces:
@@ -217,13 +232,12 @@ def _columns(lines: list[Line]) -> list[Piece]:
                 columns.append(_spanning([piece, *touched]))
     joined: list[Piece] = []
     for column in sorted(columns):
+        first = _users(column, lines)[0]
         # a header at the left edge of its column, above numbers at the right edge
-        if joined and _users(joined[-1], lines) == [0] and 0 not in _users(column, lines):
-            is_subheader = not has_amount(lines[_users(column, lines)[0]].text)
-            if not is_subheader:
-                joined[-1] = _spanning([joined[-1], column])
-                continue
-        joined.append(column)
+        if joined and _users(joined[-1], lines) == [0] and first and has_amount(lines[first].text):
+            joined[-1] = _spanning([joined[-1], column])
+        else:
+            joined.append(column)
     return joined
 
 
@@ -235,11 +249,11 @@ def _users(column: Piece, lines: list[Line]) -> list[int]:
     return [at for at, line in enumerate(lines) if any(map(column.overlaps, line.pieces))]
 
 
-def _rows(lines: list[Line], columns: list[Piece], warnings: set[ReadWarning]) -> list[list[str]]:
+def _rows(lines: list[Line], columns: list[Piece], warnings: set[ReadWarning]) -> _Grid:
     """Put each piece into its columns, and join the lines of a row whose cells wrap."""
     gaps = [b.y - a.y for a, b in pairwise(lines)]
     row_gap = sorted(gaps)[len(gaps) * 4 // 5] if gaps else 0
-    rows: list[list[str]] = []
+    rows: _Grid = []
     for line, gap in zip(lines, [row_gap, *gaps], strict=True):
         row = [""] * len(columns)
         for piece in line.pieces:

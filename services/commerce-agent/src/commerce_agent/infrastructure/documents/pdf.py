@@ -30,6 +30,8 @@ _MIN_CHARACTERS_PER_PAGE: Final = 24
 """Scans often carry a little real text, such as the scanner app's name."""
 _MAX_RULE_WIDTH: Final = 3
 _MIN_PICTURE_SIZE: Final = 72
+_STRUCK: Final = "\ufffc"
+"""Stands in for a struck character, so that the words around it stay in their column."""
 _CURRENCY: Final = re.compile(r"rp\.?|idr|rm|[$€£]", re.IGNORECASE)
 _BULLET: Final = re.compile(r"[^\w\s]|[a-z\d]{1,2}[.)]")
 
@@ -68,7 +70,8 @@ def _page_lines(page: Any, warnings: set[ReadWarning]) -> list[Line]:
         char["text"] = "\ufffd" if char["text"].startswith("(cid:") else char["text"]
     level = [each for each in chars if abs(each["matrix"][1]) <= 0.2 * abs(each["matrix"][0])]
     turned = [each for each in chars if abs(each["matrix"][1]) > 0.2 * abs(each["matrix"][0])]
-    words = extract_words(_not_struck(page, level, warnings), x_tolerance_ratio=0.15)
+    _mark_struck(page, level, warnings)
+    words = extract_words(level, x_tolerance_ratio=0.15)
     words += _annotations(page, words)
     lines = []
     for area, rows in _ruled_tables(page, words):
@@ -81,15 +84,14 @@ def _page_lines(page: Any, warnings: set[ReadWarning]) -> list[Line]:
     return lines
 
 
-def _not_struck(page: Any, chars: list[_Box], warnings: set[ReadWarning]) -> list[_Box]:
-    """Leave out the characters that a line or a strike-out annotation crosses."""
+def _mark_struck(page: Any, chars: list[_Box], warnings: set[ReadWarning]) -> None:
+    """Replace the characters that a line or a strike-out annotation crosses."""
     strokes = [each for each in (*page.rects, *page.curves) if each["height"] < _MAX_RULE_WIDTH]
     strokes += [each for each in page.lines if each["width"] > each["height"]]
     strokes += _strike_annotations(page)
     by_height: dict[int, list[_Box]] = {}
     for char in chars:
         by_height.setdefault(round(char["bottom"] - char["height"] / 2), []).append(char)
-    struck: set[int] = set()
     for stroke in strokes:
         x0, x1, y = stroke["x0"], stroke["x1"], (stroke["top"] + stroke["bottom"]) / 2
         crossed = [
@@ -104,11 +106,11 @@ def _not_struck(page: Any, chars: list[_Box], warnings: set[ReadWarning]) -> lis
             continue
         overhang = x1 - x0 - max(c["x1"] for c in crossed) + min(c["x0"] for c in crossed)
         if overhang < 3 * crossed[0]["height"]:
-            struck.update(map(id, crossed))
+            for char in crossed:
+                char["text"] = _STRUCK
             warnings.add(ReadWarning.STRUCK_TEXT)
         else:  # it may be a rule that a label covers
             warnings.add(ReadWarning.UNCLEAR_LAYOUT)
-    return [each for each in chars if id(each) not in struck]
 
 
 def _strike_annotations(page: Any) -> Iterator[_Box]:
@@ -180,7 +182,8 @@ def _lines(words: list[_Box]) -> list[Line]:
         return []
     tolerance = 0.3 * median(each["height"] for each in words)
     groups = cluster_objects(words, lambda each: each["bottom"] - each["height"] * 0.3, tolerance)
-    return [_line(sorted(group, key=lambda each: each["x0"])) for group in groups]
+    lines = (_line(sorted(group, key=lambda each: each["x0"])) for group in groups)
+    return [line for line in lines if line.pieces]
 
 
 def _line(words: list[_Box]) -> Line:
@@ -193,7 +196,8 @@ def _line(words: list[_Box]) -> Line:
             last = pieces.pop()
             piece = Piece(last.x0, piece.x1, f"{last.text} {piece.text}")
         pieces.append(piece)
-    return Line(median(each["bottom"] for each in words), size, pieces)
+    pieces = [each._replace(text=each.text.replace(_STRUCK, "").strip()) for each in pieces]
+    return Line(median(each["bottom"] for each in words), size, [p for p in pieces if p.text])
 
 
 def _belongs_to(piece: Piece, word: Piece, size: float) -> bool:

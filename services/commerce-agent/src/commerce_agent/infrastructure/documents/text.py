@@ -11,7 +11,7 @@ from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
 from commerce_agent.domain.services.knowledge.plain_text import with_tables, without_struck_text
-from commerce_agent.domain.services.knowledge.tables import is_amount, table_text
+from commerce_agent.domain.services.knowledge.tables import has_digit, is_amount, table_text
 from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
 from commerce_agent.infrastructure.documents.html import read_html
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
@@ -20,7 +20,7 @@ from commerce_agent.infrastructure.imports.encoding import decode
 _META_CHARSET: Final = re.compile(rb"<meta[^<>]{0,200}charset\s*=\s*[\"']?([\w-]+)", re.IGNORECASE)
 _PAGE: Final = re.compile(r"<(?:html|body)[\s>]", re.IGNORECASE)
 _HTML_TABLE: Final = re.compile(r"<table[\s>].*?(?:</table>|\Z)", re.IGNORECASE | re.DOTALL)
-_MARKDOWN: Final = re.compile(r"^(?:#{1,6} \w[^,;\n]*|[|: ]*---[-|: ]*)$", re.MULTILINE)
+_MARKDOWN_RULE: Final = re.compile(r"^[|: ]*---[-: ]*\|[-|: ]*$", re.MULTILINE)
 
 
 def read_text(
@@ -28,8 +28,7 @@ def read_text(
 ) -> Document:
     """Read HTML, CSV, Markdown or plain text. Raises `UnreadableDocument`."""
     text = re.sub(r"\r\n?", "\n", _decode(content, charset, warnings))
-    is_markdown = _MARKDOWN.search(text) is not None
-    if _PAGE.search(text) or (is_html and not is_markdown):
+    if _PAGE.search(text) or (is_html and not _MARKDOWN_RULE.search(text)):
         return read_html(text, warnings, url=url)
     if len(text) > 4 * MAX_TEXT_LENGTH:
         raise UnreadableDocument(ReadFailure.TOO_LONG)
@@ -38,7 +37,7 @@ def read_text(
         warnings.add(ReadWarning.STRUCK_TEXT)
     if re.search(r"!\[[^\[\]]*\]\(|<img\s", text):
         warnings.add(ReadWarning.PICTURES)
-    return Document((not is_markdown and _csv_table(valid, warnings)) or with_tables(valid))
+    return Document(_csv_table(valid, warnings) or with_tables(valid))
 
 
 def _decode(content: bytes, charset: str, warnings: set[ReadWarning]) -> str:
@@ -65,21 +64,20 @@ def _csv_table(text: str, warnings: set[ReadWarning]) -> str | None:
     table = read_csv(text)
     records = list(table.records())
     split = [each.cells for each in records if len(each.cells) > 1]
-    if table.separator == "|" or len(split) < max(2, len(records) / 2):
+    if (
+        table.separator in "|\t"
+        or _MARKDOWN_RULE.search(text)
+        or len(split) < max(2, len(records) / 2)
+    ):
         return None
     [(width, count)] = Counter(map(len, split)).most_common(1)
     # in prose a space follows a comma, and in "Rp14,000" or "1,5 kg" a digit precedes it
     bare = re.compile(rf"^.*[^\d\n]{re.escape(table.separator)}(?! )", re.MULTILINE)
     has_prices = sum(any(is_amount(str(cell)) for cell in row) for row in split) >= len(split) / 2
-    has_names = not re.search(r"\d", str(split[0][0]))
+    has_names = not has_digit(str(split[0][0]))
     is_even = count >= 0.8 * len(split)
-    if table.separator == "\t":
-        is_table = is_even and len(split) == len(records) and any(row[0] for row in split)
-        is_table = is_table and has_prices and '"' in text  # `with_tables` reads the others
-    else:
-        is_bare = len(bare.findall(text)) >= len(split) / 2
-        is_table = (is_even or has_prices) if is_bare else is_even and has_prices and has_names
-    if not is_table:
+    is_bare = len(bare.findall(text)) >= len(split) / 2
+    if not ((is_even or has_prices) if is_bare else (is_even and has_prices and has_names)):
         return None
     header = next(row for row in split if len(row) >= width)
     if any(each.problem or any(each.cells[len(header) :]) for each in records):

@@ -129,6 +129,8 @@ class _Part:
             above = line
             if row.find("trPr/del") is None:
                 rows.append(line)
+            else:
+                self._warnings.add(ReadWarning.STRUCK_TEXT)
         return "".join(cells) if only_lays_out(rows, cells) else table_text(rows)
 
     def _formats(self, element: Element | None, kind: str) -> Iterator[Element]:

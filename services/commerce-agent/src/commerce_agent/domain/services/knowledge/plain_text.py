@@ -3,7 +3,7 @@
 import re
 from typing import Final
 
-from commerce_agent.domain.services.knowledge.tables import table_text
+from commerce_agent.domain.services.knowledge.tables import SEPARATOR, table_text
 
 _STRUCK: Final = re.compile(
     r"(?<!~)~~(?=[^\s~])(?:[^~\n]|\n(?!\n))+(?<=\S)~~(?!~)"  # Markdown
@@ -14,8 +14,9 @@ _CELL_WITH_BREAKS: Final = re.compile(
     r'(?<![^\t\n])"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"(?![^\t\n])'
 )
 _TABBED_LINES: Final = re.compile(
-    r"^[^\t\n]*\t.*(?:\n+(?:[^\t\n]{1,60}\n+)?[^\t\n]*\t.*)+", re.MULTILINE
+    r"^[^\t\n]*\t.*(?:\n+(?:[^\t\n#?|]{1,60}\n+)?[^\t\n]*\t.*)+", re.MULTILINE
 )
+_MAX_CELLS: Final = 300_000
 _INDENT: Final = re.compile(r"\s*(?:(?:[^\w\s]|\w{1,2}[.)])\t)?")
 """Word copies the bullet or number of a list with a tab after it."""
 
@@ -38,9 +39,15 @@ def _table(match: re.Match[str]) -> str:
     lines = match[0].split("\n")
     if not any("\t" in _INDENT.sub("", line, count=1).strip() for line in lines):
         return match[0]
-    rows = [line.split("\t") for line in lines]
+    rows = [[_unquoted(cell) for cell in line.split("\t")] for line in lines]
+    if len(rows) * max(map(len, rows)) > _MAX_CELLS:
+        return match[0].replace("\t", SEPARATOR)
     filled = [[cell for cell in row if cell.strip()] for row in rows]
     # if no row lacks a cell, extra tabs only line the columns up
     is_full = len({len(row) for row in filled if row}) == 1
     is_ragged = len({len(row) for row in rows if any(row)}) > 1
     return table_text(filled if is_full and is_ragged else rows)
+
+
+def _unquoted(cell: str) -> str:
+    return cell[1:-1].replace('""', '"') if re.fullmatch(r'"(?:[^"]|"")*"', cell) else cell

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import accumulate, pairwise
 from typing import Final, TypeAlias
 
 Row: TypeAlias = Sequence[str]
@@ -12,7 +12,7 @@ SEPARATOR: Final = " | "
 EMPTY_CELL: Final = "-"
 _NUMBER: Final = r"(?:\d{1,3}(?:[.,]\d{3})+|\d{3,})(?:[.,]\d\d?)?|\d+[.,]\d\d"
 _AMOUNT: Final = re.compile(
-    rf"(?:rp\.?|idr|rm|[$€£])\s?\d[\d.,]*|\d[\d.,]*\s?(?:k|rb|ribu|jt|juta)\b"
+    rf"(?:rp\.?|idr|rm|[$€£])\s?\d[\d.,]*|(?<![\d.,])\d[\d.,]*\s?(?:k|rb|ribu|jt|juta)\b"
     rf"|(?<![\w.,-])(?:{_NUMBER})(?![.,]?\d| ?(?:g|gr|gram|ml|cm|mm|gb|pcs)\b)",
     re.IGNORECASE,
 )
@@ -23,6 +23,10 @@ def has_amount(*texts: str) -> bool:
     return any(map(_AMOUNT.search, texts))
 
 
+def has_digit(*texts: str) -> bool:
+    return any(re.search(r"\d", text) for text in texts)
+
+
 def is_amount(text: str) -> bool:
     """Tell whether a text is a price, with at most a unit such as "/kg"."""
     rest, found = _AMOUNT.subn("", text)
@@ -30,10 +34,10 @@ def is_amount(text: str) -> bool:
 
 
 def is_header(row: Row, below: Row) -> bool:
-    """Tell whether a row names the columns of the prices in the row below it."""
+    """Tell whether a row names the columns of the prices or measures in the row below it."""
     filled = sum(map(bool, row))
     is_wide = filled > 1 and filled >= sum(map(bool, below)) - 1
-    return is_wide and not has_amount(*row) and has_amount(*below)
+    return is_wide and any(not has(*row) and has(*below) for has in (has_amount, has_digit))
 
 
 def cell_text(text: str) -> str:
@@ -67,36 +71,46 @@ def _cells(row: Row, width: int) -> list[str]:
 
 
 def _tables(grid: list[list[str]]) -> Iterator[list[list[str]]]:
-    """Split a grid where a header follows prices and an empty row or a title."""
+    """Split a grid where a header follows numbers and an empty row or a title."""
     table: list[list[str]] = []
     between: list[list[str]] = []
-    has_prices = False
+    has_numbers = False
     for row, below in zip(grid, [*grid[1:], []], strict=False):
         if sum(map(bool, row)) < 2 and not has_amount(*row):
             between.append(row)
             continue
-        if between and has_prices and is_header(row, below):
+        if between and has_numbers and is_header(row, below):
             yield table
             table = []
         table += [*filter(any, between), row]
-        between, has_prices = [], has_prices or has_amount(*row)
+        between, has_numbers = [], has_numbers or has_digit(*row)
     yield [*table, *filter(any, between)]
 
 
 def _one_table(rows: list[list[str]]) -> str:
     titles = []
-    while rows and _is_title(rows):
+    while rows and not _names_groups(rows) and _is_title(rows):
         titles.append(" ".join(dict.fromkeys(filter(None, rows.pop(0)))))
     columns = [column for column in zip(*rows, strict=True) if any(column)]
     rows = [list(row) for row in zip(*columns, strict=True)]
     printed_header = rows[:1]
-    while len(rows) > 2 and _continues_header(*rows[:3]):
+    if _names_groups(rows):
+        rows[0] = list(accumulate(rows[0], lambda left, cell: cell or left))
+    while len(rows) > 2 and len(printed_header) < 3 and _continues_header(*rows[:3]):
         printed_header.append(rows[1])
         pairs = zip(*rows[:2], strict=True)
         rows[:2] = [[a if a.endswith(b) else f"{a} {b}".strip() for a, b in pairs]]
     rows[1:] = [row for row in rows[1:] if row not in printed_header]  # on every page of a PDF
     lines = (SEPARATOR.join(cell or EMPTY_CELL for cell in row) for row in rows)
     return "\n".join([*titles, *lines])
+
+
+def _names_groups(rows: list[list[str]]) -> bool:
+    """Tell whether the first row names groups of the header's columns, without merged cells."""
+    if len(rows) < 3 or all(rows[0]) or has_digit(*rows[0]) or not all(rows[1][1:]):
+        return False
+    is_spread = sum(map(bool, rows[0])) > 1 and (any(rows[0][2:]) or not rows[1][0])
+    return is_spread and is_header(rows[1], rows[2])
 
 
 def _is_title(rows: list[list[str]]) -> bool:
