@@ -10,8 +10,9 @@ from typing import Any, Final, TypeAlias
 import pdfplumber
 from pdfminer.pdfdocument import PDFEncryptionError
 from pdfminer.utils import decode_text
-from pdfplumber.utils import cluster_objects, extract_words
+from pdfplumber.utils.clustering import cluster_objects
 from pdfplumber.utils.exceptions import PdfminerException
+from pdfplumber.utils.text import extract_words
 
 from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
 from commerce_agent.domain.services.knowledge.tables import is_amount

@@ -58,8 +58,8 @@ def _rows(sheet: Any, warnings: set[ReadWarning], locale: str) -> list[list[str]
     rows, columns = ({at[axis] for at in texts} for axis in (0, 1))
     filled_rows = {row for (row, _), cell in cells.items() if cell.value is not None}
     for merged in sheet.merged_cells.ranges:
-        if text := texts.get((merged.min_row, merged.min_col)):
-            texts.update(dict.fromkeys(merged.cells, text))
+        if value := texts.get((merged.min_row, merged.min_col)):
+            texts.update(dict.fromkeys(merged.cells, value))
     hidden_rows = {row for row, each in sheet.row_dimensions.items() if each.hidden or each.ht == 0}
     hidden_columns = {
         column

@@ -95,7 +95,8 @@ def _one_table(rows: list[list[str]]) -> str:
     rows = [list(row) for row in zip(*columns, strict=True)]
     printed_header = rows[:1]
     if _names_groups(rows):
-        rows[0] = list(accumulate(rows[0], lambda left, cell: cell or left))
+        groups = accumulate(rows[0], lambda left, cell: cell or left)
+        rows[0] = list(groups)
     while len(rows) > 2 and len(printed_header) < 3 and _continues_header(*rows[:3]):
         printed_header.append(rows[1])
         pairs = zip(*rows[:2], strict=True)
@@ -131,4 +132,4 @@ def _continues_header(header: Row, row: Row, below: Row) -> bool:
     has_merged_cell = any(a and a == b for a, b in pairwise(header))
     if row[0] in ("", header[0]):
         return has_merged_cell or has_amount(*below)
-    return has_merged_cell and all(row) and has_amount(*below)
+    return has_merged_cell and all(row) and is_header(row, below)
