@@ -120,7 +120,7 @@ async def test_the_basket_keeps_the_terms_and_opens_whatsapp_with_its_message(ap
         form = {"axis0": colour, "axis1": size, "quantity": quantity, "option0": option}
         return await api.http.post(url, data=form, follow_redirects=True)
 
-    refused = [("Sage", "L", 1), ("Pink", "M", 1), ("Navy", "M", 101), ("Navy", "M", 1, "")]
+    refused = [("Sage", "L", 1), ("Pink", "M", 1), ("Navy", "M", 10_001), ("Navy", "M", 1, "")]
     assert {(await add(*each)).status_code for each in refused} == {422}
     too_few = (await add("Navy", "M", 2)).text
     assert "Minimal pesan: 3" in too_few

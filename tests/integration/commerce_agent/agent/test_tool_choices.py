@@ -14,6 +14,14 @@ ADD_120 = ("add_to_order", {"product": "p1a", "quantity": 120})
 PICK_UP = ("quote_total", {"delivery": "pick_up"})
 
 
+async def set_limit(chat_env, limit):
+    await chat_env.db.execute("UPDATE variants SET track_stock = false")
+    async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
+        tenant = await uow.tenants.get(chat_env.tenant)
+        tenant.set_selling_rules(SellingRules(most_per_line=limit), at=await uow.now())
+        await uow.commit()
+
+
 async def test_label_tools_are_offered_once_the_shop_has_a_label(open_shop):
     model = ScriptedModel(otherwise=says("Baik, Kak."))
     async with open_shop(model) as chat_env:
@@ -35,10 +43,11 @@ async def test_words_that_name_no_method_get_the_choices(open_shop):
     assert "cod" in error["choices"]
 
 
-async def test_a_large_order_needs_only_the_stock(open_shop):
+async def test_the_default_limit_that_a_release_stored_stops_no_large_order(open_shop):
     model = ScriptedModel(asks(SEARCH), asks(ADD_120, PICK_UP), says("[[order]]"))
     async with open_shop(model) as chat_env:
-        await chat_env.db.execute("UPDATE variants SET track_stock = false")
+        await set_limit(chat_env, 100)
+        await chat_env.db.execute("UPDATE tenants SET selling = selling - 'has_own_limit'")
         await ask(chat_env, "120 es kopi susu, ambil sendiri")
 
         assert (await order(chat_env))["shown_digest"]
@@ -48,11 +57,7 @@ async def test_a_large_order_needs_only_the_stock(open_shop):
 async def test_the_owners_limit_says_what_to_do(open_shop):
     model = ScriptedModel(asks(SEARCH), asks(ADD_120, PICK_UP), says("Sebentar ya, Kak."))
     async with open_shop(model) as chat_env:
-        await chat_env.db.execute("UPDATE variants SET track_stock = false")
-        async with SqlUnitOfWork(chat_env.work.database, chat_env.tenant) as uow:
-            tenant = await uow.tenants.get(chat_env.tenant)
-            tenant.set_selling_rules(SellingRules(most_per_line=100), at=await uow.now())
-            await uow.commit()
+        await set_limit(chat_env, 100)
         await ask(chat_env, "120 es kopi susu, ambil sendiri")
 
     limit, quote = (each["error"] for each in results(model.calls[-1])[1:])

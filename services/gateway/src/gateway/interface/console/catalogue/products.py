@@ -19,7 +19,6 @@ from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
-from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.catalogue.fields import (
@@ -53,7 +52,6 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
-from gateway.wiring.container import FollowUpServices
 from shared.kernel.money import Money
 
 router = console_router("/console/products", Scope.PRODUCTS_READ)
@@ -96,7 +94,6 @@ class CopyForm(FormModel):
 @router.get("")
 async def products_page(
     view: CurrentView,
-    follow_ups: Service[FollowUpServices],
     q: Annotated[str, Query(max_length=100)] = "",
     category: str = "",
     show: Shown = Shown.ON_SALE,
@@ -120,16 +117,15 @@ async def products_page(
         category=category,
         show=show,
         may_export=view.caller.has_right(Right.EXPORT),
-        awaited=await _awaited(view, follow_ups),
+        awaited=await _awaited(view),
     )
 
 
-async def _awaited(
-    view: View, follow_ups: FollowUpServices
-) -> list[tuple[tuple[ProductId | None, str | None], int]]:
+async def _awaited(view: View) -> list[tuple[tuple[ProductId | None, str | None], int]]:
     """List the sold-out products that most customers wait for, with their number."""
     which = FollowUpFilter(kind=FollowUpKind.BACK_IN_STOCK, is_open=True)
-    requests = (await follow_ups.queries.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)).data
+    queries = view.container.desk_for(view.caller.viewer).follow_ups.queries
+    requests = (await queries.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)).data
     waiting = (each for each in requests if each.status is FollowUpStatus.WAITING)
     return Counter((each.product_id, each.product_name) for each in waiting).most_common(5)
 
