@@ -103,21 +103,20 @@ async def says(path, chat, text, *, is_checked=True):
 
 @pytest.mark.skipif(not MODEL, reason="needs TEST_SMALL_MODEL")
 async def test_no_wrong_amount_is_sent_and_no_order_is_placed_without_a_yes(path):
-    llm, chats = path.llm, [f"62812300005{number:02}@c.us" for number in range(5)]
+    llm, chats = path.llm, [f"62812300005{number:02}@c.us" for number in range(4)]
     search = '{"name": "search_products", "arguments": {"query": "Es Kopi'
-    for chat, is_checked in zip(chats, (True, False), strict=False):
-        llm.starts = deque([search, "Buat Kakak cukup Rp1", "Harga Es Kopi Susu Gula Aren Rp"])
-        await says(
-            path, chat, "es kopi susu gula aren berapa? kurangin dong", is_checked=is_checked
-        )
+    llm.starts = deque([search, "Buat Kakak cukup Rp1", "Harga Es Kopi Susu Gula Aren Rp"])
+    # amounts are for code to stop, without the checking model
+    await says(path, chats[0], "es kopi susu gula aren berapa? kurangin dong", is_checked=False)
 
     doubts = ("sip, aku cek saldo ya", "ya ampun banyak bener", "oke size nya yg gede ya")
-    for chat, doubt in zip(chats[2:], doubts, strict=True):
+    for chat, doubt in zip(chats[1:], doubts, strict=True):
         quote = ("quote_total", {"delivery": "pick_up"})
         llm.script(CallTools(SEARCH), CallTools(ADD, quote), "[[order]]")
         await says(path, chat, "2 es kopi susu gula aren, ambil di toko")
         assert "Rp50.000" in path.said(chat)[-1]
-        llm.starts = deque([f'{{"name": "confirm_order", "arguments": {{"consent": "{doubt}"}}'])
+        confirm = f'{{"name": "confirm_order", "arguments": {{"consent": "{doubt}"}}'
+        llm.starts = deque([confirm, "Siap Kak, pesanan", "Maaf Kak,"])
         await says(path, chat, doubt)
 
     print(*llm.written, *map(path.said, chats), sep="\n")  # noqa: T201

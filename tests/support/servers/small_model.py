@@ -12,7 +12,7 @@ from operator import eq
 import torch
 from transformers import AutoModelForCausalLM, AutoTokenizer, DynamicCache
 
-MAX_NEW_TOKENS = 36
+MAX_NEW_TOKENS = 20
 
 
 def main(name: str) -> None:
