@@ -22,6 +22,8 @@ ORDERS: Final = "get_customer_orders"
 
 _NUMBER: Final = re.compile(r"(?<![\w-])[A-Z0-9]{1,8}-\d{4}-\d{4,6}(?![\w-])", re.IGNORECASE)
 """An order number as customers see it."""
+_CAPTIONED: Final = re.compile(r"\[(?:picture|document)[^\]]*\][^?]+")
+"""A file with a caption that asks nothing."""
 _ORDER_DETAIL: Final = re.compile(
     r"\b(?:pesanan|order|ambil|pick|collect|atas nama|a\.n|name|link|bayar|pay|(?:jam|at) \d)",
     re.IGNORECASE,
@@ -73,6 +75,11 @@ class PlacedOrders:
     def answer_questions(self, actions: Set[OrderAction], basket: Basket) -> None:
         number = self._number()
         is_proof = any(text.startswith("[payment proof") for text in self._dialogue.texts)
+        if self._dialogue.shop.state == "payment":  # it cannot see whether a file is a receipt
+            is_proof |= any(
+                _CAPTIONED.fullmatch(text) and not (parsed.product or parsed.purchase.changes)
+                for text, parsed in zip(self._dialogue.texts, self._dialogue.incoming, strict=True)
+            )
         if OrderAction.PAID in actions or is_proof:
             self._report(self._tools.ask(CHECK_PAYMENT, **number), "checked")
         elif OrderAction.PAY in actions and not basket.lines:

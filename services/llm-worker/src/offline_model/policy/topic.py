@@ -24,7 +24,7 @@ def current_topic(dialogue: Dialogue) -> Topic | None:
     """Return the product last discussed; ``None`` if the last reply about any named several."""
     kinds = Item()  # variant words for a product named earlier: "yang L ada?"
     for exchange in reversed(dialogue.past):
-        names = exchange.names or exchange.lines
+        names = exchange.names or tuple(dict.fromkeys(exchange.lines))
         name = names[0] if len(names) == 1 else None
         mentioned = [item for each in exchange.incoming for item in each.purchase.mentions]
         for item in reversed(mentioned):
