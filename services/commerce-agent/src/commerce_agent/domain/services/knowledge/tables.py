@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, pairwise
+from itertools import pairwise
 from typing import Final, TypeAlias
 
 Row: TypeAlias = Sequence[str]
@@ -95,8 +95,8 @@ def _one_table(rows: list[list[str]]) -> str:
     rows = [list(row) for row in zip(*columns, strict=True)]
     printed_header = rows[:1]
     if _names_groups(rows):
-        groups = accumulate(rows[0], lambda left, cell: cell or left)
-        rows[0] = list(groups)
+        for at in range(1, len(columns)):
+            rows[0][at] = rows[0][at] or rows[0][at - 1]
     while len(rows) > 2 and len(printed_header) < 3 and _continues_header(*rows[:3]):
         printed_header.append(rows[1])
         pairs = zip(*rows[:2], strict=True)
