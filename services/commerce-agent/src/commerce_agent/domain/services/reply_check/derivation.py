@@ -43,7 +43,7 @@ class _Rate:
     is_discount: bool = False
 
     def results(self, base: int) -> Iterator[int]:
-        exact = min(base * self.percent / 100, self.cap or base)
+        exact = min(base * self.percent / 100, Decimal(self.cap or base))
         for part in {math.floor(exact), math.ceil(exact)} - {base}:
             yield from (part, base + part if self.is_added else base - part)
 

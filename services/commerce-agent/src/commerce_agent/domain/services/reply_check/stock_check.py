@@ -157,7 +157,7 @@ class _Statement:
 
         def is_name(other: Clause) -> bool:
             says_more = _PREDICATE.search(other.text) or NOT.search(other.text)
-            has_numbers = within(reply.amounts, other) or within(reply.counts, other)
+            has_numbers = any((within(reply.amounts, other), within(reply.counts, other)))
             return not (says_more or has_numbers or other.is_question or self._other_words(other))
 
         def names_follow(other: Clause) -> bool:
