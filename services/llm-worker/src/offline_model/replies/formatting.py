@@ -37,12 +37,14 @@ def numbered(products: Sequence[Product], words: Phrases, *, first: int = 1) -> 
 def block(product: Product, words: Phrases, *, description: bool = True) -> str:
     """Format a product in full, with one line per variant and its description."""
     name, variants = f"**{product.get('name', '')}**", variants_of(product)
-    if len(variants) > MAX_PRODUCTS and len(groups := by_first_axis(variants)) < len(variants):
+    has_two_axes = all(len(values_of(each)) == 2 for each in variants)
+    gone = [each for each in variants if each.get("available") is False]
+    if len(variants) > MAX_PRODUCTS and len(gone) < len(variants) and has_two_axes:
         rows = [
-            f"- {value}: {', '.join(_rest(each, words) for each in kinds)}"
-            for value, kinds in groups.items()
+            f"- {value}: {', '.join(values_of(each)[-1] for each in kinds)}"
+            for value, kinds in by_first_axis([v for v in variants if v not in gone]).items()
         ]
-        text = "\n".join((line(product, words), *rows))
+        text = "\n".join((line(product, words), *rows, *(_stock_row(v, words) for v in gone)))
     elif len(variants) > 1:
         rows = [f"- {_variant(each, words)}" for each in variants]
         text = "\n".join((name, *rows))
@@ -82,11 +84,6 @@ def by_first_axis(variants: Sequence[Variant], at: int = 1) -> dict[str, list[Va
         groups.setdefault(" / ".join(values_of(each)[:at]), []).append(each)
     is_last = len(groups) > 1 or at >= len(values_of(variants[0]))
     return groups if is_last else by_first_axis(variants, at + 1)
-
-
-def _rest(variant: Variant, words: Phrases) -> str:
-    text = " / ".join(values_of(variant)[1:])
-    return f"{text} {words['sold_out_mark']}" if variant.get("available") is False else text
 
 
 def _stock_row(variant: Mapping[str, Any], words: Phrases) -> str:
