@@ -47,6 +47,7 @@ _ENGLISH = (_SENTENCE_WORDS | _LOAN_WORDS) | _words(
 _WORD = re.compile(r"(?<![a-z0-9])[a-z]+(?![a-z0-9])")
 _HOUSE = re.compile(r"\b(?:no|blok|block)\b\.? *\w+")
 """A house or block number, whose "no" must not count as English."""
+_ENGLISH_GREETING = re.compile(r"good (?:morning|afternoon|evening)\W*", re.IGNORECASE)
 _FORM_LINE = re.compile(r"^[^\n:=]{1,30}[:=](?![/\d)]).*$", re.MULTILINE)
 _NAME = re.compile(r"(?<=[\w,] )(?!I\b)[A-Z][a-z]*\b")
 """A capitalised word inside a sentence: part of a product's name or an address."""
@@ -71,6 +72,8 @@ def choose_language(
 
 def _clear_language(text: str, shop: str) -> str | None:
     """Detect a language without forms, names and loan words. Leaving the shop's takes more."""
+    if _ENGLISH_GREETING.fullmatch(text):
+        return "en"
     prose, fields = _FORM_LINE.subn("", text)
     prose = _NAME.sub("", prose if fields > 1 else text)
     words = set(_WORD.findall(_HOUSE.sub(" ", prose.lower().replace("thank you", ""))))
