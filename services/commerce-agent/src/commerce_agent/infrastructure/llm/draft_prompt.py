@@ -14,6 +14,7 @@ from commerce_agent.application.agent_tools.context import ToolOutcome, as_resul
 from commerce_agent.application.agent_tools.variants import Interest
 from commerce_agent.application.ports.turns.shop_agent import JournalStep, ToolResultStep, Turn
 from commerce_agent.domain.services.text.money_format import in_major_units
+from commerce_agent.domain.value_objects.custom_tool import PREFIX
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import (
     STAFF_NOTIFIED,
@@ -22,7 +23,7 @@ from commerce_agent.domain.value_objects.replies import (
     TurnFacts,
 )
 from commerce_agent.infrastructure.llm.journal_view import tool_result_steps
-from commerce_agent.infrastructure.llm.tools.custom_tools import PREFIX, custom_results
+from commerce_agent.infrastructure.llm.tools.custom_tools import custom_results
 from shared.kernel.money import Money
 
 _MAX_CUSTOMER_MESSAGES: Final = 3
