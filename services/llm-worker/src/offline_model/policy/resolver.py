@@ -158,9 +158,10 @@ class ItemResolver:
         ``about`` is the product mentioned just before in the same turn.
         """
         if item.chosen and (product := self.catalogue.product(item.chosen[0])) is not None:
-            values, kinds = set(item.chosen[1:]), naming.variants_of(product)
-            if values and (kinds := [v for v in kinds if values <= set(naming.values_of(v))]):
-                return matching.select_variant(product, tuple(kinds), Item())
+            values, variants = set(item.chosen[1:]), naming.variants_of(product)
+            kinds = tuple(each for each in variants if values <= set(naming.values_of(each)))
+            if values and kinds:
+                return matching.select_variant(product, kinds, Item())
             return matching.variant_of(product, replace(item, quantity=1))
         if item.ordinal is not None and not all(
             map(is_variant_word, item.words)
