@@ -80,9 +80,10 @@ def unpaid_transfer(open_shop, tmp_path):
     return open_chat
 
 
-async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_transfer):
+@pytest.mark.parametrize("caption", ["eh tambah kerudung yg ini 1", "sebelum tf, tambah ini bisa?"])
+async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid_transfer, caption):
     async with unpaid_transfer(asks(("change_order", {})), says("Yang mana, Kak?")) as chat_env:
-        answer = await send_photo(chat_env, "eh tambah kerudung yg ini 1 bisa?")
+        answer = await send_photo(chat_env, caption)
 
         assert ("Keranjang" in answer, "kami cek" in answer) == (True, False), answer
         assert await chat_env.count("payment_proofs") == 0
@@ -92,10 +93,11 @@ async def test_a_photo_that_asks_for_more_leaves_the_order_open_to_change(unpaid
     ("caption", "answers"),
     [
         ("", []),
+        ("bukti tf ya kak", [says("Baik, Kak.")]),
         ("ini ya kak", [CHECK, says("Baik, Kak.")]),
         ("ini ya kak", [ModelUnavailable()]),
     ],
-    ids=["no caption", "the model sees a receipt", "the model is down"],
+    ids=["no caption", "it names the transfer", "the model sees a receipt", "the model is down"],
 )
 async def test_a_receipt_is_filed_and_acknowledged_in_one_message(
     unpaid_transfer, caption, answers

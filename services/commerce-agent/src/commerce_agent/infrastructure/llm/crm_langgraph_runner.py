@@ -92,7 +92,7 @@ _MAX_INPUT_IMAGES = 4
 _MAX_IMAGE_BYTES = 3_500_000
 """The largest image, in bytes, that every provider accepts after base64 encoding."""
 
-_PARTING_CHECK_TIME = timedelta(seconds=5)
+_PARTING_CHECK_TIME = timedelta(seconds=15)
 """The longest that checking the model's words may delay a hand-over."""
 
 _NO_SAFE_ANSWER = {

@@ -6,7 +6,6 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.conversations.message_store import MessageResolution
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.notifications.orders import announce_placed, send_notice
-from commerce_agent.application.services.payments.proof_filing import take_unjudged
 from commerce_agent.application.tasks import turn_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
@@ -69,8 +68,6 @@ async def hand_over_to_staff(
     left to staff. The caller commits.
     """
     at = await uow.now()
-    if not words:
-        await take_unjudged(uow, conversation)
     conversation.hand_over(handover, at=at)
     await schedule_return_to_ai(uow, conversation, at=at)
     await _auto_assign(uow, conversation, at=at)

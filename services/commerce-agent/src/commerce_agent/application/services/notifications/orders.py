@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from commerce_agent.application.ports.channels import RestoreGap
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.ports.conversations.send_store import MessagePart, SendKind
-from commerce_agent.application.services.conversations.message_parts import text_parts, with_images
+from commerce_agent.application.services.message_parts import text_parts, with_images
 from commerce_agent.application.services.notifications.send import (
     current_instructions,
     customer_values,

@@ -27,6 +27,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofFile, ProofStatus
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
+from commerce_agent.domain.services.intents.payment_words import states_prepayment
 from commerce_agent.domain.services.payment_deadlines import hold_for
 from commerce_agent.domain.services.text.message_text import (
     FILE_TYPES,
@@ -62,12 +63,14 @@ async def take_proof(
 ) -> bool:
     """File a photo or PDF if an order waits for one. Returns whether staff will check it.
 
-    While the AI has the chat, the model decides about a file with a caption. The caller commits.
+    While the AI has the chat, the model decides about a file whose caption names no way to pay.
+    The caller commits.
     """
     if attachment.proof_from is None or mimetype not in _PROOF_TYPES:
         return False
     caption, chat = attachment.caption.strip(), attachment.conversation_id
-    if caption and caption != attachment.filename:  # some phones repeat a document's name
+    # some phones repeat a document's name as its caption
+    if caption and caption != attachment.filename and not states_prepayment(caption):
         conversation = await uow.conversations.find(chat)  # its lock orders this and a hand-over
         waiting = (each.id for each in await uow.messages.recent_from_customer(chat, None))
         if conversation and conversation.owner is Owner.AI and message_id in waiting:

@@ -4,7 +4,7 @@ from commerce_agent.application.ports.conversations.send_store import MessagePar
 from commerce_agent.application.ports.turns.shop_agent import Draft
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.conversations.message_parts import text_parts, with_images
+from commerce_agent.application.services.message_parts import text_parts, with_images
 from commerce_agent.application.services.payments.proof_filing import take_unjudged
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext

@@ -12,7 +12,6 @@ from commerce_agent.application.ports.turns.store import (
     TurnOutcome,
     TurnSnapshot,
 )
-from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import (
     MAX_HISTORY_MESSAGES,
@@ -20,7 +19,7 @@ from commerce_agent.application.services.turns.context import (
     read_turn,
 )
 from commerce_agent.application.services.turns.journal import lock_and_check_lease
-from commerce_agent.application.services.turns.limits import TurnLimits
+from commerce_agent.application.services.turns.limits import TurnLimits, hand_over_unread
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.repositories.conversation_repository import Lease, LeaseTaken
@@ -159,7 +158,7 @@ class TurnContextLoader:
             raise Postpone(_RECHECK_DELAY)
         handover = self.limits.refusal(conversation, snapshot)
         if handover is not None:
-            await hand_over_to_staff(uow, conversation, handover)
+            await hand_over_unread(uow, conversation, handover)
         return handover is None
 
     async def close(self, uow: UnitOfWork, lease: Lease) -> None:
