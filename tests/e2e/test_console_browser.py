@@ -113,7 +113,7 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
         await reply.get_by_role("button", name="Why this reply?").click()
         why = page.get_by_role("complementary", name="Why this reply?")
         await why.get_by_text("Searched the catalogue").wait_for()
-        await why.get_by_text("Technical details").click()
+        await why.get_by_text("Technical details").first.click()
         said = await why.inner_text()
         for part in ("fake-model", "search_products", '"query": "kopi susu"', "Rp18.000"):
             assert part in said

@@ -21,5 +21,5 @@ async def test_a_model_on_the_users_server_answers_and_is_counted(
 
     assert list(result.problems) == []
     assert llm.requests[0].body["model"] == "my-model"
-    assert (result.usage.calls, result.usage.orders) == (1, 0)
+    assert (result.usage.calls, result.usage.orders) == (2, 0), "the reply and its check"
     assert result.usage.tokens_in > 0

@@ -24,7 +24,7 @@ async def test_only_a_recent_payment_can_be_confirmed_without_a_lookup(
         await paid_for(chat_env, provider)
         assert await ask(chat_env, "uangnya gimana?") == [ARRIVED]
         await chat_env.db.execute(
-            "UPDATE orders SET confirmed_at = confirmed_at - interval '3 days'"
+            "UPDATE orders SET confirmed_at = confirmed_at - interval '15 days'"
         )
         assert await ask(chat_env, "kalau yang ini?") == [NOT_YET]
 

@@ -132,7 +132,7 @@ async def test_a_prompt_begins_with_the_same_bytes_from_turn_to_turn(provider: P
     one, other = (_beginning(request.api, request.body) for request in provider.llm.requests)
     assert one == other
     assert b"search_products" in one
-    assert b"Never speak of tools" in one
+    assert b"Never mention tools" in one
 
 
 async def test_a_refused_key_defers_the_turn_and_is_told_to_nobody(

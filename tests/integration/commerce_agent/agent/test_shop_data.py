@@ -107,3 +107,15 @@ async def test_the_named_variant_stays_in_view_and_a_deposit_is_computed(chat):
     await chat.say("yaudah l 1", OK)
     first = shop_data(chat)["products_shown_earlier"][0]["variants"][0]
     assert (first["code"], first["name"]) == ("p1i", "Maroon / L")
+
+
+async def test_the_checking_model_knows_the_order_terms_that_the_agent_saw(chat):
+    await add_clothes(uow(chat), chat.chat_env.tenant, UNIFORM)
+    terms = says("Seragam Batik minimal 6 potong, jadi dalam 14 hari.")
+
+    await chat.say("seragam?", asks(("search_products", {"query": "seragam"})), terms)
+    await chat.say("berapa lama tadi?", terms)
+
+    for _, request in chat.model.checks[-2:]:
+        assert "minimum_order:6" in request.text
+        assert "ready_in_days:14" in request.text

@@ -201,6 +201,11 @@ def _cut(row: ProductRow, longest: int) -> str:
     return text if len(text) <= longest else text[:longest].rsplit(" ", 1)[0] + " …"
 
 
+def _terms(context: AgentContext, row: ProductRow) -> str:
+    data = terms_data(row).get("terms", {}) | options_data(context, row.option_groups)
+    return as_result(data).replace('"', "") if data else ""
+
+
 def _outcome(
     context: AgentContext, data: dict[str, Any], rows: Sequence[ProductRow]
 ) -> ToolOutcome:
@@ -214,8 +219,10 @@ def _outcome(
             surcharge_facts(row.option_groups),
             quantity_prices=quantity_price_facts(each),
             is_made_to_order=not each.track_stock,
+            terms=terms if each is row.variants[0] else "",
         )
         for row in rows
+        for terms in [_terms(context, row)]
         for each in row.variants
     )
     derived = (derived_prices(context, row)[1] for row in rows)

@@ -88,6 +88,8 @@ class ProductFact:
     quantity_prices: tuple[tuple[int, int], ...] = ()
     """Pairs of a minimum quantity and its unit price."""
     is_made_to_order: bool = False
+    terms: str = ""
+    """Its product's order terms and options as the agent saw them, for the checking model."""
 
     @property
     def in_stock(self) -> bool | None:

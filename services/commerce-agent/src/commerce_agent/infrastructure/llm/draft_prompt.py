@@ -166,7 +166,7 @@ def _product(variants: Sequence[ProductFact], currency: str) -> dict[str, Any]:
         "price": usual,
         "other_prices": {price: "|".join(prices[price]) for price in others},
         "from_quantity": {str(n): _amount(price, currency) for n, price in first.quantity_prices},
-        "options": {name: _amount(price, currency) for name, price in first.surcharges},
+        "terms": max((each.terms for each in variants), key=len),
     }
     return _filled(data)
 
