@@ -106,3 +106,10 @@ async def test_a_hand_over_does_not_depend_on_the_checking_model(chat, verdict):
     [notice] = await chat.chat_env.bubbles()
     assert notice.startswith("Baik, Kak. Percakapan ini kami teruskan")
     assert (await chat.chat_env.conversation())["owner"] == "person"
+
+
+async def test_the_fixed_line_of_a_hand_over_is_in_the_chats_language(chat):
+    await chat.say("My parcel was torn, what can you do?", asks(HAND_OVER))
+
+    [notice] = await chat.chat_env.bubbles()
+    assert "team" in notice

@@ -129,3 +129,17 @@ async def test_staff_hear_of_a_receipt_that_the_model_missed(unpaid_transfer):
 
         subject = await chat_env.db.fetchval("SELECT subject FROM tickets")
         assert subject.endswith("expired, but the customer had sent a file")
+
+
+async def test_the_checking_model_knows_that_a_proof_waits(open_shop, tmp_path):
+    model = a_sale("transfer", says("Buktinya sedang dicek tim kami."))
+    async with open_shop(model, media_dir=tmp_path, resources={"files": Photos()}) as chat_env:
+        await recap(chat_env)
+        await ask(chat_env, "ya")
+        await chat_env.all_sent()
+        await send_photo(chat_env, "")
+        await chat_env.all_sent()
+
+        await ask(chat_env, "gimana?")
+
+        assert '"proof":"waiting for staff"' in model.checks[-1][-1].text

@@ -10,11 +10,13 @@ from commerce_agent.domain.entities.order_line import canonical_line, with_price
 from commerce_agent.domain.entities.price_list import CustomerPrices
 from commerce_agent.domain.services.customer_texts.orders import placed_text, recap_text
 from commerce_agent.domain.services.delivery.schedule import TimeNotAvailable, check_time
+from commerce_agent.domain.services.deposits import deposit_for
 from commerce_agent.domain.services.line_prices import LowerPrices
 from commerce_agent.domain.services.order_changes import start_change
 from commerce_agent.domain.services.order_terms import ready_day
 from commerce_agent.domain.services.pricing import PriceTerms
 from commerce_agent.domain.services.reply_check.check import check_reply
+from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.options import ChosenOption
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import Percent
@@ -155,3 +157,18 @@ def test_a_reply_states_a_quantity_price_only_with_its_quantity(reply, is_accept
     problems = check_reply(reply, TurnFacts(products=(SHIRT,)), currency="IDR")
 
     assert (not problems) == is_accepted, problems
+
+
+def test_a_chosen_time_replaces_the_ready_day():
+    order = placed()
+    order.delivery = replace(order.delivery, scheduled_for=AT + timedelta(days=40))
+
+    assert "Siap pada" not in placed_text(order, "id", timezone="Asia/Jakarta", now=AT)
+
+
+def test_the_deposit_of_several_lines_is_rounded_once():
+    order = a_draft()
+    order.lines *= 2
+    rules = {order.lines[0].product_id: DepositRule(percent=50)}
+
+    assert deposit_for(order, 100_002, DepositSettings(), rules) == 50_001

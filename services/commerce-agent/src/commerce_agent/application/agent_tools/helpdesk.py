@@ -33,7 +33,7 @@ class HandOverTools:
             summary=summary,
             effect=context.effect(),
             words=context.parting_words,
-            language=context.language if context.parting_words else None,
+            language=context.language,
         )
         return ToolOutcome(result=result, committed=True)
 

@@ -1,5 +1,6 @@
 """Computes an order's deposit, and the times at which its rest is requested and overdue."""
 
+from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime, time, timedelta
 from typing import Final, NamedTuple
@@ -51,12 +52,15 @@ def deposit_for(
     if shop_rule is None and not any(product_rules.values()):
         return 0
     shares = allocate(total, [each.amount.amount for each in order.lines])
-    deposit, others = 0, total
+    deposit = 0
+    covered: Counter[DepositRule | None] = Counter()  # so that a percentage is rounded once
     for line, share in zip(order.lines, shares, strict=True):
-        if rule := product_rules.get(line.product_id):
+        rule = product_rules.get(line.product_id)
+        if rule and rule.percent is None:
             deposit += rule.of(share, units=line.quantity)
-            others -= share
-    return deposit + (shop_rule.of(others) if shop_rule else others)
+        else:
+            covered[rule or shop_rule] += share
+    return deposit + sum(rule.of(share) if rule else share for rule, share in covered.items())
 
 
 def rest_request_time(tenant: Tenant, order: Order, at: datetime) -> datetime | None:

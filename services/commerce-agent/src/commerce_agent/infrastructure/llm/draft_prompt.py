@@ -29,7 +29,7 @@ from shared.kernel.money import Money
 _MAX_CUSTOMER_MESSAGES: Final = 3
 _UNNAMED_PRODUCTS: Final = 3
 _EARLIER_PASSAGES: Final = 3
-_IN_ORDER_FACTS: Final = ("lines", "subtotal", "total")
+_IN_ORDER_FACTS: Final = ("lines", "items", "subtotal", "total", "status", "tracking")
 _MAX_TEXT_LENGTH: Final = 1000
 _STATES: Final = {
     OrderStatus.DRAFT: "basket, not ordered yet",
@@ -95,8 +95,11 @@ def turn_messages(
     basket = {} if any(each.known.orders for each in results) else overview.get("basket", {})
     more = {
         "categories": overview.get("categories"),
+        "open_orders": [
+            _without(each, _IN_ORDER_FACTS) for each in overview.get("their_orders", ())
+        ],
         "looked_up_earlier": earlier,
-        "basket_details": {k: v for k, v in basket.items() if k not in _IN_ORDER_FACTS},
+        "basket_details": _without(basket, _IN_ORDER_FACTS),
         "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M}",
         "done": [*_tool_lines(results, sent), *told] or "nothing",
         "sent_with_draft": sent,
@@ -191,6 +194,10 @@ def _order(order: OrderFact, currency: str) -> dict[str, Any]:
 
 def _amount(value: int, currency: str) -> str:
     return str(in_major_units(Money(value, currency)))
+
+
+def _without(data: Mapping[str, Any], names: Sequence[str]) -> dict[str, Any]:
+    return {name: value for name, value in data.items() if name not in names}
 
 
 def _filled(data: Mapping[str, Any]) -> dict[str, Any]:

@@ -41,7 +41,9 @@ def lower_price_text(line: OrderLine, language: str) -> str:
 
 
 def ready_lines(order: Order, language: str) -> Iterator[str]:
-    """Yield the ready day, as long as the customer waits for it."""
+    """Yield the ready day, as long as the customer waits for it and has chosen no time."""
+    if order.delivery and order.delivery.scheduled_for:
+        return
     if order.ready and order.status in _IN_PROGRESS and not order.fulfilment_status.is_dispatched:
         yield _words(language)["ready_on"].format(day=day_text(order.ready.day, language))
 
