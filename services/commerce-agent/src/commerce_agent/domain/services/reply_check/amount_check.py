@@ -238,6 +238,9 @@ class _AmountCheck:
         is_price &= not (self._is_result(figure) or is_list or figure.roles)
         stated = {each.value or 0 for each in derive.stated}
         bases = self._prices(figure)
+        is_amount_due = bool(figure.roles & TOTALS) or not self._is_charge(figure)
+        if is_amount_due and figure.value in derive.tiers(figure) | derive.shares(figure):
+            return True
         if not is_price:
             last = derive.stated[-1] if derive.stated else None
             is_added = last and last.roles & CHARGES and Use.LIMIT not in last.roles
@@ -245,7 +248,8 @@ class _AmountCheck:
             if not self._is_charge(figure) or figure.roles & TOTALS:
                 counts = derive.quantities(sentence, frozenset()) - {1}
                 multiples = {each * n for each in stated | derive.fees() for n in counts}
-                if figure.value in multiples | derive.sums(figure, last if must_add else None):
+                sums = derive.sums(figure, last if must_add else None)
+                if figure.value in multiples | sums | derive.without(figure):
                     return True
             if derive.rates:
                 bases |= stated | derive.sums(figure) | derive.computed(figure, *TOTALS)

@@ -55,7 +55,7 @@ _NEXT = re.compile(r"(?<!rupiah)(?<!perak)(?<!s)[ \t.:]{0,3}\d", re.IGNORECASE)
 _MEASURE = re.compile(
     r"(?:[ \t]?-[ \t]?[\d.,]+)?[ \t-]?(?:gr?|grams?|kg|kilo(?:gram)?s?|mg|ml|mililiter|cl|l|ltr"
     r"|lit(?:er|re)s?|oz|cm|mm|m|met(?:er|re)s?|mdpl|dpl|masl|inch(?:es)?|inci|k?cal|kkal|kalori"
-    r"|watt|mah|°?c)(?![a-z])",
+    r"|watt|mah|km|cc|rpm|°?c)(?![a-z])",
     re.IGNORECASE,
 )
 _ADDRESS_WORD = re.compile(

@@ -7,7 +7,8 @@ from dataclasses import dataclass
 from commerce_agent.domain.services.reply_check.vocabulary import DONE, NOT, words
 
 _SENTENCE_END = re.compile(
-    r"(?<!\bno)(?<!\bjl)(?<!\ba\.n)[.!?]+(?=\s|\Z)|\n|[\u2600-\u27bf\U0001f300-\U0001faff]+\??",
+    r"(?<!\b(?:no|jl))(?<!\b(?:a\.n|min|max))(?<!\bmaks)[.!?]+(?=\s|\Z)"
+    r"|\n|[\u2600-\u27bf\U0001f300-\U0001faff]+\??",
     re.IGNORECASE,
 )
 _CLAUSE_END = re.compile(

@@ -12,9 +12,9 @@ from decimal import Decimal
 from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Passage
-from commerce_agent.domain.services.reply_check.figures import CHARGES, Figure, Use, read_figures
+from commerce_agent.domain.services.reply_check.figures import CHARGES, ROLE_WORDS, Figure, Use, read_figures
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
-from commerce_agent.domain.services.reply_check.reading import Range, Reading, within
+from commerce_agent.domain.services.reply_check.reading import Range, Reading, products_of, within
 from commerce_agent.domain.services.reply_check.scan import Span, mask
 from commerce_agent.domain.services.reply_check.vocabulary import (
     DEPOSIT,
@@ -30,6 +30,8 @@ TOTALS = frozenset({AmountRole.TOTAL, AmountRole.SUBTOTAL})
 _MAX_SUMS = 5000
 _CAP = words(r"maks\w* | max\w* | hingga | s[./]d | paling\s\w+ | up\sto | at\smost | capped")
 _ADDED = words(r"pajak\w* | ppn | pb1 | biaya\w* | tambah\w* | tax | vat | fee | \w*charge | extra")
+_WITHOUT = words(r"(?:sebelum|belum|tanpa|luar|before|without)(?:\stermasuk|\sthe)?\s\w+")
+_SHARE = words(r"jatuh\w* | (?:per\s?|/|se)(?:orang|pax|kepala|person|head)")
 _DELIVERS = words(rf"{SHIPPING.pattern} | \w*kirim | \w*antar | kurir | total\w* | semuanya")
 
 
@@ -112,6 +114,41 @@ class Derivation:
             if len(sums) > _MAX_SUMS:
                 break
         return {total for total, n in sums if n == 2}
+
+    def without(self, figure: Figure) -> set[int]:
+        """Return an order's total without a named part: "sebelum diskon", "belum ongkir"."""
+        said = " ".join(_WITHOUT.findall(self._reply.words_of(figure.clause)))
+        return {
+            total + (part if role is AmountRole.DISCOUNT else -part)
+            for role in CHARGES
+            if ROLE_WORDS[role].search(said)
+            for part in self.computed(figure, role)
+            for total in self.computed(figure, AmountRole.TOTAL)
+        }
+
+    def tiers(self, figure: Figure) -> set[int]:
+        """Return line totals by the row of a price list that a named quantity reaches."""
+        found, products = set(), products_of(figure.subjects)
+        for count in within(self._reply.counts, self._reply.sentence(figure.clause)):
+            rows = [
+                (least[0].value, each.value or 0)
+                for passage, each in self.quoted
+                if products & products_of(each.subjects)
+                and (least := within(passage.reading.counts, passage.reading.sentence(each.clause)))
+                and least[0].value <= count.value
+            ]
+            found |= {max(rows)[1] * count.value} if rows else set()
+        return found
+
+    def shares(self, figure: Figure) -> set[int]:
+        """Return known amounts divided by a named count, for "Rp45.000 per orang"."""
+        reply = self._reply
+        if not _SHARE.search(f"{figure.lead}¤{reply.masked[figure.amount.end : figure.clause.end]}"):
+            return set()
+        counts = {each.value for each in within(reply.counts, Range(0, figure.clause.end))} - {0}
+        wholes = {each.value or 0 for each in self.stated} | self.fees()
+        wholes |= {each.price for each in products_of(figure.subjects)}
+        return {whole // n for whole in wholes for n in counts if n > 1 and not whole % n}
 
     def adjusted(self, figure: Figure, bases: set[int]) -> set[int]:
         """Return the parts and remainders under a voucher, a discount, a tax or a deposit."""

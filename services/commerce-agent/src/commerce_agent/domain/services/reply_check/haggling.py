@@ -15,9 +15,9 @@ _ACCEPTS = words(
 )
 _DECLINES = words(
     rf"""{NOT.pattern}(?!\s(?:termasuk|apa|masalah|problem|includ|kurang|nego)) | maaf | sayang\w*
-    | terlalu | modal | rugi | sorry | afraid | unfortunately | too\slow"""
+    | terlalu | modal | rugi | sorry | afraid | unfortunately | too\slow | di\s?bawah\sharga"""
 )
-_BUDGET = words(rf"{ROLE_WORDS[Use.BUDGET].pattern} | \A\W*(?:dengan|with)(?=\s¤)")
+_BUDGET = words(rf"{ROLE_WORDS[Use.BUDGET].pattern} | \A\W*(?:dengan|with|kal\w+\s(?:dana|uang)\w*)(?=\s¤)")
 _REPORTS = words(r"bukti\w* | bilang | \w*sebut\w* | \w*tawar\w* | said | mentioned | your\soffer")
 _INTRODUCES = re.compile(r"(?i)\b(?:untuk|dengan|for|with|kisaran|sekitar|around) (?:harga )?\Z")
 _HAGGLES = words(r"(?:nego|\w*tawar|harga|kurang|buat\ska|khusus)\w* | deal | nett?")
@@ -44,7 +44,8 @@ class CustomerAmounts:
     def spell_out(self, reply: Reading) -> Reading:
         """Read "buat Kakak 300 ya" as "300rb" while the customer is bargaining."""
         ends = [each.end for each in reply.counts if self._is_price(reply, each)]
-        ends += [each.end for each in reply.amounts if re.fullmatch(r"\d{2,3}", reply.quote(each))]
+        bare = (each for each in reply.amounts if len(each.value) <= 3)
+        ends += [each.end for each in bare if re.fullmatch(r"\d{2,3}", reply.quote(each))]
         is_rupiah = self._evidence.currency == "IDR"
         if not (ends and is_rupiah and any(map(self._is_offer, self.values))):
             return reply
@@ -71,11 +72,7 @@ class CustomerAmounts:
         if _REPORTS.search(clause.text) or any(_DECLINES.search(each.text) for each in following):
             return True
         is_named = figure.roles or within(reply.mentions, Range(clause.start, figure.amount.start))
-        return (
-            clause.is_question
-            if is_named
-            else bool(_INTRODUCES.search(figure.lead) or clause.is_question)
-        )
+        return clause.is_question or bool(_INTRODUCES.search(figure.lead) and not is_named)
 
     def _is_short(self, text: Reading, count: Count) -> bool:
         """Check whether a bare number may be a price in thousands, and not a number of pieces."""
@@ -89,7 +86,7 @@ class CustomerAmounts:
             return False
         if any(line.quantity == count.value for order in orders for line in order.lines):
             return False
-        if reply.subject_words(clause, _ACCEPTS, _HAGGLES):
+        if reply.subject_words(clause, _ACCEPTS, _HAGGLES) or self._evidence.is_model(reply, count):
             return False
         said = f"{clause.text} {self._evidence.last_message}"
         is_scaled = re.search(rf"\b{count.value}\s?(?:rb|ribu|k|\.000)\b", said, re.IGNORECASE)

@@ -17,7 +17,7 @@ _GAP = re.compile(
     r"(?:-?nya)?[ \t&'/-]{1,3}(?:(?:yang|yg|untuk|warna|ukuran|size|varian|tipe|rasa|in)\s){0,3}",
     re.IGNORECASE,
 )
-_SIZE_BEFORE = re.compile(r"\b(?:size|ukuran|isi|nomor)\s\Z", re.IGNORECASE)
+_SIZE_BEFORE = re.compile(r"\b(?:size|ukuran|isi|nomor|yang|yg|shade)\s\Z", re.IGNORECASE)
 _PROPER_NOUN = re.compile(r" ([A-Z][a-z]{2,})")
 _COMMON_WORDS = frozenset({"paket", "isi", "orang", "dua", "es", "order", "kartu", "kado", "m"})
 """Words of names that, alone and in lower case, are more likely ordinary words."""

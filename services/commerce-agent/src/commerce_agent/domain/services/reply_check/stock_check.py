@@ -52,6 +52,7 @@ _NAMED_VALUE = re.compile(
     r"(?<![\w'/.-])(?P<size>X{1,4}[SL]|[2-6]XL|[SML])(?![\w'.]\w|\w)"
     r"|\b(?i:ukuran|size)\s(?P<sized>\d\d|(?i:x{0,4}[sl]|m|[2-6]xl))\b(?!\s?(?:[cm]m|ml|g|x))"
     r"|\b(?i:warna|colou?r|varian|rasa)\s(?P<named>[A-Z][a-z]+)"
+    r"|\bwarna\s(?P<colour>hitam|putih|merah|kuning|hijau|biru|ungu|pink|oranye|cokelat)\b"
 )
 _ASKS_STOCK = words(r"ready | sto[c]?k\w* | masih\sada")
 _TOPIC = re.compile(r"\W*(?:kalau|kalo|klo)\b", re.IGNORECASE)
@@ -66,6 +67,10 @@ def check_stock(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
             since = count.end
             stocks = [each.stock for each in products if each.stock is not None]
             is_known = count.value in stocks or (bool(stocks) and count.value == sum(stocks))
+            # "tinggal 39 dan 40" names sizes
+            is_known |= not _PIECES.match(reply.text, count.end + 1) and any(
+                str(count.value) in keys(full_name(each)) for each in products if count.value > 9
+            )
             if not (is_known or evidence.has(FactKind.NUMBER, str(count.value))):
                 yield _problem(reply, reply.clause_at(count), products)
     for clause in reply.clauses:
@@ -190,7 +195,9 @@ class _Statement:
         else:
             context = [each for each in earlier if self._is_name(each)][:1]
             products = products_of(context) or reply.about or products_of([*asked][:1])
-            products = products or products_of(self._own) or index.products
+            own = products_of(self._own)
+            if not {each.name for each in own} & {each.name for each in products}:
+                products = own or products or index.products  # another product's colour
         names = sorted({each.name for each in products})
         return [frozenset(each for each in index.products if each.name == name) for name in names]
 
@@ -235,8 +242,17 @@ class _Statement:
             own = _named_values(reply, self._own, variants)
             said = (by_value.get((n, value), [True]) for n in own for value in own[n])
             holds = any(agree.values()) and all(map(any, said))
+            if not self._affirms and own and self._is_whole(variants, named):
+                holds = all(agree.values())
         wrong = frozenset(each for each in meant if not agree[each])
         return None if holds else _problem(reply, self._clause, wrong).reason
+
+    def _is_whole(self, variants: Products, named: dict[int, set[str]]) -> bool:
+        """Check that no text of the chat narrows a colour down to a size, or a size to a colour."""
+        texts = (self._reply, *self._evidence.customer)
+        others = {n for each in texts for n in _named_values(each, each.mentions, variants)}
+        is_alone = len(self._reply.clauses) == 1 and not self._evidence.facts.orders
+        return is_alone and others <= named.keys()
 
     def _missing(self, variants: Products) -> str:
         """Return a size, colour or model that the statement names and the product lacks."""

@@ -72,6 +72,7 @@ _TOKEN = re.compile(
     rf"|(?<![a-z])(?P<word>{_STARTERS}|{_FOLLOWERS})(?:-?an)?(?![a-z0-9])",
     re.IGNORECASE,
 )
+_SCALE_AFTER = re.compile(rf" ?({'|'.join(_SCALES)})(?![a-z])", re.IGNORECASE | re.ASCII)
 _GAP = re.compile(r"[ \t-]{0,3}(?:(?:dan|and|a)[ \t]{1,2})?", re.IGNORECASE)
 
 
@@ -146,7 +147,13 @@ def _continues(text: str, last: _Token, token: _Token) -> bool:
     if not _GAP.fullmatch(text, last.end, token.start):
         return False
     if token.is_literal:
-        return last.text in _SCALES  # "1 juta 250 ribu"
+        # "1 juta 250 ribu" is one number; "149rb-169rb" and "49rb 2 pcs" are two
+        after = _SCALE_AFTER.match(text, token.end)
+        if last.text not in _SCALES or text[last.end : token.start].strip():
+            return False
+        if after:
+            return _SCALES[after[1].lower()] < _SCALES[last.text]
+        return len(token.text) >= 3 and last.text not in ("k", "rb")
     if last.is_literal and (token.text in _UNITS or token.text in _TENS):
         return False  # "+62 eight one two"
     return last.text not in ("k", "rb", "jt") or token.text in _SCALES
