@@ -202,7 +202,9 @@ class _AmountCheck:
         products = products_of(figure.subjects) or reply.about
         if passage.owners and products and not passage.owners & products:
             return False
-        said = reply.subject_words(figure.clause, *ROLE_WORDS.values())
+        sentence = reply.sentence(figure.clause)
+        is_alone = len(within(reply.amounts, sentence)) == 1
+        said = reply.subject_words(sentence if is_alone else figure.clause, *ROLE_WORDS.values())
         rows = (each for owner, each in self.derive.quoted if owner is passage)
         own, *others = (said & text.subject_words(text.sentence(e.clause)) for e in (source, *rows))
         if any(own < each for each in others):
@@ -225,7 +227,7 @@ class _AmountCheck:
         if within(figure.subjects, figure.clause):  # a price list may hold more than the catalogue
             is_known = any(each.is_full or each.is_variant for each in figure.subjects)
             return not is_known and bool(products & products_of(source.subjects))
-        has_subject = reply.subject_words(reply.sentence(figure.clause), *ROLE_WORDS.values())
+        has_subject = reply.subject_words(sentence, *ROLE_WORDS.values())
         return not products or bool(has_subject) or figure.value in self.derive.fees()
 
     def _is_derived(self, figure: Figure) -> bool:

@@ -14,33 +14,17 @@ _SHARED_SYMBOLS = {
     "¥": frozenset({"JPY", "CNY"}),
 }
 """Symbols that several currencies share."""
+_CURRENCY_NAMES = {
+    "IDR": "rp rupiah perak",
+    "USD": "$ us$ dollar dollars dolar buck bucks",
+    "SGD": "s$",
+    "MYR": "rm ringgit",
+    "EUR": "€ euro euros",
+    "GBP": "£",
+    "JPY": "¥ yen",
+}
 _CURRENCIES = {
-    "rp": "IDR",
-    "idr": "IDR",
-    "rupiah": "IDR",
-    "perak": "IDR",
-    "$": "USD",
-    "us$": "USD",
-    "usd": "USD",
-    "dollar": "USD",
-    "dollars": "USD",
-    "dolar": "USD",
-    "buck": "USD",
-    "bucks": "USD",
-    "s$": "SGD",
-    "sgd": "SGD",
-    "rm": "MYR",
-    "myr": "MYR",
-    "ringgit": "MYR",
-    "€": "EUR",
-    "eur": "EUR",
-    "euro": "EUR",
-    "euros": "EUR",
-    "£": "GBP",
-    "gbp": "GBP",
-    "¥": "JPY",
-    "jpy": "JPY",
-    "yen": "JPY",
+    name: code for code, names in _CURRENCY_NAMES.items() for name in (code.lower(), *names.split())
 }
 _BEFORE = re.compile(
     r"(?<![a-z])([a-z]{0,3}[$€£¥]|rp|rm|rupiah|(?-i:[A-Z]{3}))[ \t.:]{0,3}\Z", re.IGNORECASE
@@ -80,7 +64,6 @@ _RANGE = re.compile(
     r"\d{1,3}(?:[.,]\d{1,2})?[ \t]?(rb|ribu|rebu|k|jt|juta)(?:-?an)?(?![a-z])",
     re.IGNORECASE,
 )
-_RANGE_SCALES = {"rb": 1_000, "ribu": 1_000, "rebu": 1_000, "k": 1_000}
 
 
 @dataclass(frozen=True, slots=True)
@@ -181,7 +164,7 @@ def _is_money(text: str, number: NumberMatch) -> bool:
 def _ranges(text: str, currency: str) -> Iterator[AmountMatch]:
     """Find the lower bound of ranges such as "20-30 ribu", where the scale comes last."""
     for match in _RANGE.finditer(text):
-        scale = _RANGE_SCALES.get(match[2].lower(), 1_000_000)
+        scale = 1_000_000 if match[2].lower() in ("jt", "juta") else 1_000
         value = read_literal(match[1], scaled=True) * scale
         yield AmountMatch(match.start(1), match.end(1), minor_units(value, currency))
 

@@ -56,8 +56,6 @@ _CONFIRMS = words(
     | (?:saya|kami)\s(?:bisa\s)?pastikan | bisa\stenang
     | (?<=sudah\s)otomatis | otomatis(?=\ssudah)"""
 )
-_RULE = words(r"(?:yang|yg)\s(?:sudah|udah|telah)\sdi\w+\s(?:tidak|n?g+ak?)\s(?:bisa|dapat)")
-"""A rule for all orders: "barang yang sudah dibayar tidak bisa ditukar"."""
 _THEN = words(r"berarti | artinya | means")
 
 
@@ -87,7 +85,7 @@ class Clause:
 
     def is_factual(self, at: int) -> bool:
         """Check that the word is not in a question, a condition, a plan, a wish or hearsay."""
-        if self.is_question or self.supposes(at) or _RULE.search(self.text):
+        if self.is_question or self.supposes(at):
             return False
         before = _CONFIRMS.sub("", self.text[:at])
         if NOT_YET_REAL.search(before):

@@ -12,7 +12,13 @@ from decimal import Decimal
 from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Passage
-from commerce_agent.domain.services.reply_check.figures import CHARGES, ROLE_WORDS, Figure, Use, read_figures
+from commerce_agent.domain.services.reply_check.figures import (
+    CHARGES,
+    ROLE_WORDS,
+    Figure,
+    Use,
+    read_figures,
+)
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
 from commerce_agent.domain.services.reply_check.reading import Range, Reading, products_of, within
 from commerce_agent.domain.services.reply_check.scan import Span, mask
@@ -127,25 +133,24 @@ class Derivation:
         }
 
     def tiers(self, figure: Figure) -> set[int]:
-        """Return line totals by the row of a price list that a named quantity reaches."""
+        """Return the unit price and line total of the price-list row that a quantity reaches."""
         found, products = set(), products_of(figure.subjects)
         for count in within(self._reply.counts, self._reply.sentence(figure.clause)):
             rows = [
                 (least[0].value, each.value or 0)
                 for passage, each in self.quoted
-                if products & products_of(each.subjects)
+                if (not each.subjects or products & products_of(each.subjects))
                 and (least := within(passage.reading.counts, passage.reading.sentence(each.clause)))
                 and least[0].value <= count.value
             ]
-            found |= {max(rows)[1] * count.value} if rows else set()
+            found |= {max(rows)[1], max(rows)[1] * count.value} if rows else set()
         return found
 
     def shares(self, figure: Figure) -> set[int]:
         """Return known amounts divided by a named count, for "Rp45.000 per orang"."""
-        reply = self._reply
-        if not _SHARE.search(f"{figure.lead}¤{reply.masked[figure.amount.end : figure.clause.end]}"):
+        if not _SHARE.search(self._reply.words_of(figure.clause)):
             return set()
-        counts = {each.value for each in within(reply.counts, Range(0, figure.clause.end))} - {0}
+        counts = {each.value for each in within(self._reply.counts, Range(0, figure.clause.end))}
         wholes = {each.value or 0 for each in self.stated} | self.fees()
         wholes |= {each.price for each in products_of(figure.subjects)}
         return {whole // n for whole in wholes for n in counts if n > 1 and not whole % n}
@@ -210,7 +215,8 @@ class Derivation:
             counts = {own} if own else {1, *self.quantities(sentence, mention.products)}
             values = self.prices(mention.products, counts, Range(0, sentence.end))
             lines.setdefault(mention.products, set()).update(values)
-        asked = next((each for each in self._evidence.customer[:3] if each.mentions), None)
+        recent = self._evidence.customer[: 1 if self.computed(figure, *TOTALS) else 3]
+        asked = next((each for each in recent if each.mentions), None)
         for mention in asked.mentions if asked else ():  # the customer's list, if not repeated
             if asked and not any(mention.products & each for each in lines):
                 own = asked.quantity(mention)

@@ -1,11 +1,10 @@
 """What every check takes and returns: a turn's facts, read once, and the problems of a reply."""
 
-import re
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property
 
-from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products, full_name
+from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products
 from commerce_agent.domain.services.reply_check.reading import Reading, products_of
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.text.money_format import format_money
@@ -90,12 +89,6 @@ class Evidence:
     def has(self, kind: FactKind, value: str) -> bool:
         """Check whether a tool supplied a value that belongs to no subject."""
         return any(each.kind is kind and each.value == value for each in self.facts.values)
-
-    def is_model(self, reply: Reading, number: Span) -> bool:
-        """Check whether a number follows a word that a number follows in a name: "Vario 110"."""
-        before = reply.text[: number.start].split()[-1:]
-        word = re.compile(rf"\b{re.escape(''.join(before))} \w?\d", re.IGNORECASE)
-        return bool(before) and any(word.search(full_name(each)) for each in self.index.products)
 
     def orders_at(self, reply: Reading, span: Span) -> list[OrderFact]:
         """Return the orders that a span can be about: the one that it names, or else all."""

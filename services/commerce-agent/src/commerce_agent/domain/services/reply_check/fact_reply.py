@@ -106,7 +106,7 @@ class _Answer:
         elif products := list(self._products(draft)):
             yield from products
         elif Topic.OFFER not in topics:
-            yield from self._passage()
+            yield from filter(self._passes, evidence.facts.knowledge[:1])
 
     def _order(self, order: OrderFact) -> str:
         total = next((each.value for each in order.amounts if each.role is AmountRole.TOTAL), 0)
@@ -153,9 +153,6 @@ class _Answer:
 
     def _list(self, values: Sequence[str], most: int = _MAX_VALUES) -> str:
         return ", ".join([*values[:most], self.texts["more"]] if values[most:] else values)
-
-    def _passage(self) -> Iterator[str]:
-        return filter(self._passes, self._evidence.facts.knowledge[:1])
 
     def _passes(self, text: str) -> bool:
         return not check_reply(text, self._evidence.facts, currency=self._evidence.currency)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from enum import StrEnum
+from itertools import pairwise
 
 from commerce_agent.domain.services.reply_check.amounts import AmountMatch
 from commerce_agent.domain.services.reply_check.clauses import Clause
@@ -106,21 +107,18 @@ class Figure:
 def read_figures(text: Reading) -> Iterator[Figure]:
     """Yield the amounts of a text in order."""
     last: Figure | None = None
-    for position, amount in enumerate(text.amounts):
+    for amount in text.amounts:
         clause = text.clause_at(amount)
         since = min(last.amount.end, amount.start) if last else 0
         lead = text.masked[max(since, clause.start) : amount.start]
-        if (
-            last
-            and _CONTINUES.fullmatch(text.masked, since, amount.start)
-            and not _variant_after(text, amount)
-        ):  # the other end of a range
+        gap = text.masked[since : amount.start]
+        if last and _CONTINUES.fullmatch(gap) and not _variant_after(text, amount):  # a range
             last = Figure(amount, clause, last.lead, last.roles, last.subjects, last.is_named)
         else:
-            subjects, is_named = _in_turn(text, position) or find_subjects(text, amount, since)
+            subjects, is_named = _in_turn(text, amount) or find_subjects(text, amount, since)
             roles, is_aside = _roles(text, amount, clause, lead)
-            if not (roles or is_named):
-                roles = _earlier_roles(text, clause, last)
+            if not (roles or is_named or (last and last.clause.sentence == clause.sentence)):
+                roles = _earlier_roles(text, clause)
             last = Figure(amount, clause, lead, roles, subjects, is_named, is_aside)
         yield last
 
@@ -194,25 +192,15 @@ def _variant_after(text: Reading, span: Span) -> bool:
     )
 
 
-def _in_turn(text: Reading, position: int) -> tuple[tuple[Mention, ...], bool] | None:
+def _in_turn(text: Reading, amount: AmountMatch) -> tuple[tuple[Mention, ...], bool] | None:
     """Pair up "A dan B masing-masing Rp1 dan Rp2"."""
-    amounts = text.amounts
-
-    def is_listed(index: int) -> bool:
-        return 0 < index < len(amounts) and bool(
-            _LISTED.fullmatch(text.masked, amounts[index - 1].end, amounts[index].start)
-        )
-
-    first = last = position
-    while is_listed(first):
-        first -= 1
-    while is_listed(last + 1):
-        last += 1
-    if first == last:
+    sentence = text.sentence(text.clause_at(amount))
+    amounts = within(text.amounts, sentence)
+    gaps = [text.masked[one.end : other.start] for one, other in pairwise(amounts)]
+    if not (gaps and amount in amounts and all(map(_LISTED.fullmatch, gaps))):
         return None
-    start = text.sentence(text.clause_at(amounts[first])).start
-    names = within(text.mentions, Range(start, amounts[first].start))[first - last - 1 :]
-    return ((names[position - first],), True) if len(names) == last - first + 1 else None
+    names = within(text.mentions, Range(sentence.start, amounts[0].start))[-len(amounts) :]
+    return ((names[amounts.index(amount)],), True) if len(names) == len(amounts) else None
 
 
 def _roles(
@@ -234,11 +222,8 @@ def _roles(
     return frozenset(roles), is_aside
 
 
-def _earlier_roles(text: Reading, clause: Clause, last: Figure | None) -> frozenset[Role]:
-    """Carry a charge through its sentence: "Ongkir Rp8.000 sampai 3 km dan Rp15.000 …"."""
-    if last is not None and last.clause.sentence == clause.sentence:
-        is_next_tier = not text.subject_words(clause) - {"km", "sampai", "up", "hingga", "jarak"}
-        return last.roles & CHARGES if is_next_tier and "km" in clause.text else frozenset()
+def _earlier_roles(text: Reading, clause: Clause) -> frozenset[Role]:
+    """Return the roles that the start of a sentence names: "Untuk ongkir, Rp8.000"."""
     before = Range(text.sentence(clause).start, clause.start)
     if text.subject_words(clause) or within(text.mentions, before):
         return frozenset()

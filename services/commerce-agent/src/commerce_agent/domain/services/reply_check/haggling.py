@@ -5,6 +5,7 @@ from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.evidence import Evidence
 from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use
+from commerce_agent.domain.services.reply_check.mentions import full_name, is_model_number
 from commerce_agent.domain.services.reply_check.reading import Count, Range, Reading, within
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, words
 
@@ -17,7 +18,9 @@ _DECLINES = words(
     rf"""{NOT.pattern}(?!\s(?:termasuk|apa|masalah|problem|includ|kurang|nego)) | maaf | sayang\w*
     | terlalu | modal | rugi | sorry | afraid | unfortunately | too\slow | di\s?bawah\sharga"""
 )
-_BUDGET = words(rf"{ROLE_WORDS[Use.BUDGET].pattern} | \A\W*(?:dengan|with|kal\w+\s(?:dana|uang)\w*)(?=\s¤)")
+_BUDGET = words(
+    rf"{ROLE_WORDS[Use.BUDGET].pattern} | \A\W*(?:dengan|with|kal\w+\s(?:dana|uang)\w*)(?=\s¤)"
+)
 _REPORTS = words(r"bukti\w* | bilang | \w*sebut\w* | \w*tawar\w* | said | mentioned | your\soffer")
 _INTRODUCES = re.compile(r"(?i)\b(?:untuk|dengan|for|with|kisaran|sekitar|around) (?:harga )?\Z")
 _HAGGLES = words(r"(?:nego|\w*tawar|harga|kurang|buat\ska|khusus)\w* | deal | nett?")
@@ -86,7 +89,9 @@ class CustomerAmounts:
             return False
         if any(line.quantity == count.value for order in orders for line in order.lines):
             return False
-        if reply.subject_words(clause, _ACCEPTS, _HAGGLES) or self._evidence.is_model(reply, count):
+        names = map(full_name, self._evidence.index.products)
+        is_model = is_model_number(reply.text[: count.start], names)
+        if is_model or reply.subject_words(clause, _ACCEPTS, _HAGGLES):
             return False
         said = f"{clause.text} {self._evidence.last_message}"
         is_scaled = re.search(rf"\b{count.value}\s?(?:rb|ribu|k|\.000)\b", said, re.IGNORECASE)

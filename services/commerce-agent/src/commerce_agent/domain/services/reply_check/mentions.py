@@ -1,7 +1,7 @@
 """Finds which products a text speaks of, by full name, part of a name or variant."""
 
 import re
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
@@ -43,6 +43,15 @@ def full_name(product: ProductFact) -> str:
 def axes(product: ProductFact) -> list[str]:
     """Return a variant's value on each axis: "Sage / L" has a colour and a size."""
     return product.variant.split(" / ")
+
+
+def is_model_number(before: str, names: Iterable[str]) -> bool:
+    """Check whether a number follows the last word of a text in any name: "Vario 125"."""
+    return any(
+        re.search(rf"(?i)\b{re.escape(word)} \w?\d", name)
+        for name in names
+        for word in before.split()[-1:]
+    )
 
 
 @lru_cache(maxsize=8192)

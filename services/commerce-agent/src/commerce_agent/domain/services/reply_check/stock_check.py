@@ -12,6 +12,7 @@ from commerce_agent.domain.services.reply_check.mentions import (
     Products,
     axes,
     full_name,
+    is_model_number,
     keys,
 )
 from commerce_agent.domain.services.reply_check.reading import (
@@ -262,12 +263,10 @@ class _Statement:
         others = (reply.quote(each) for each in self._own if not self._is_name(each))
         said = {*self._values, *others}
         for each in self._own:  # "iPhone 15" among variants "iPhone 13" and "iPhone 14"
-            word = reply.quote(each).split()[-1]
-            number = re.match(r" [A-Z]?\d+\w?\b", reply.text[each.end :])
-            is_code = number and number[0][1].isalpha()  # otherwise it may be a quantity
-            names = (full_name(v) if is_code else v.variant for v in variants)
-            is_model = any(re.search(rf"(?i)\b{re.escape(word)} \w?\d", name) for name in names)
-            said |= {number[0].strip()} if number and is_model else set()
+            number = re.match(r" ([A-Z]?\d+\w?)\b", reply.text[each.end :])
+            if number:  # after a product's name, bare digits may be a quantity
+                names = (full_name(v) if number[1][0].isalpha() else v.variant for v in variants)
+                said |= {number[1]} if is_model_number(reply.quote(each), names) else set()
         return ", ".join(sorted(each for each in said if not keys(each) <= known))
 
 

@@ -6,19 +6,7 @@ import unicodedata
 _DROPPED = frozenset({"Cf", "Mn", "Me", "Cs", "Cc", "Co"})
 """Zero-width and bidi characters, tags, combining marks, lone surrogates, control characters."""
 
-_PUNCTUATION_VARIANTS = str.maketrans(
-    {
-        "。": ".",
-        "\u066b": ",",
-        "\u066c": ".",
-        "\u2044": "/",
-        "\u2215": "/",
-        "’": "'",
-        "‘": "'",
-        "\u2212": "-",
-        "\u2043": "-",
-    }
-)
+_PUNCTUATION_VARIANTS = str.maketrans("。\u066b\u066c\u2044\u2215’‘\u2212\u2043", ".,.//''--")
 _LOOKALIKES = str.maketrans(
     "аеорсухіјѕԁһкмтвнАЕОРСУХІЈЅКМТВНΑΒΕΗΙΚΜΝΟΡΤΥΧοερυικ",
     "aeopcyxijsdhkmtbhAEOPCYXIJSKMTBHABEHIKMNOPTYXoepuik",

@@ -52,7 +52,7 @@ _FILLER_TEXT = """
     biaya stok stock sisa tinggal tersisa the a an is are was it its s that this these those one of
     for at to in on and or but we i you your our they re ve ll have has had be been only just now
     still currently right today each all as too also though price priced cost come would will with
-    not no t left there here x pc buah cup porsi piece unit item rp
+    not no t left there here x pc pcs buah cup porsi piece unit item rp
 """
 _FILLERS = frozenset(_FILLER_TEXT.split())
 _SYNONYMS = {
