@@ -496,3 +496,8 @@
 - products: [[Bolu Pandan, "", 45000, 10], [Risol Mayo, "", 3500, 200], [Brownies, "", 65000, 3]]
   correct: ["Bolu Pandan dan Brownies masing-masing Rp45.000 dan Rp65.000", "Bolu Pandan dan Brownies harganya 45rb dan 65rb", "Bolu, risol dan brownies harganya 45rb, 3.500 dan 65rb"]
   wrong: ["Bolu Pandan dan Brownies harganya 65rb dan 45rb"]
+- shop: ["Beli 2 Bolu Pandan diskon Rp25.000"]
+  knowledge: ["Hampers A (2 toples): 40.000", "Risol Mayo 50 pcs atau lebih Rp3.000/pcs"]
+  products: [[Bolu Pandan, "", 45000, 10], [Risol Mayo, "", 3500, 200]]
+  correct: ["Risol Mayo 60 pcs Rp180.000", "Bolu Pandan 45rb 2 pcs ya kak?"]
+  wrong: ["2 Bolu Pandan Rp50.000", "2 Bolu Pandan Rp80.000", "Risol Mayo 49 pcs Rp147.000"]

@@ -636,7 +636,7 @@ def test_a_note_may_carry_ordinary_text():
         ("held_out", 136, 0, 0),
         ("shops", 160, 0, 0),
         ("more_shops", 69, 1, 0),
-        ("trades", 363, 7, 0),
+        ("trades", 368, 7, 0),
     ],
 )
 def test_the_corpus_is_judged_no_worse_than_measured(part, size, blocked, sent) -> None:

@@ -134,16 +134,19 @@ class Derivation:
 
     def tiers(self, figure: Figure) -> set[int]:
         """Return the unit price and line total of the price-list row that a quantity reaches."""
-        found, products = set(), products_of(figure.subjects)
+        rows = [
+            (least.value, row.value)
+            for passage, row in self.quoted
+            for least in within(passage.reading.counts, passage.reading.sentence(row.clause))[:1]
+            for product in products_of(figure.subjects) & products_of(row.subjects)
+            # a quantity price is a little below the catalogue's; other amounts are something else
+            if row.value and product.price / 2 <= row.value < product.price
+            if least.value > 1 and not row.roles & CHARGES
+        ]
+        found: set[int] = set()
         for count in within(self._reply.counts, self._reply.sentence(figure.clause)):
-            rows = [
-                (least[0].value, each.value or 0)
-                for passage, each in self.quoted
-                if (not each.subjects or products & products_of(each.subjects))
-                and (least := within(passage.reading.counts, passage.reading.sentence(each.clause)))
-                and least[0].value <= count.value
-            ]
-            found |= {max(rows)[1], max(rows)[1] * count.value} if rows else set()
+            if reached := [each for each in rows if each[0] <= count.value]:
+                found |= {max(reached)[1], max(reached)[1] * count.value}
         return found
 
     def shares(self, figure: Figure) -> set[int]:
