@@ -113,3 +113,29 @@ async def test_the_fixed_line_of_a_hand_over_is_in_the_chats_language(chat):
 
     [notice] = await chat.chat_env.bubbles()
     assert "team" in notice
+
+
+@pytest.mark.parametrize(("reply", "checks"), [("", 1), ("Siap, Kak.\n[[order]]", 2)])
+async def test_a_free_yes_with_its_reply_takes_one_call_of_the_agent(chat, reply, checks):
+    await chat.recap()
+    calls, checked = len(chat.model.calls), len(chat.model.checks)
+    chat.model.verdicts('{"consent": "yes"}')
+    yes = "cocok, jadikan yang itu"
+
+    answer = await chat.say(yes, asks(("confirm_order", {"consent": yes, "reply": reply})))
+
+    assert (len(chat.model.calls), len(chat.model.checks)) == (calls + 1, checked + checks)
+    assert answer.startswith("Siap, Kak." if reply else "✅")
+    assert (answer.count("sudah kami catat"), answer.count("http")) == (1, 1)
+
+
+async def test_a_yes_that_names_the_recaps_method_beside_another_is_judged(open_shop):
+    yes = "yah gabisa cod ya. yaudah transfer gpp, proses aja"
+    model = a_sale("transfer", asks(("confirm_order", {"consent": yes, "reply": ""})))
+    async with open_shop(model) as chat_env:
+        await recap(chat_env)
+        model.verdicts('{"consent": "yes"}')
+
+        [answer] = await ask(chat_env, yes)
+
+        assert "BCA *1234567890*" in answer

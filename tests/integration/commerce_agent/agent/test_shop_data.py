@@ -119,3 +119,10 @@ async def test_the_checking_model_knows_the_order_terms_that_the_agent_saw(chat)
     for _, request in chat.model.checks[-2:]:
         assert "minimum_order:6" in request.text
         assert "ready_in_days:14" in request.text
+
+
+async def test_both_models_are_told_that_no_restock_message_is_sent(chat):
+    await chat.say("kabarin kalau ada ya", OK)
+
+    assert "no message when something is back in stock" in chat.model.calls[-1][0].text
+    assert "no message when something is back in stock" in chat.model.checks[-1][-1].text

@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.replies import TurnFacts
 _MAX_NAME_LENGTH: Final = 40
 _MAX_LOOKUPS_LENGTH: Final = 2000
 _MAX_ITEMS: Final = 3
+_MAX_NOTE_LENGTH: Final = 200
 
 
 def describe_background(
@@ -64,5 +65,6 @@ def _order(context: AgentContext, order: Order) -> dict[str, Any]:
         "fulfilment": order.unpaid_progress,
         "proof": order.proof_at and "waiting for staff",
         "tracking": order.tracking,
+        "note": order.note[:_MAX_NOTE_LENGTH],
     }
     return data | {key: value for key, value in more.items() if value}

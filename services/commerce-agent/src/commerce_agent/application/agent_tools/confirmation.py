@@ -272,7 +272,8 @@ def _require_no_veto(context: AgentContext, asked: PendingRecap, quote: str | No
     has_transfer = PaymentMethod.BANK_TRANSFER in context.payment_settings.methods
     if method is not None and not (method.is_paid_at_hand_over or has_transfer):
         text = without_method(text, PaymentMethod.BANK_TRANSFER)  # "tf" then just means to pay
-    if names_other_method(text, method):
+    # with both named, as in "no link? transfer then", the checking model tells which they want
+    if names_other_method(text, method) and without_method(text, method) == text:
         raise NotAgreed(
             "Not placed: the customer names another way to pay than the recap. Call quote_total "
             "with it as payment.",

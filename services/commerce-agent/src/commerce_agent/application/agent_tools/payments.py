@@ -73,6 +73,7 @@ _PROOF_NOTE: Final = (
     "Staff are checking the file, and the block says so. It may be no receipt, or pay only a part:"
     " say neither that money has arrived nor that nothing is due. Answer what else they asked."
 )
+_STATUS_NOTE: Final = "The block tells this, and how to pay or send a receipt. Do not repeat it."
 _UNCONFIRMED_NOTE: Final = (
     "A payment was reported and staff are confirming it. Do not say that nothing was paid, and do"
     " not ask the customer to pay."
@@ -153,7 +154,7 @@ class PaymentTools:
             text = f"{text}\n\n{cash.text}"
         for each in others:
             context.handles.show_order(each.id, each.number or "")
-        note = _PROOF_NOTE if has_proof else _UNCONFIRMED_NOTE
+        note = _UNCONFIRMED_NOTE if is_unconfirmed else _STATUS_NOTE
         is_owed = is_unconfirmed or filed is not None
         block = Block(name=f"payment {current.number}", text=text, is_owed=is_owed)
         outcome = _outcome(
@@ -163,7 +164,7 @@ class PaymentTools:
                 "paid": is_paid,
                 "status": "reversed" if current.is_reversed else current.status.value,
                 "is_fresh": status.is_fresh,
-                **({"note": note} if is_unconfirmed else {}),
+                "note": _PROOF_NOTE if has_proof else note,
                 **_money(context, status.payments),
             },
             block if is_owed else unsent_confirmation(context, current) or block,

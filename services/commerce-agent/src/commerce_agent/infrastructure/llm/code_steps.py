@@ -18,6 +18,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH
 from commerce_agent.domain.services.intents.safety import is_safety_question
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff, hand_over_reason
+from commerce_agent.domain.services.text.blocks import strip_placeholders
 from commerce_agent.domain.services.text.message_text import (
     PAYMENT_PROOF,
     describes_file,
@@ -26,17 +27,28 @@ from commerce_agent.domain.services.text.message_text import (
 from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import SEARCH_KNOWLEDGE
-from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM
+from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT, PAY
 
 CONFIRM_STEP: Final = ModelResponseStep(
     text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),)
 )
 """Places the order after a plain yes."""
-PAYMENT_STEP: Final = ModelResponseStep(
-    text="", tool_calls=(ToolRequest(id="placed", name=PAY, args={}),)
-)
-"""Finds out how to pay the order that was just placed."""
+
+
+def payment_step(last: view.Exchange | None) -> ModelResponseStep | None:
+    """Return the call that finds out how to pay an order that was just placed.
+
+    It takes over the ``reply`` of the model's call, which could not know the confirmation's mark.
+    """
+    if last is None or not view.has_placed(last):
+        return None
+    reply = last.spoken.tool_calls[-1].args.get(REPLY)
+    if not isinstance(reply, str) or last.heard or len(last.done) > 1:
+        return _call("placed", PAY)
+    [placed] = last.done.values()
+    marks = (each.mark for each in placed.blocks if each.text)
+    return _call("placed", PAY, reply="\n".join((strip_placeholders(reply), *marks)))
 
 
 def cart_step(steps: Sequence[JournalStep]) -> ModelResponseStep | None:

@@ -47,10 +47,10 @@ from commerce_agent.infrastructure.llm import journal_view as view
 from commerce_agent.infrastructure.llm.checking_model import CheckingModel
 from commerce_agent.infrastructure.llm.code_steps import (
     CONFIRM_STEP,
-    PAYMENT_STEP,
     cart_step,
     hand_over_step,
     is_answered_by_block,
+    payment_step,
     proof_step,
     safety_step,
     staff_step,
@@ -262,7 +262,7 @@ class _AgentRun:
             return None
         if self._calls.agreed and not view.called_tool_since_last_message(steps, CONFIRM):
             return CONFIRM_STEP
-        return PAYMENT_STEP if last is not None and view.has_placed(last) else None
+        return payment_step(last)
 
     def _reply_by_code(self, last: view.Exchange | None) -> Draft | None:
         """Return the reply of a turn that needs no model call, or may make no more."""

@@ -23,6 +23,7 @@ from commerce_agent.domain.value_objects.replies import (
     TurnFacts,
 )
 from commerce_agent.infrastructure.llm.journal_view import tool_result_steps
+from commerce_agent.infrastructure.llm.prompts import limits
 from commerce_agent.infrastructure.llm.tools.custom_tools import custom_results
 from shared.kernel.money import Money
 
@@ -108,7 +109,7 @@ def turn_messages(
     related = sorted((each for each in shown.known.knowledge if any(match(each))), key=match)
     new = (text for each in tool_result_steps(steps) for text in each.known.knowledge)
     # the owner may have put a fact, such as a gift, in the persona
-    texts = (turn.shop.persona, *facts.shop)
+    texts = (turn.shop.persona, *facts.shop, *limits(turn.shop))
     facts = replace(facts, shop=texts, knowledge=(*related[-_EARLIER_PASSAGES:], *new))
     lookups = custom_results(steps)
     return check_messages(draft, facts, lookups, currency=turn.shop.currency, more=more)
@@ -118,7 +119,7 @@ def _tool_lines(results: Sequence[ToolResultStep], sent: Sequence[str]) -> Itera
     """Describe what tools did. A result is left out if facts or ``sent`` blocks repeat it."""
     for done in results:
         is_repeated = (
-            (done.known.products and not done.known.orders)
+            (done.known.products and not done.known.orders and not done.request.args.get("notify"))
             or done.known.knowledge
             or any(each.text in sent for each in done.blocks)
         )

@@ -84,6 +84,17 @@ def repair_note(problems: tuple[str, ...]) -> str:
     return REPAIR.format(problems="\n".join(f"- {problem[:400]}" for problem in problems[:10]))
 
 
+def limits(shop: ShopInfo) -> list[str]:
+    """State what the shop lacks and a model would otherwise offer or leave open."""
+    has = {
+        "There are no voucher codes.": shop.features.has_vouchers,
+        "The shop sends no message when something is back in stock; never offer one.": (
+            shop.features.tells_of_restock
+        ),
+    }
+    return [line for line, is_there in has.items() if not is_there]
+
+
 def _shop(shop: ShopInfo, language: str) -> list[str]:
     lines = [f"Shop: {_one_line(shop.name)}", f"Language: {language}"]
     texts = {
@@ -97,6 +108,7 @@ def _shop(shop: ShopInfo, language: str) -> list[str]:
     lines += [f"{label}: {_one_line(text)}" for label, text in texts.items() if text.strip()]
     for label, values in (
         ("Policies", shop.policies),
+        ("Limits", limits(shop)),
         ("Links", shop.links),
         ("Call hand_over_to_human at once when", shop.hand_over_rules),
     ):

@@ -8,9 +8,9 @@ from commerce_agent.domain.value_objects.order_status import OrderStatus
 
 _TEXTS: Final = {
     "id": {
-        "checking": "🔎 Kiriman untuk pesanan {numbers} sedang kami cek. Kalau itu bukti "
+        "checking": "🔎 File untuk pesanan {numbers} sedang kami cek. Kalau itu bukti "
         "pembayaran, hasilnya kami kabari di sini.",
-        "no_order": "🔎 Kiriman ini sedang kami cek. Kalau itu bukti pembayaran, tim kami akan "
+        "no_order": "🔎 File ini sedang kami cek. Kalau itu bukti pembayaran, tim kami akan "
         "mengabari hasilnya di sini.",
         "unpaid": "Kalau belum membayar atau baru sebagian, sisanya masih kami tunggu.",
         "paid": "Pesanan *{number}* sudah lunas. Kalau ada dana lebih, tim kami akan mengurusnya.",

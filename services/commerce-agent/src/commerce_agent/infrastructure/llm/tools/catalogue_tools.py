@@ -41,7 +41,7 @@ def catalogue_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
 
     @tool(args_schema=CheckStock)
     async def check_stock(context: AgentContext, product: str, **more: bool) -> ToolOutcome | None:
-        """Set notify if they want to hear when it is back."""
+        """Set notify to record that they wait for a sold-out product."""
         return await executors["check_stock"](context, product=product, **more)
 
     @tool(args_schema=OneProduct)

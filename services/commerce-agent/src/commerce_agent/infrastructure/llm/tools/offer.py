@@ -48,7 +48,12 @@ def offered(schemas: Sequence[dict[str, Any]], shape: ShopShape) -> list[dict[st
 def _unused(shape: ShopShape) -> Iterator[str]:
     """Yield what is left out, as ``tool`` or ``tool.argument``."""
     features = shape.features
-    yield from (*_COVERED, "add_to_order.product", "add_to_order.quantity")
+    yield from (
+        *_COVERED,
+        "add_to_order.product",
+        "add_to_order.quantity",
+        "initiate_payment.reply",
+    )
     if not (features.labels or features.ai_makes_labels):
         yield from ("label_conversation", "get_available_labels", "remove_label")
     if not features.has_tickets:

@@ -83,7 +83,7 @@ class QuoteTotal(BasketChange):
     time: Annotated[str | None, Field(max_length=100)] = None
 
 
-class ConfirmOrder(ToolArguments):
+class ConfirmOrder(WithReply):
     consent: Annotated[str | None, Field(max_length=500)] = None
     note: Annotated[str | None, Field(max_length=200, description="A wish, not the yes")] = None
 
@@ -179,7 +179,7 @@ def order_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
         context: AgentContext, consent: str | None = None, **note: str | None
     ) -> ToolOutcome | None:
         """Place the order if their latest message agrees to the recap without doubt or change.
-        Quote it as consent."""
+        Quote it as consent. A block confirms it and says how to pay; `reply` may be empty."""
         return await executors[CONFIRM](context, consent=consent, **note)
 
     @tool(args_schema=OneOrder)

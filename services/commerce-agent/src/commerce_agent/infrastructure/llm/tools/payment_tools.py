@@ -5,16 +5,21 @@ from collections.abc import Mapping
 from langchain_core.tools import BaseTool, tool
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
+from commerce_agent.infrastructure.llm.tools.arguments import WithReply
 from commerce_agent.infrastructure.llm.tools.order_tools import OneOrder
 
 PAY = "initiate_payment"
 CHECK_PAYMENT = "check_payment_status"
 
 
+class InitiatePayment(OneOrder, WithReply):
+    pass
+
+
 def payment_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
     """Build the payment tools, bound to their executors."""
 
-    @tool(args_schema=OneOrder)
+    @tool(args_schema=InitiatePayment)
     async def initiate_payment(
         context: AgentContext, order: str | None = None
     ) -> ToolOutcome | None:

@@ -26,6 +26,7 @@ from commerce_agent.domain.services.intents.shop_questions import (
 )
 from commerce_agent.domain.services.text.message_text import as_typed
 from commerce_agent.domain.services.turn_rules import REPLY_LIMIT_WINDOW
+from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId, ReplyId, TurnId
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.selling import Recap
@@ -222,6 +223,7 @@ class SqlTurnSnapshotReader:
                 ai_makes_labels=tenant.service.ai_makes_labels,
                 has_tickets=row["has_tickets"],
                 has_vouchers=row["has_vouchers"],
+                tells_of_restock=tenant.follow_ups[FollowUpKind.BACK_IN_STOCK].enabled,
             ),
             background=to_background(row["background"], tenant, row["customer_name"]),
             customer=CustomerInfo(
