@@ -17,6 +17,7 @@
     - "Maaf kak navy M habis. Mau coba sage M atau dusty pink M? Harganya sama, 149rb"
     - "Untuk size M yang ready: hitam, maroon, sage, dusty pink. Navy kosong."
     - "Semua warna ada size L kak"
+    - "Sage S habis. Ukuran S masih ada warna Hitam, Navy, dan Maroon, atau Sage ukuran M, harganya Rp149.000."
     - "Kalau XL nambah 10rb ya kak, jadi 159rb"
     - "3 pcs gamis size M jadi Rp447.000 kak (149rb per pcs)"
     - "Gamis Aluna L 149rb + pashmina 35rb = 184rb kak"

@@ -260,7 +260,8 @@ class _Statement:
         reply = self._reply
         texts = (f"{full_name(each)} {each.description} {each.surcharges}" for each in variants)
         known = keys(" ".join(set(texts)))
-        others = (reply.quote(each) for each in self._own if not self._is_name(each))
+        foreign = (each for each in self._own if not each.products & variants)
+        others = (reply.quote(each) for each in foreign if not self._is_name(each))
         said = {*self._values, *others}
         for each in self._own:  # "iPhone 15" among variants "iPhone 13" and "iPhone 14"
             number = re.match(r" ([A-Z]?\d+\w?)\b", reply.text[each.end :])
