@@ -86,9 +86,9 @@ def is_answered_by_block(steps: Sequence[JournalStep]) -> bool:
     exchanges = view.exchanges(steps)
     since_yes = list(dropwhile(lambda each: each.spoken != CONFIRM_STEP, exchanges))
     if since_yes:
-        return all(
-            not each.heard and each.done and all(done.blocks for done in each.done.values())
-            for each in since_yes
+        # after a reply was taken back, the newer message may precede the yes in the journal
+        return not any(each.heard or each.discarded for each in since_yes) and all(
+            each.done and all(done.blocks for done in each.done.values()) for each in since_yes
         )
     return all(
         each.content_type == PAYMENT_PROOF and not each.words
