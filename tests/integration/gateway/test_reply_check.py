@@ -13,6 +13,8 @@ async def test_a_shop_has_a_checking_model_unless_it_declines(http, shop, gatewa
         return body["mode"], body["llm_config_name"]
 
     assert await state() == ("default", None)  # the offline model
+    await http.put(url, json=(await http.get(url, headers=key)).json(), headers=key)
+    assert await state() == ("default", None)
     for name in ("smart", "cheap"):
         model = {"name": name, "provider": "openai", "model": "gpt-4o-mini", "api_key": "sk-test"}
         assert (await http.post("/v1/llm-configs", json=model, headers=key)).status_code == 201

@@ -39,7 +39,7 @@ class ReplyCheckBody(RequestBody):
         description="The checking model; in a response, the one in effect. Null: none.",
     )
     mode: Literal["default", "chosen", "off"] | None = Field(
-        default=None, description="`default` is the shop's chat model. Ignored in a request."
+        default=None, description="`default` is the shop's chat model. A request needs none."
     )
 
 
@@ -82,5 +82,6 @@ async def set_reply_check(
 
     Returns 422 `bad_checking_model` for an unknown, inactive or offline model.
     """
-    await choose_checking_model(tenants, models, tenant, body.llm_config_name)
+    if body != await _current(tenant, tenants, models):  # saving what was read changes nothing
+        await choose_checking_model(tenants, models, tenant, body.llm_config_name)
     return await _current(tenant, tenants, models)
