@@ -59,6 +59,25 @@ async def test_a_passage_stays_a_fact_until_it_is_edited(chat):
     assert "looked_up_earlier" not in shop_data(chat)
 
 
+async def test_a_deleted_message_ends_the_lookups_made_before_it(chat):
+    await teach(chat, "Jasa pasang Rp35.000.")
+    await chat.say("jasa pasang?", asks(("search_knowledge", {"query": "jasa pasang"})), OK)
+    await chat.chat_env.db.execute("UPDATE messages SET revoked_at = platform_now()")
+
+    await chat.say("halo lagi", OK)
+    assert "looked_up_earlier" not in shop_data(chat)
+
+
+async def test_the_name_does_not_take_the_place_of_the_previous_message(chat):
+    await chat.say("halo", OK)
+    await chat.chat_env.db.execute("UPDATE customers SET name = 'Dewi'")
+    for text in ("buat arisan", "bisa dipasang?"):
+        await chat.say(text, OK)
+
+    checked = orjson.loads(chat.model.checks[-1][-1].content)
+    assert checked["customer"] == ["halo", "buat arisan", "bisa dipasang?"]
+
+
 async def test_the_model_knows_the_name_the_categories_and_an_unpaid_order(chat):
     await add_clothes(uow(chat), chat.chat_env.tenant, DRESS)
     await chat.place()
@@ -80,9 +99,9 @@ async def test_the_model_knows_the_name_the_categories_and_an_unpaid_order(chat)
 async def test_only_public_or_stated_vouchers_are_offered_and_applied(chat):
     await add_voucher(chat, "UMUM", public=True)
     await add_voucher(chat, "LEWAT", public=True, ends_at=utc_now() - timedelta(days=1))
-    for code in ("SEKAR10", "HEMAT", "SEKAR1", "2026"):
+    for code in ("SEKAR10", "HEMAT", "SEKAR1", "2026", "LAMA20"):
         await add_voucher(chat, code)
-    await teach(chat, "Lebih hemat di 2026 dengan kode Sekar10.")
+    await teach(chat, "Lebih hemat di 2026 dengan kode ~LAMA20~ Sekar10.")
 
     await chat.say("2 es kopi, kode paling untung", asks(SEARCH), asks(ADD), quote("HEMAT"), OK)
     assert chat.error["code"] == "code_not_typed"

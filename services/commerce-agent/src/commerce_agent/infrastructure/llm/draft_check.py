@@ -135,7 +135,8 @@ class DraftCheck:
             facts = facts | result.known | TurnFacts(values=result.facts)
         earlier = (each.text for each in history if each.by == "customer")
         new = "\n".join(without_quote(each.text) for each in view.customer_messages(steps))
-        return replace(facts, customer=(*earlier, *facts.customer, new))
+        # a saved name or address goes first, because rules read the last few as recent messages
+        return replace(facts, customer=(*facts.customer, *earlier, new))
 
     async def _unsourced_claims(
         self, draft: ModelResponseStep, shown: ToolOutcome, sent: Sequence[str], left: timedelta

@@ -40,22 +40,26 @@ _USES = f"""
     SELECT count(*) FROM orders o WHERE o.tenant_id = :tenant AND o.voucher_id = v.id
       AND o.status NOT IN ({sql_list(ENDED_UNPAID_STATUSES)}) AND NOT o.is_test
 """  # noqa: S608 - constants
-_IS_STATED = r"""
-    SELECT FROM (
+_STATED_CODES = r"""
+    SELECT CASE WHEN word[1] ~ '[0-9]' THEN upper(word[1]) ELSE word[1] END FROM (
         SELECT shop.profile ->> 'about'
         UNION ALL SELECT jsonb_array_elements_text(shop.profile -> 'policies')
-        UNION ALL SELECT concat_ws(' ', e.title, e.text) FROM knowledge_entries e
-                  WHERE e.tenant_id = :tenant AND e.kind IN ('qa', 'text')) AS own (text)
-    WHERE v.code ~ '[A-Z]' AND length(v.code) > 3 AND own.text ~ concat(
-        CASE WHEN v.code ~ '\d' THEN '(?i)' END, '(?<![\w-])', v.code, '(?![\w-])')
+        UNION ALL SELECT concat_ws(' ', e.title, p.text) FROM knowledge_entries e
+                  JOIN knowledge_passages p ON p.tenant_id = :tenant AND p.entry_id = e.id
+                  WHERE e.tenant_id = :tenant AND e.kind IN ('qa', 'text')) AS own (text),
+    regexp_matches(own.text, '[\w-]*[0-9][\w-]*|[\w-]+[A-Z][\w-]*', 'g') AS word
+    WHERE length(word[1]) > 3 AND word[1] ~ '[A-Za-z]'
 """
-"""The rule of `agent_tools.vouchers.is_stated`, for the texts that the owner typed."""
+"""The rule of `agent_tools.vouchers.is_stated`, in one pass over the texts that the owner typed.
+
+Passages, unlike entries, lack what is struck out.
+"""
 _VOUCHERS = f"""
     SELECT jsonb_build_array(code, discount, ends_at) FROM (
         SELECT * FROM vouchers v WHERE v.tenant_id = :tenant AND active
           AND tstzrange(starts_at, ends_at) @> moment.now
         ORDER BY public DESC, id DESC LIMIT 20) AS v
-    WHERE (public OR EXISTS ({_IS_STATED}))
+    WHERE (public OR code = ANY(ARRAY({_STATED_CODES})))
       AND (max_uses IS NULL OR max_uses > ({_USES}))
       AND (max_uses_per_customer IS NULL
            OR max_uses_per_customer > ({_USES} AND o.customer_id = c.customer_id))
@@ -70,12 +74,18 @@ _VALID_PASSAGES = """
     WHERE s.body #> '{known,knowledge}' @> to_jsonb(concat(e.title, chr(10), p.text))
 """
 """The passages of a step that the knowledge still has, word for word."""
+_LAST_DELETION = """
+    SELECT max(revoked_at) FROM messages WHERE tenant_id = :tenant
+      AND conversation_id = :conversation AND received_at > moment.now - interval '5 days'
+"""
+"""An earlier lookup may repeat the deleted words, such as an address."""
 _LOOKUPS = f"""
     SELECT jsonb_build_array(s.name, s.body #> '{{request,args}}', s.result, s.body -> 'known',
                              s.body -> 'facts', ARRAY({_VALID_PASSAGES}))
     FROM (SELECT id, started_at FROM turns
           WHERE tenant_id = :tenant AND conversation_id = :conversation AND state = 'ended'
-            AND journal_removed_at IS NULL AND started_at > moment.now - interval '2 days'
+            AND journal_removed_at IS NULL
+            AND started_at > greatest(moment.now - interval '2 days', ({_LAST_DELETION}))
           ORDER BY started_at DESC LIMIT 15) AS earlier,
     LATERAL (SELECT * FROM turn_steps
              WHERE tenant_id = :tenant AND turn_id = earlier.id AND kind = 'tool' OFFSET 0) AS s
