@@ -341,3 +341,45 @@ def test_a_pdf_keeps_its_links_and_warns_of_a_scanned_page():
         ["Isi formulir pendaftaran di sini (https://toko.example/daftar)"],
         ["scanned_pages"],
     )
+
+
+@pytest.mark.parametrize(
+    ("price", "mark", "shown"),
+    [("Rp50.000", "1", "Rp50.000^1"), ("$12", "99", "$12^99"), ("Rp25", ".000", "Rp25.000")],
+)
+def test_a_superscript_does_not_change_a_price(price, mark, shown):
+    word = run(price) + run(mark, '<w:vertAlign w:val="superscript"/>')
+    for file in (
+        f"<html><p>{price}<sup>{mark}</sup>",
+        a_docx(f"<w:p>{word}</w:p>"),
+        a_pdf([f"BT /F1 12 Tf 50 780 Td ({price}) Tj /F1 8 Tf 5 Ts ({mark}) Tj ET"]),
+    ):
+        assert read(file) == ([shown], [])
+
+
+def test_combining_strokes_strike_text_out_in_any_format():
+    text = "Bolu " + "".join(f"{each}\u0336" for each in "Rp90.000") + " Rp60.000"
+    assert passages(text) == ["Bolu Rp60.000"]
+    for file in (text, f"<html><p>{text}", a_docx(paragraph(text))):
+        assert read(file) == (["Bolu Rp60.000"], ["struck_text"])
+
+
+def test_a_name_and_a_date_above_a_narrow_table_are_not_its_header():
+    parts = passages(extract(a_workbook([["Toko Sekar", None, "Jan 2027"], HEADER, *RATES])).text)
+    assert all("Toko Sekar Jan 2027\nKota | Hemat | Kilat\n" in each for each in parts)
+
+
+def test_a_hidden_label_is_left_out_and_folded_text_is_read():
+    page = '<html><p>Bros <span style="display: none">Habis</span><div hidden>Bisa tukar</div>'
+    assert read(page)[0] == ["Bros", "Bisa tukar"]
+
+
+def test_a_wrapped_pdf_cell_that_starts_above_its_row_stays_in_it():
+    page = [at(60, 780, "Ukuran"), at(200, 780, "Catatan"), at(400, 780, "Harga")]
+    page += [at(200, 763, "dada 88"), at(200, 750, "panjang 99"), at(200, 737, "lengan 55")]
+    page += [at(60, 750, "S"), at(400, 750, "90.000"), at(60, 720, "M"), at(400, 720, "95.000")]
+    assert read(a_pdf(page))[0] == [
+        "Ukuran | Catatan | Harga",
+        "S | dada 88 panjang 99 lengan 55 | 90.000",
+        "M | - | 95.000",
+    ]

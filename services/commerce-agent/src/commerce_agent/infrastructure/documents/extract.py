@@ -7,6 +7,7 @@ from typing import Final
 from commerce_agent.application.ports.documents import Document
 from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
 from commerce_agent.domain.services.knowledge.formats import DocumentFormat, format_of
+from commerce_agent.domain.services.knowledge.plain_text import without_struck_text
 from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
 from commerce_agent.domain.value_objects.text import tidy_line
 
@@ -24,7 +25,9 @@ def extract(content: bytes, *, charset: str = "", url: str = "", locale: str = "
         document = _read(content, warnings, charset=charset, url=url, locale=locale)
     except RecursionError as error:
         raise UnreadableDocument(ReadFailure.TOO_COMPLEX) from error
-    text = _LIGATURES.sub(lambda match: unicodedata.normalize("NFKC", match[0]), document.text)
+    if (text := without_struck_text(document.text)) != document.text:
+        warnings.add(ReadWarning.STRUCK_TEXT)
+    text = _LIGATURES.sub(lambda match: unicodedata.normalize("NFKC", match[0]), text)
     lines = (tidy_line(line, longest=len(line)) for line in _INVISIBLE.sub("", text).splitlines())
     text = re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip()
     if not text:

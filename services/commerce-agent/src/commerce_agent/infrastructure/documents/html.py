@@ -8,7 +8,7 @@ from selectolax.lexbor import LexborHTMLParser, LexborNode, SelectolaxError
 
 from commerce_agent.application.ports.documents import Document
 from commerce_agent.domain.entities.knowledge import ReadWarning
-from commerce_agent.domain.services.knowledge.plain_text import with_tables
+from commerce_agent.domain.services.knowledge.plain_text import raised, with_tables
 from commerce_agent.domain.services.knowledge.tables import (
     cell_text,
     has_amount,
@@ -37,6 +37,8 @@ _STRUCK_CLASS: Final = re.compile(
 _NAVIGATION: Final = (
     ":is(nav, [role=navigation]) a:not([href^='tel:'], [href^='mailto:'], [href*='wa.me'])"
 )
+_HIDDEN_LABEL: Final = "span:is([hidden], [style*='display:none'], [style*='display: none'])"
+"""A short one is a state that does not apply, such as "Sold out". A long one is folded text."""
 _FILLED_BY_SCRIPT: Final = "#root, #app, #__next, #__nuxt, app-root, main, tbody"
 _EDGE: Final = "\x1f"
 """Marks the edge of an inline element, which a style sheet may set apart from its neighbour."""
@@ -54,6 +56,9 @@ def read_html(page: str, warnings: set[ReadWarning], *, url: str = "") -> Docume
     for link in tree.css(_NAVIGATION)[::-1]:
         if not re.search(r"\d", link.text()):
             link.decompose()
+    for label in tree.css(_HIDDEN_LABEL)[::-1]:
+        if len(label.text().split()) < 4:
+            label.decompose()
     base = tree.css_first("base[href^=http]")
     reader = _Reader(_struck_nodes(tree), (base and base.attributes["href"]) or url, warnings)
     text = _spaced(reader.text(tree.body)) if tree.body else ""
@@ -122,6 +127,8 @@ class _Reader:
         text = "".join([self.text(each, is_in_cell=is_in_cell) for each in children])
         if tag == "a" and (text.strip(f" \n{_EDGE}") or "wa.me" in (attributes.get("href") or "")):
             text = with_address(text, attributes.get("href") or "", base=self._url)
+        if tag == "sup":
+            text = raised(_spaced(text))
         if tag in _HEADINGS:
             line = " ".join(_spaced(text).split())
             return f"\n{'# ' if line and not is_amount(line) else ''}{line}\n"

@@ -254,7 +254,7 @@ def _rows(lines: list[Line], columns: list[Piece], warnings: set[ReadWarning]) -
     gaps = [b.y - a.y for a, b in pairwise(lines)]
     row_gap = sorted(gaps)[len(gaps) * 4 // 5] if gaps else 0
     rows: _Grid = []
-    for line, gap in zip(lines, [row_gap, *gaps], strict=True):
+    for line, (gap, gap_below) in zip(lines, pairwise([row_gap, *gaps, 1e9]), strict=True):
         row = [""] * len(columns)
         for piece in line.pieces:
             places = [at for at, column in enumerate(columns) if piece.overlaps(column)]
@@ -266,7 +266,8 @@ def _rows(lines: list[Line], columns: list[Piece], warnings: set[ReadWarning]) -
                 row[at] = f"{row[at]} {piece.text}".strip()
         pairs = list(zip(rows[-1], row, strict=True)) if rows else []
         is_tight = gap < min(0.85 * row_gap, 1.5 * line.size)
-        runs_on = len(line.pieces) == 1 and line.text[0].islower() and gap < 1.5 * line.size
+        is_near = gap < min(1.5 * line.size, 1.1 * gap_below)
+        runs_on = len(line.pieces) == 1 and line.text[0].islower() and is_near
         is_below_header = len(rows) == 1 and has_amount(*row) and all(a for a, b in pairs if b)
         if (
             pairs

@@ -4,6 +4,7 @@ import io
 import re
 from bisect import bisect_left
 from collections.abc import Iterator
+from itertools import groupby, pairwise
 from statistics import median
 from typing import Any, Final, TypeAlias
 
@@ -15,6 +16,7 @@ from pdfplumber.utils.exceptions import PdfminerException
 from pdfplumber.utils.text import extract_words
 
 from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
+from commerce_agent.domain.services.knowledge.plain_text import raised
 from commerce_agent.domain.services.knowledge.tables import is_amount
 from commerce_agent.domain.value_objects.knowledge import (
     MAX_PDF_PAGES,
@@ -67,11 +69,12 @@ def read_pdf(content: bytes, warnings: set[ReadWarning]) -> str:
 def _page_lines(page: Any, warnings: set[ReadWarning]) -> list[Line]:
     # some programs make text bold by drawing it twice
     chars = list({(c["text"], round(c["x0"]), round(c["top"])): c for c in page.chars}.values())
+    level, turned = list[_Box](), list[_Box]()
     for char in chars:
         char["text"] = "\ufffd" if char["text"].startswith("(cid:") else char["text"]
-    level = [each for each in chars if abs(each["matrix"][1]) <= 0.2 * abs(each["matrix"][0])]
-    turned = [each for each in chars if abs(each["matrix"][1]) > 0.2 * abs(each["matrix"][0])]
+        (turned if abs(char["matrix"][1]) > 0.2 * abs(char["matrix"][0]) else level).append(char)
     _mark_struck(page, level, warnings)
+    _lower_superscripts(level)
     words = extract_words(level, x_tolerance_ratio=0.15)
     words += _annotations(page, words)
     lines = []
@@ -112,6 +115,22 @@ def _mark_struck(page: Any, chars: list[_Box], warnings: set[ReadWarning]) -> No
             warnings.add(ReadWarning.STRUCK_TEXT)
         else:  # it may be a rule that a label covers
             warnings.add(ReadWarning.UNCLEAR_LAYOUT)
+
+
+def _lower_superscripts(chars: list[_Box]) -> None:
+    """Put small raised characters on the line of the word that they follow."""
+    runs = (list(run) for _, run in groupby(chars, lambda c: (c["bottom"], c["height"])))
+    for (*_, base), run in pairwise(runs):
+        first, size = run[0], base["height"]
+        if (
+            first["height"] < 0.9 * size
+            and abs(first["x0"] - base["x1"]) < 0.15 * size
+            and 0.2 * size < base["bottom"] - first["bottom"] < 0.8 * size
+        ):
+            if raised("".join(char["text"] for char in run)).startswith("^"):
+                first["text"] = f"^{first['text']}"
+            for char in run:
+                char.update(top=base["top"], bottom=base["bottom"])
 
 
 def _strike_annotations(page: Any) -> Iterator[_Box]:

@@ -10,7 +10,7 @@ from commerce_agent.application.ports.documents import Document
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.report import Warnings
 from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
-from commerce_agent.domain.services.knowledge.plain_text import with_tables, without_struck_text
+from commerce_agent.domain.services.knowledge.plain_text import with_tables
 from commerce_agent.domain.services.knowledge.tables import has_digit, is_amount, table_text
 from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
 from commerce_agent.infrastructure.documents.html import read_html
@@ -33,11 +33,9 @@ def read_text(
     if len(text) > 4 * MAX_TEXT_LENGTH:
         raise UnreadableDocument(ReadFailure.TOO_LONG)
     text = _HTML_TABLE.sub(lambda match: read_html(match[0], warnings, url=url).text, text)
-    if (valid := without_struck_text(text)) != text:
-        warnings.add(ReadWarning.STRUCK_TEXT)
     if re.search(r"!\[[^\[\]]*\]\(|<img\s", text):
         warnings.add(ReadWarning.PICTURES)
-    return Document(_csv_table(valid, warnings) or with_tables(valid))
+    return Document(_csv_table(text, warnings) or with_tables(text))
 
 
 def _decode(content: bytes, charset: str, warnings: set[ReadWarning]) -> str:

@@ -9,7 +9,7 @@ from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
 from commerce_agent.domain.entities.knowledge import ReadWarning
-from commerce_agent.domain.services.knowledge.plain_text import with_tables
+from commerce_agent.domain.services.knowledge.plain_text import raised, with_tables
 from commerce_agent.domain.services.knowledge.tables import (
     cell_text,
     is_amount,
@@ -75,6 +75,8 @@ class _Part:
                 if "".join(element.itertext()).strip():
                     self._warnings.add(ReadWarning.STRUCK_TEXT)
                 return re.sub(r"[^\t\n]+", " ", self._children(element, paragraph))
+            case "r" if element.find("rPr/vertAlign[@val='superscript']") is not None:
+                return raised(self._children(element, paragraph))
             case "del" | "moveFrom":
                 self._warnings.add(ReadWarning.STRUCK_TEXT)
                 return ""

@@ -9,6 +9,7 @@ _STRUCK: Final = re.compile(
     r"(?<!~)~~(?=[^\s~])(?:[^~\n]|\n(?!\n))+(?<=\S)~~(?!~)"  # Markdown
     r"|(?<![\w~/])~(?=[^\s~])[^~\n|]+(?<=[^\s(/-])~(?![\w~])"  # WhatsApp
     r"|<(s|del|strike)>[^<]*</\1>"
+    r"|(?:[^|\t\n]?[\u0335\u0336])+"  # a combining stroke after each character
 )
 _CELL_WITH_BREAKS: Final = re.compile(
     r'(?<![^\t\n])"((?:[^"\t\n]|"")*\n(?:[^"\t]|"")*)"(?![^\t\n])'
@@ -25,6 +26,11 @@ def without_struck_text(text: str) -> str:
     """Remove what is struck out. The cells of a table keep their places."""
     valid, count = _STRUCK.subn(lambda match: re.sub(r"[^|\t\n]+", " ", match[0]), text)
     return re.sub(" {2,}", " ", valid) if count else text
+
+
+def raised(text: str) -> str:
+    """Keep a superscript apart from the number before it, unless it is a price's thousands."""
+    return f"^{text}" if re.match(r"\d\d?\b", text) else text
 
 
 def with_tables(text: str) -> str:

@@ -120,8 +120,9 @@ def _is_title(rows: list[list[str]]) -> bool:
     if len(set(rows[0]) - {""}) == 1:
         is_beside_empty_corner = not rows[0][0] and others[:1] == [2] and rows[1][0] != ""
         return not is_beside_empty_corner
+    wider = first + 1 if rows[0][0] and has_digit(*rows[0]) else 2 * first
     return any(
-        count >= 2 * first and rows[at][0] and is_header(rows[at], rows[at + 1])
+        count >= wider and rows[at][0] and is_header(rows[at], rows[at + 1])
         for at, count in enumerate(others[:-1], start=1)
     )
 
