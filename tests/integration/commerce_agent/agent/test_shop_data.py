@@ -145,3 +145,13 @@ async def test_both_models_are_told_that_no_restock_message_is_sent(chat):
 
     assert "no message when something is back in stock" in chat.model.calls[-1][0].text
     assert "no message when something is back in stock" in chat.model.checks[-1][-1].text
+
+
+async def test_the_checking_model_gets_the_count_that_a_draft_states(chat):
+    await add_clothes(uow(chat), chat.chat_env.tenant, DRESS)
+    await chat.chat_env.db.execute("UPDATE variants SET on_hand = 17 WHERE sku = 'LRS-NAV-M'")
+    search = asks(("search_products", {"query": "laras navy M"}))
+
+    await chat.say("ada berapa?", search, says("Dress Laras Navy M stoknya 17, Kak."))
+
+    assert '"Navy / M":17' in chat.model.checks[-1][-1].text

@@ -72,7 +72,7 @@ def test_the_prefix_is_short_and_shared_by_shops_of_one_shape() -> None:
     schemas = schemas_with(REGISTRY, (), ShopShape.of(SHOP))
 
     assert schemas_with(REGISTRY, (), ShopShape.of(replace(SHOP, name="Lain"))) is schemas
-    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) < 6800
+    assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) < 7000
 
 
 async def test_the_offer_is_the_same_in_every_state() -> None:

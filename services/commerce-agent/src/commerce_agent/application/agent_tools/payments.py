@@ -250,7 +250,7 @@ def _with_way(
 def _without_way(
     context: AgentContext, order: Order, data: dict[str, object], text: str
 ) -> ToolOutcome:
-    """Say why the order cannot be paid now, likewise."""
+    """Say why the order cannot be paid now: after its confirmation if that is still to be sent."""
     block = Block(name=f"payment {order.number}", text=text)
     if unsent := unsent_confirmation(context, order):
         block = replace(unsent, text=f"{_confirmation(context, order)}\n\n{text}")

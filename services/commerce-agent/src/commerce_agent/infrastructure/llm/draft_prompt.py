@@ -1,5 +1,6 @@
 """The checking model's prompt about a draft: short instructions and the facts that bear on it."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -30,6 +31,7 @@ from shared.kernel.money import Money
 _MAX_CUSTOMER_MESSAGES: Final = 3
 _UNNAMED_PRODUCTS: Final = 3
 _EARLIER_PASSAGES: Final = 3
+_FEW: Final = 5
 _IN_ORDER_FACTS: Final = ("lines", "items", "subtotal", "total", "status", "tracking")
 _MAX_TEXT_LENGTH: Final = 1000
 _STATES: Final = {
@@ -147,12 +149,12 @@ def _products(facts: Sequence[ProductFact], texts: Sequence[str], currency: str)
             ]
             break
     return {
-        "products": {name: _product(variants[name], currency) for name in chosen},
+        "products": {name: _product(variants[name], texts[0], currency) for name in chosen},
         "other_products": [name for name in variants if name not in chosen],
     }
 
 
-def _product(variants: Sequence[ProductFact], currency: str) -> dict[str, Any]:
+def _product(variants: Sequence[ProductFact], text: str, currency: str) -> dict[str, Any]:
     """Describe a product by its axes, if every combination of them exists."""
     places = {tuple(each.variant.split(" / ")): each for each in variants if each.variant}
     axes = [list(dict.fromkeys(values)) for values in zip(*places, strict=False)]
@@ -166,7 +168,7 @@ def _product(variants: Sequence[ProductFact], currency: str) -> dict[str, Any]:
         "about": first.description[:_MAX_TEXT_LENGTH],
         "variants": " x ".join(map("|".join, axes)) if is_grid else "|".join(map(" ".join, places)),
         "sold_out": [each.variant or "all" for each in variants if each.in_stock is False],
-        "stock": "made to order" if first.is_made_to_order else _stock(variants),
+        "stock": "made to order" if first.is_made_to_order else _stock(variants, text),
         "price": usual,
         "other_prices": {price: "|".join(prices[price]) for price in others},
         "from_quantity": {str(n): _amount(price, currency) for n, price in first.quantity_prices},
@@ -175,9 +177,13 @@ def _product(variants: Sequence[ProductFact], currency: str) -> dict[str, Any]:
     return _filled(data)
 
 
-def _stock(variants: Sequence[ProductFact]) -> str:
-    counts = sorted({each.stock for each in variants if each.stock})
-    return " to ".join(map(str, dict.fromkeys(counts[:1] + counts[-1:])))
+def _stock(variants: Sequence[ProductFact], text: str) -> dict[str, int | None]:
+    """Give the counts of a few variants, or of many those that are low or that a text states."""
+    numbers = {int(each) for each in re.findall(r"\d{1,9}", text.replace(".", ""))}
+    counted = [each for each in variants if each.stock]
+    if len(counted) > _FEW:
+        counted = [each for each in counted if each.stock in numbers or (each.stock or 0) <= _FEW]
+    return {each.variant or "all": each.stock for each in counted}
 
 
 def _order(order: OrderFact, currency: str) -> dict[str, Any]:
