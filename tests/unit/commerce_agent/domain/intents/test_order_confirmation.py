@@ -113,6 +113,8 @@ def test_a_plain_yes_agrees(text: str) -> None:
         "ya 2",
         "yang itu",
         "ya\nubah alamat",
+        "ya bener alamatnya itu",
+        "iya sih",
         "ya http://contoh.example",
         "yа",  # its second letter is Cyrillic
         "ok " * 60,

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from typing import Any, Final
+from zoneinfo import ZoneInfo
 
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
@@ -59,6 +60,9 @@ def _order(context: AgentContext, order: Order) -> dict[str, Any]:
     }
     if order.status is OrderStatus.CONFIRMED:
         data["unpaid"] = format_money(order.outstanding, context.language)
+        if order.expires_at is not None:
+            deadline = order.expires_at.astimezone(ZoneInfo(context.timezone))
+            data["held_until"] = f"{deadline:%Y-%m-%d %H:%M}"
         if order.due_now != order.outstanding:
             data["due_now"] = format_money(order.due_now, context.language)
     more = {

@@ -103,7 +103,7 @@ def turn_messages(
         ],
         "looked_up_earlier": earlier,
         "basket_details": _without(basket, _IN_ORDER_FACTS),
-        "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M}",
+        "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M %Z}",
         "done": [*_tool_lines(results, sent), *told] or "nothing",
         "sent_with_draft": sent,
     }

@@ -37,7 +37,7 @@ _FILLER_WORDS = _words(
     kak kakak ka min admin gan sis bang bro mas mbak mba pak bu bos boss dong donk deh dah nih aja
     saja lah yah please pls dan and bun bunda om tante mak dek neng kang uda uni koh ko cece ci cik
     say beb mom cuy kek nek njir anjir jir cuk deng oma opa eyang mbah bude pakde paman bibi haji
-    nah oh nak bgt bgtt banget sekali banyak sih tuh gitu begitu teh teteh aa akang mang koko cici
+    nah oh nak bgt bgtt banget sekali banyak tuh gitu begitu teh teteh aa akang mang koko cici
     jeng ayah papa mama sayang guys ibu bapak mister sir madam ma'am juragan he eh hehe hehehe haha
     hahaha hihi wkwk wkwkwk alhamdulillah bismillah atuh euy gpp gapapa gakpapa asik asyik asiik
     asyiik mah wae cak bli mbok daeng lik lek gus cheers lovely nice awesome good great
@@ -58,7 +58,7 @@ _ORDER_WORDS = _words(
     thanks thank thx you makasih makasi terima kasih trims tq terimakasih nuwun suwun matur hatur
     nuhun sudah udah udh sdh sampun atos semua semuanya itu niku tersebut that's thats this that
     the it's its is all everything pesanan pesanannya ordernya order orderan orderannya my
-    alamatnya datanya looks sounds of course fine works sae with yang yg
+    datanya looks sounds of course fine works sae with yang yg
     """
 )
 _STATEMENT_WORDS = _words("mau mi bayar dibayar transfer tf qris segini segitu kok lho loh do")
