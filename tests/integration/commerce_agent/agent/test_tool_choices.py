@@ -43,11 +43,10 @@ async def test_words_that_name_no_method_get_the_choices(open_shop):
     assert "cod" in error["choices"]
 
 
-async def test_the_default_limit_that_a_release_stored_stops_no_large_order(open_shop):
+async def test_the_default_limit_stops_no_large_order(open_shop):
     model = ScriptedModel(asks(SEARCH), asks(ADD_120, PICK_UP), says("[[order]]"))
     async with open_shop(model) as chat_env:
-        await set_limit(chat_env, 100)
-        await chat_env.db.execute("UPDATE tenants SET selling = selling - 'has_own_limit'")
+        await set_limit(chat_env, SellingRules().most_per_line)
         await ask(chat_env, "120 es kopi susu, ambil sendiri")
 
         assert (await order(chat_env))["shown_digest"]

@@ -156,17 +156,12 @@ def _to_row(tenant: Tenant) -> Row:
     }
 
 
-_FORMER_LINE_LIMIT = 100
-"""The default that earlier releases stored with any selling rule, although no owner chose it."""
-
-
 def _selling_row(rules: SellingRules) -> Row:
     shipping = rules.shipping
     return {
         "order_prefix": rules.order_prefix,
         "hold_minutes": rules.hold / timedelta(minutes=1),
         "most_per_line": rules.most_per_line,
-        **({"has_own_limit": True} if rules.most_per_line == _FORMER_LINE_LIMIT else {}),
         "most_holds": rules.most_holds,
         "shipping": {
             "flat_fee": shipping.flat_fee,
@@ -188,12 +183,11 @@ def to_selling(stored: Mapping[str, Any]) -> SellingRules:
     """Parse stored selling rules. An empty value means the defaults."""
     if not stored:
         return SellingRules()
-    shipping, limit = stored["shipping"], stored["most_per_line"]
-    is_default = limit == _FORMER_LINE_LIMIT and "has_own_limit" not in stored
+    shipping = stored["shipping"]
     return SellingRules(
         order_prefix=stored["order_prefix"],
         hold=timedelta(minutes=stored["hold_minutes"]),
-        most_per_line=SellingRules().most_per_line if is_default else limit,
+        most_per_line=stored["most_per_line"],
         most_holds=stored["most_holds"],
         low_stock_at=stored.get("low_stock_at"),
         shipping=ShippingRule(
