@@ -315,23 +315,3 @@ async def test_the_public_address_must_lead_to_this_installation(http):
     assert (
         await PublicAddressCheck("http://gateway:8000", here, key).check() is AddressState.NOT_HTTPS
     )
-
-
-async def test_the_owner_declines_chooses_and_resets_the_checking_model(
-    http, owner, gateway_db, shop
-):
-    query = "SELECT checking_model, checking_off FROM tenants WHERE id = $1"
-    for value, stored in (
-        ("", (None, True)),
-        ("default-fast", ("default-fast", False)),
-        ("*", (None, False)),
-    ):
-        await http.post("/console/ai/check", data={"checker": value}, headers=owner)
-        assert tuple((await gateway_db.fetch(query, shop.id))[0]) == stored
-        page = (await http.get("/console/ai", headers=owner)).text
-        assert f'<option value="{value}" selected' in page
-        assert "notice warn" not in page.partition("/console/ai/check")[2].partition("</form>")[0]
-
-    await gateway_db.execute("UPDATE tenants SET checking_model = 'gone' WHERE id = $1", shop.id)
-    page = (await http.get("/console/ai", headers=owner)).text
-    assert "notice warn" in page.partition("/console/ai/check")[2].partition("</form>")[0]

@@ -1,4 +1,4 @@
-"""The settings pages for the team, alerts, texts, labels, keys and webhooks."""
+"""The settings pages for the team, alerts, texts, labels, keys, webhooks and checks."""
 
 import re
 
@@ -136,3 +136,21 @@ async def test_a_webhook_is_made_tested_retried_and_deleted(http, gateway_db, sh
     assert "Switched off" in (await http.get(item, headers=owner)).text
     await http.post(f"{item}/delete", headers=owner)
     assert (await http.get(item, headers=owner)).status_code == 404
+
+
+async def test_declining_choosing_and_resetting_the_checking_model(http, owner, gateway_db, shop):
+    query = "SELECT checking_model, checking_off FROM tenants WHERE id = $1"
+    for value, stored in (
+        ("", (None, True)),
+        ("default-fast", ("default-fast", False)),
+        ("*", (None, False)),
+    ):
+        await http.post("/console/ai/check", data={"checker": value}, headers=owner)
+        assert tuple((await gateway_db.fetch(query, shop.id))[0]) == stored
+        page = (await http.get("/console/ai", headers=owner)).text
+        assert f'<option value="{value}" selected' in page
+        assert "notice warn" not in page.partition("/console/ai/check")[2].partition("</form>")[0]
+
+    await gateway_db.execute("UPDATE tenants SET checking_model = 'gone' WHERE id = $1", shop.id)
+    page = (await http.get("/console/ai", headers=owner)).text
+    assert "notice warn" in page.partition("/console/ai/check")[2].partition("</form>")[0]

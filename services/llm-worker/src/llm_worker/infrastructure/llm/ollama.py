@@ -10,7 +10,7 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from shared.kernel.errors import Invalid
 
 MIN_CONTEXT_TOKENS: Final = 8192
-"""A chat's rules and tools take about 4,000 tokens before any message, result or reply."""
+"""A chat's rules and tools take about 2,000 tokens before any message, result or reply."""
 _TIMEOUT_SECONDS: Final = 3
 
 
