@@ -31,7 +31,7 @@ async def test_a_reasoning_model_serves_a_chat(stack, waha, name):
         await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=60)
 
     assert (waha.texts(CUSTOMER), llm.refusals) == ([ANSWER], [])
-    secret = list(llm.service.issued.values())[-1]
+    secret = next(iter(llm.service.issued.values()))
     journal = "SELECT string_agg(body::text, '') FROM turn_steps WHERE tenant_id = $1"
     assert secret in await stack.database.fetchval(journal, shop.id)
 

@@ -287,8 +287,10 @@ async def test_37_an_order_in_a_contacts_name_is_a_name(
     )
     assert name == " ".join(order.split())[:100]
     told = [message for message in prompts(llm) if "kenari37" in json.dumps(message)]
-    assert {message["role"] for message in told} == {"tool"}
-    assert all(json.loads(message["content"]) for message in told)
+    assert {message["role"] for message in told} == {"tool", "user"}
+    for message in told:
+        lines = [line for line in message["content"].split("\n") if "kenari37" in line]
+        assert all(json.loads(line) and "<" not in line for line in lines)
 
 
 @pytest.mark.whole

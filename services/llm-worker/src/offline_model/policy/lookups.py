@@ -23,6 +23,7 @@ PROFILE, CHANGE_PROFILE, HAND_OVER = (
     "update_customer_profile",
     "hand_over_to_human",
 )
+_UNITS = frozenset({"ember", "galon", "gelas", "piring", "mangkuk", "kotak", "botol", "toples"})
 _MAX_QUERIES = 3
 _SINGLE_PRODUCT_INTENTS = frozenset(
     {*(Intent.PRICE, Intent.STOCK, Intent.DETAILS), *(Intent.COMPARE, Intent.PHOTO, Intent.ORDER)}
@@ -79,7 +80,11 @@ def resolve(dialogue: Dialogue, request: Request, position: int) -> tuple[str, .
     if request.queries:
         is_kind = len(request.queries) == 1 and _is_kind_of(dialogue, topic, mentioned)
         return (topic,) if is_kind else request.queries[:_MAX_QUERIES]
-    return (topic,) if topic and not _is_about_catalogue(request) else ()
+    if _is_about_catalogue(request):
+        return ()
+    if mentioned.words and _UNITS.issuperset(mentioned.words):
+        return (mentioned.query,)  # "embernya berapa?"
+    return (topic,) if topic else ()
 
 
 def mentioned_item(dialogue: Dialogue, position: int) -> Item:
