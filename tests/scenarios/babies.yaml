@@ -68,6 +68,7 @@ title: A gift to a pin further away, half in English
 shop: bunda
 chat:
   - customer: hi kak, I need a gift for a newborn, mau bak mandi bayi 1 and one teether yang silikon
+  - customer: "1"
   - customer: please deliver ya, ini sharelocnya
   - customer: {latitude: -7.3386, longitude: 112.7426, address: 'Jl. Letjen Sutoyo No. 15, Waru'}
   - reply: ['/141.000/']

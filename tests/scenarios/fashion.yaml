@@ -176,7 +176,7 @@ shop: gaya
 chat:
   - customer: kalo ambil mukena 3 dapet grosir ga?
   - customer: oh min 6 ya. yaudah 3 aja yg putih
-  - customer: "3"
+  - customer: "1"
   - customer: saya ambil di pasar
   - customer: oke
 ends:

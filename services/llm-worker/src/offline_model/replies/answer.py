@@ -329,7 +329,8 @@ class _Answer:
         A product is reported as missing only if one was clearly asked for.
         """
         text = self._dialogue.texts[position]
-        results = [lookups.search_result(self._dialogue, query) for query in request.queries]
+        queries = request.queries and lookups.resolve(self._dialogue, request, position)
+        results = [lookups.search_result(self._dialogue, query) for query in queries]
         found = [each for each in results if products_of(each) and each and not each.is_near]
         near = [each for result in results for each in products_of(result)]
         rule, score = find_policy(self._dialogue.shop, text, map(name_of, near))

@@ -111,12 +111,16 @@ class ProductIndex:
     ) -> Mention | None:
         start, end = run[0].start(), run[-1].end()
         said = {_key(token[0]) for token in run}
+        names = {each.name for each in before}
         if whole := [each for each in products if keys(each.name) <= said]:
+            # the previous product may have a variant of this name, such as a flavour
+            whole += [
+                each for each in products if each.name in names and keys(each.variant) == said
+            ]
             return Mention(start, end, _closest(whole, said), is_full=True)
         is_size = text[start:end] == "S"
         if not is_size and all(is_filler(each[0]) or each[0] in _COMMON_WORDS for each in run):
             return None
-        names = {each.name for each in before}
         if own := [each for each in products if each.name in names and not said & keys(each.name)]:
             return Mention(start, end, _closest(own, said), is_variant=True)
         other = _PROPER_NOUN.match(text, end)
