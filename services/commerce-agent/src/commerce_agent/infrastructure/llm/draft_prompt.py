@@ -31,7 +31,7 @@ from shared.kernel.money import Money
 _MAX_CUSTOMER_MESSAGES: Final = 3
 _UNNAMED_PRODUCTS: Final = 3
 _EARLIER_PASSAGES: Final = 3
-_FEW: Final = 5
+_LOWEST_COUNTS: Final = 5
 _IN_ORDER_FACTS: Final = ("lines", "items", "subtotal", "total", "status", "tracking")
 _MAX_TEXT_LENGTH: Final = 1000
 _STATES: Final = {
@@ -177,13 +177,12 @@ def _product(variants: Sequence[ProductFact], text: str, currency: str) -> dict[
     return _filled(data)
 
 
-def _stock(variants: Sequence[ProductFact], text: str) -> dict[str, int | None]:
-    """Give the counts of a few variants, or of many those that are low or that a text states."""
-    numbers = {int(each) for each in re.findall(r"\d{1,9}", text.replace(".", ""))}
-    counted = [each for each in variants if each.stock]
-    if len(counted) > _FEW:
-        counted = [each for each in counted if each.stock in numbers or (each.stock or 0) <= _FEW]
-    return {each.variant or "all": each.stock for each in counted}
+def _stock(variants: Sequence[ProductFact], text: str) -> dict[str, int]:
+    """Give the lowest counts, and any count that a text states."""
+    stated = {int(each) for each in re.findall(r"\d{1,9}", text.replace(".", ""))}
+    counts = {each.variant or "all": each.stock for each in variants if each.stock}
+    lowest = sorted(counts, key=counts.__getitem__)[:_LOWEST_COUNTS]
+    return {name: count for name, count in counts.items() if name in lowest or count in stated}
 
 
 def _order(order: OrderFact, currency: str) -> dict[str, Any]:
