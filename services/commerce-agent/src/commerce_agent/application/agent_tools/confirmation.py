@@ -34,7 +34,7 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from shared.kernel.errors import Conflict
 
 _MAX_PLAIN_YES_LINES: Final = 2
-"""How often one recap's customer is asked for a plain yes before staff take over."""
+"""The most requests for a plain yes to one recap. After them the agent is told to hand over."""
 
 
 def confirmed_recap(
