@@ -32,6 +32,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.variants import VariantService
@@ -53,6 +54,7 @@ from commerce_agent.infrastructure.persistence.customers.queries import (
 from commerce_agent.infrastructure.persistence.imports import SqlImportStore
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.knowledge.search import SqlKnowledgeIndex
+from commerce_agent.infrastructure.persistence.orders.packing import SqlPackingQueries
 from commerce_agent.infrastructure.persistence.orders.queries import (
     SqlOrderOverviews,
     SqlOrderQueries,
@@ -158,6 +160,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         order_export=OrderExport(
             files, overviews, SqlTenantQueries(database), SqlReportTotals(database)
         ),
+        packing=PackingService(uow, SqlPackingQueries(database), overviews),
+        packing_queries=SqlPackingQueries(database),
         price_lists=PriceListService(uow),
         vouchers=VoucherService(uow),
         voucher_queries=SqlVoucherQueries(database),

@@ -12,6 +12,7 @@ from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.conversation_queries import ConversationQueries
 from commerce_agent.application.queries.customer_queries import CustomerQueries
 from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
+from commerce_agent.application.queries.packing_queries import PackingQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.receivables import ReceivableQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
@@ -62,6 +63,7 @@ from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.tickets.boards import (
@@ -261,6 +263,8 @@ class CommerceServices:
     order_queries: OrderQueries
     order_overviews: OrderOverviews
     order_export: OrderExport
+    packing: PackingService
+    packing_queries: PackingQueries
     price_lists: PriceListService
     vouchers: VoucherService
     voucher_queries: SqlVoucherQueries

@@ -204,7 +204,9 @@ class SqlOrderOverviews:
         query = select(orders).where(orders.c.tenant_id == tenant_id, orders.c.id.in_(order_ids))
         async with Transaction(self._database, tenant_id) as tx:
             found = await read_orders(tx.connection, tenant_id, query)
-            return {each.order.id: each for each in await _join(tx.connection, tenant_id, found)}
+            return {
+                each.order.id: each for each in await overviews_of(tx.connection, tenant_id, found)
+            }
 
     async def list(
         self, tenant_id: TenantId, which: OrderFilter, *, limit: int = 50, cursor: str | None = None
@@ -222,7 +224,7 @@ class SqlOrderOverviews:
         async with Transaction(self._database, tenant_id) as tx:
             query = query.where(*await order_conditions(tx.connection, tenant_id, which))
             found = await read_orders(tx.connection, tenant_id, query)
-            rows = await _join(tx.connection, tenant_id, found)
+            rows = await overviews_of(tx.connection, tenant_id, found)
         return page_of(
             rows, limit, lambda row: encode_cursor(at=row.order.confirmed_at, id=row.order.id)
         )
@@ -304,7 +306,7 @@ class SqlOrderOverviews:
         return page_of(found, limit, lambda payment: encode_cursor(id=payment.id))
 
 
-async def _join(
+async def overviews_of(
     connection: AsyncConnection, tenant_id: TenantId, found: Sequence[Order]
 ) -> Sequence[OrderOverview]:
     """Add customers and payments to the orders, with one statement for each."""

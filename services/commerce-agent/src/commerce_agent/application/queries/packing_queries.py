@@ -1,0 +1,33 @@
+"""Read model of the orders that wait to be packed."""
+
+from collections.abc import Mapping
+from enum import StrEnum
+from typing import Protocol
+
+from commerce_agent.application.queries.order_queries import OrderOverview
+from commerce_agent.application.queries.page import Page
+from shared.kernel.ids import TenantId
+
+
+class PackingGroup(StrEnum):
+    READY = "ready"
+    LATER = "later"
+    """To be shipped, with a ready day or an agreed time after today."""
+    PICK_UP = "pick_up"
+
+
+class PackingQueries(Protocol):
+    """The orders that are still in the shop and are paid, cash, COD or on credit.
+
+    Test orders are left out. An order with a `packing_hold` is included.
+    """
+
+    async def list(
+        self, tenant_id: TenantId, group: PackingGroup, *, limit: int, cursor: str | None = None
+    ) -> Page[OrderOverview]:
+        """List a group's orders, the oldest first. Raises `BadCursor`, `BadLimit`."""
+        ...
+
+    async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
+        """Count each group's orders, up to `MAX_COUNT`."""
+        ...

@@ -1,0 +1,63 @@
+"""Rules of packing: what keeps an order in the shop, and the pick list of many orders."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_errors import RestUnpaid
+from commerce_agent.domain.entities.order_line import OrderLine
+from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.value_objects.ids import VariantId
+from shared.kernel.errors import Conflict
+
+
+class CancellationUnderWay(Conflict):
+    code = "cancellation_under_way"
+    message = "This order is being cancelled."
+
+
+class RefundUnderWay(Conflict):
+    code = "refund_under_way"
+    message = "A refund of this order is under way."
+
+
+def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
+    """Return the reason why an order that is in the shop should not be packed yet."""
+    if order.called_off is not None and not order.status.is_paid:
+        return CancellationUnderWay()
+    # `asked` remains after a refund has failed.
+    if order.refunds.asked and any(each.refund_due for each in payments):
+        return RefundUnderWay()
+    is_collected = order.is_paid_at_hand_over or order.collect_later or order.is_pick_up
+    return RestUnpaid() if order.is_on_credit and not is_collected else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Pick:
+    """The units of one variant that some orders need."""
+
+    variant_id: VariantId
+    sku: str
+    name: str
+    quantity: int
+    lines: tuple[tuple[str, OrderLine], ...]
+    """Each order's number and its line, which may have options or a note."""
+
+
+def pick_list(orders: Iterable[Order]) -> list[Pick]:
+    """Sum the orders' units by variant, without those that were refunded."""
+    by_variant: dict[VariantId, list[tuple[str, OrderLine]]] = {}
+    for order in orders:
+        for line in order.refunds.remaining(order.lines):
+            by_variant.setdefault(line.variant_id, []).append((order.number or "", line))
+    picks = (
+        Pick(
+            variant_id=variant_id,
+            sku=lines[-1][1].sku,
+            name=lines[-1][1].name,
+            quantity=sum(line.quantity for _, line in lines),
+            lines=tuple(lines),
+        )
+        for variant_id, lines in by_variant.items()
+    )
+    return sorted(picks, key=lambda each: (each.name.casefold(), each.sku))

@@ -1,0 +1,90 @@
+"""SQL read queries for the orders that wait to be packed."""
+
+from collections.abc import Mapping
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Date, DateTime, Select, cast, func, literal, select, tuple_
+
+from commerce_agent.application.queries.order_queries import MAX_COUNT, OrderOverview
+from commerce_agent.application.queries.packing_queries import PackingGroup
+from commerce_agent.application.queries.page import (
+    Page,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.domain.value_objects.delivery import DeliveryMethod
+from commerce_agent.domain.value_objects.order_status import (
+    TO_FULFIL_STATUSES,
+    FulfilmentStatus,
+    OrderStatus,
+)
+from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, overviews_of
+from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT, read_orders
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.tables import tenants
+from shared.persistence.unit_of_work import Transaction
+
+_IN_SHOP = (
+    orders.c.confirmed_at.is_not(None),
+    orders.c.status.in_([OrderStatus.CONFIRMED, *TO_FULFIL_STATUSES]),
+    (orders.c.status != OrderStatus.CONFIRMED) | AWAITS_CASH | ON_CREDIT,
+    orders.c.fulfilment_status.in_([each for each in FulfilmentStatus if not each.is_dispatched]),
+    ~orders.c.is_test,
+)
+_IS_PICK_UP = orders.c.delivery["method"].astext == DeliveryMethod.PICK_UP.value
+_AGREED_TIME = cast(orders.c.delivery["scheduled_for"].astext, DateTime(timezone=True))
+
+
+class SqlPackingQueries:
+    """SQL implementation of `PackingQueries`. Each call is its own transaction."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def list(
+        self, tenant_id: TenantId, group: PackingGroup, *, limit: int, cursor: str | None = None
+    ) -> Page[OrderOverview]:
+        query = _oldest_first(tenant_id, group).limit(validate_limit(limit) + 1)
+        if cursor is not None:
+            after = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
+            position = tuple_(literal(after["at"], orders.c.confirmed_at.type), after["id"])
+            query = query.where(tuple_(orders.c.confirmed_at, orders.c.id) > position)
+        async with Transaction(self._database, tenant_id) as tx:
+            found = await read_orders(tx.connection, tenant_id, query)
+            rows = await overviews_of(tx.connection, tenant_id, found)
+        return page_of(
+            rows, limit, lambda row: encode_cursor(at=row.order.confirmed_at, id=row.order.id)
+        )
+
+    async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
+        capped = (_oldest_first(tenant_id, each).limit(MAX_COUNT) for each in PackingGroup)
+        query = select(
+            *(
+                select(func.count()).select_from(each.subquery()).scalar_subquery()
+                for each in capped
+            )
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            return dict(zip(PackingGroup, (await tx.connection.execute(query)).one(), strict=True))
+
+
+def _oldest_first(tenant_id: TenantId, group: PackingGroup) -> Select[Any]:
+    zone = select(tenants.c.timezone).where(tenants.c.id == tenant_id).scalar_subquery()
+    today = cast(func.timezone(zone, select(func.platform_now()).scalar_subquery()), Date)
+    due_on = func.greatest(orders.c.ready_on, cast(func.timezone(zone, _AGREED_TIME), Date), today)
+    in_group = {
+        PackingGroup.READY: _IS_PICK_UP.is_not(True) & (due_on == today),
+        PackingGroup.LATER: _IS_PICK_UP.is_not(True) & (due_on > today),
+        PackingGroup.PICK_UP: _IS_PICK_UP,
+    }
+    return (
+        select(orders)
+        .where(orders.c.tenant_id == tenant_id, *_IN_SHOP, in_group[group])
+        .order_by(orders.c.confirmed_at, orders.c.id)
+    )
