@@ -20,6 +20,7 @@ from commerce_agent.domain.events.order_events import (
     OrderProofRejected,
     OrderRestRequested,
     OrderShipped,
+    OrderTrackingSet,
 )
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
@@ -133,6 +134,8 @@ def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
     """Yield the customer notification tasks that a domain event triggers."""
     if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
         yield notification_task(NotificationKind(event.name), event.order_id)
+    elif isinstance(event, OrderTrackingSet) and event.is_shipped:
+        yield notification_task(NotificationKind.TRACKING_SET, event.order_id)
     elif isinstance(event, OrderProofRejected | OrderRestRequested):  # an order can have several
         is_rest = isinstance(event, OrderRestRequested)
         kind = NotificationKind.REST_DUE if is_rest else NotificationKind.PROOF_REJECTED

@@ -52,6 +52,7 @@ from commerce_agent.domain.events.order_events import (
     OrderReversed,
     OrderShipped,
     OrderStarted,
+    OrderTrackingSet,
     OrderWrittenOff,
 )
 from commerce_agent.domain.services.line_prices import NO_LOWER_PRICES, LowerPrices
@@ -790,13 +791,29 @@ class Order(Aggregate):
         self._record(OrderPrepared(**self._event_fields(at), number=self.number or ""))
 
     def ship(self, *, tracking: str = "", at: datetime) -> None:
-        """Mark the order as shipped. Raises `IllegalOrderTransition`, `BadText`."""
+        """Mark the order as shipped. Without ``tracking``, it keeps the number that it has.
+
+        Raises `IllegalOrderTransition`, `BadText`.
+        """
         cleaned_tracking = optional_line(tracking, field="tracking", longest=100)
         self._fulfil(FulfilmentStatus.SHIPPED)
-        self.tracking = cleaned_tracking
+        self.tracking = cleaned_tracking or self.tracking
         self._record(
             OrderShipped(**self._event_fields(at), number=self.number or "", tracking=self.tracking)
         )
+
+    def set_tracking(self, tracking: str, *, at: datetime) -> None:
+        """Set or clear the tracking number, before or after shipping. Raises `BadText`."""
+        cleaned = optional_line(tracking, field="tracking", longest=100)
+        if cleaned != self.tracking:
+            self.tracking = cleaned
+            self._record(
+                OrderTrackingSet(
+                    **self._event_fields(at),
+                    number=self.number or "",
+                    is_shipped=self.fulfilment_status.is_dispatched,
+                )
+            )
 
     def deliver(self, *, at: datetime) -> None:
         """Mark the order as delivered. Raises `IllegalOrderTransition`."""

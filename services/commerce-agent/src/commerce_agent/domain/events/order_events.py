@@ -159,6 +159,16 @@ class OrderShipped(OrderEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class OrderTrackingSet(OrderEvent):
+    """The tracking number was added, corrected or removed, other than by shipping the order."""
+
+    name: ClassVar[str] = "order.tracking_set"
+
+    number: str
+    is_shipped: bool
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderDelivered(OrderEvent):
     name: ClassVar[str] = "order.delivered"
 

@@ -86,8 +86,8 @@ class Delivery:
 
     Raises:
         BadText: the address is too long or contains control characters.
-        BadDelivery: shipping has no address, or the time has no time zone.
-        BadPhone: the recipient's phone number is not valid.
+        BadDelivery: shipping has no address, the time has no time zone, or the sender no name.
+        BadPhone: the recipient's or the sender's phone number is not valid.
     """
 
     method: DeliveryMethod
@@ -99,6 +99,9 @@ class Delivery:
     scheduled_for: datetime | None = None
     """The agreed time of pick-up or delivery; ``None`` for as soon as possible."""
     quote: ShippingQuote | None = None
+    sender_name: str = ""
+    """The dropshipper whom the parcel names as its sender; empty for the shop."""
+    sender_phone: str = ""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "address", paragraph(self.address, field="address", longest=500))
@@ -108,6 +111,12 @@ class Delivery:
         object.__setattr__(self, "recipient_name", name)
         if self.recipient_phone:
             object.__setattr__(self, "recipient_phone", parse_phone(self.recipient_phone))
+        sender = optional_line(self.sender_name, field="sender_name", longest=100)
+        object.__setattr__(self, "sender_name", sender)
+        if self.sender_phone:
+            object.__setattr__(self, "sender_phone", parse_phone(self.sender_phone))
+            if not sender:
+                raise BadDelivery("a sender's phone number needs the sender's name")
         if self.scheduled_for is not None and self.scheduled_for.tzinfo is None:
             raise BadDelivery("scheduled_for needs a time zone")
         if self.scheduled_for is not None and not 2000 <= self.scheduled_for.year < 3000:
@@ -121,6 +130,8 @@ class Delivery:
             self.scheduled_for and int(self.scheduled_for.timestamp()),
             self.quote and [self.quote.courier, self.quote.service, self.quote.name],
         ]
+        if self.sender_name:
+            details += [self.sender_name, self.sender_phone]
         return details if any(details) else []
 
 

@@ -17,7 +17,7 @@ EVENTS: Final = frozenset(
         "member": "added changed",
         "order": "cancelled confirmed delivered expired hold_extended line_set paid processing"
         " credit_granted part_paid proof_received proof_rejected refunded reopened rest_overdue"
-        " rest_requested repriced returned reversed shipped started written_off",
+        " rest_requested repriced returned reversed shipped started tracking_set written_off",
         "payment": "applied disputed ended received recorded refunded reversed started",
         "payment_account": "added updated",
         "whatsapp_template": "status_changed",

@@ -71,6 +71,8 @@ def delivery_row(delivery: Delivery | None) -> Row | None:
     details: dict[str, object] = {
         "recipient_name": delivery.recipient_name,
         "recipient_phone": delivery.recipient_phone,
+        "sender_name": delivery.sender_name,
+        "sender_phone": delivery.sender_phone,
         "scheduled_for": delivery.scheduled_for and delivery.scheduled_for.isoformat(),
     }
     if quote is not None:
@@ -96,6 +98,8 @@ def to_delivery(row: Mapping[str, Any] | None) -> Delivery | None:
         location=Location(*row["location"]) if row["location"] else None,
         recipient_name=row.get("recipient_name", ""),
         recipient_phone=row.get("recipient_phone", ""),
+        sender_name=row.get("sender_name", ""),
+        sender_phone=row.get("sender_phone", ""),
         scheduled_for=datetime.fromisoformat(time) if time else None,
         quote=_to_quote(quote | {"cod_fee": cod_fee}) if quote else None,
     )

@@ -203,6 +203,10 @@ class DeliveryBody(RequestBody):
     note: str | None = Field(default=None, max_length=500, description="A note for the shop.")
     recipient_name: str = Field(default="", max_length=100)
     recipient_phone: str = Field(default="", max_length=40)
+    sender_name: str = Field(
+        default="", max_length=100, description="A dropshipper, named on the parcel as its sender."
+    )
+    sender_phone: str = Field(default="", max_length=40)
     scheduled_for: AwareDatetime | None = Field(
         default=None, description="Checked against opening hours and lead time by `show`."
     )
@@ -215,6 +219,8 @@ class DeliveryBody(RequestBody):
             location=self.location.location() if self.location else None,
             recipient_name=self.recipient_name,
             recipient_phone=self.recipient_phone,
+            sender_name=self.sender_name,
+            sender_phone=self.sender_phone,
             scheduled_for=self.scheduled_for,
         )
 
@@ -296,13 +302,15 @@ class ShippingQuoteResponse(ResponseBody):
 
 
 class OrderDeliveryResponse(ResponseBody):
-    """Recipient, time and quote are left out unless the order has them."""
+    """Recipient, sender, time and quote are left out unless the order has them."""
 
     method: str
     address: str
     location: LocationResponse | None
     recipient_name: str = Field(default="", exclude_if=not_)
     recipient_phone: str = Field(default="", exclude_if=not_)
+    sender_name: str = Field(default="", exclude_if=not_)
+    sender_phone: str = Field(default="", exclude_if=not_)
     scheduled_for: datetime | None = Field(default=None, exclude_if=not_)
     quote: ShippingQuoteResponse | None = Field(default=None, exclude_if=not_)
 

@@ -130,7 +130,7 @@ class OrderNotifier:
         language = language_of(customer.language, tenant.language)
         custom = await uow.notices.find(occasion, language)
         receipts = await uow.payments.receipts_of(order.id)
-        reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, receipts)))
+        reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, order, receipts)))
         if (custom is not None and not custom.is_sent) or await uow.sends.has(reply_id):
             return
         values = order_values(tenant, customer, order, receipts, language, at)
@@ -198,8 +198,10 @@ async def _rejection_reason(
     return None if any(each.created_at > at for each in receipts) else proofs[-1].reason or None
 
 
-def _repeat_suffix(occasion: NotificationKind, payments: Sequence[Payment]) -> str:
-    """Tell the notification of a reopened order's payment from that of the reversed one."""
+def _repeat_suffix(occasion: NotificationKind, order: Order, payments: Sequence[Payment]) -> str:
+    """Tell a notification from an earlier one of its kind: of a reversed payment, or a number."""
+    if occasion is NotificationKind.TRACKING_SET:
+        return f" {order.version}"
     reversals = sum(1 for each in payments if each.reversed_by)
     return f" {reversals}" if reversals and occasion in _PAID else ""
 
@@ -244,6 +246,8 @@ def _is_still_true(
         return not order.status.holds_stock  # a recorded payment may have been reversed since
     if occasion is NotificationKind.SHIPPED and (order.is_paid_at_hand_over or order.is_pick_up):
         return order.fulfilment_status is FulfilmentStatus.SHIPPED  # not if it was handed over
+    if occasion is NotificationKind.TRACKING_SET:
+        return bool(order.tracking) and order.fulfilment_status is FulfilmentStatus.SHIPPED
     if occasion is NotificationKind.UNMATCHED:
         return any(each.balance.unapplied for each in payments)
     return True

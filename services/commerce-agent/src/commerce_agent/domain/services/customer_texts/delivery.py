@@ -23,6 +23,7 @@ _TEXTS: Final = {
     "id": {
         "recipient": "Penerima: {who}",
         "collector": "Diambil oleh: {who}",
+        "sender": "Pengirim: {who}",
         "time": "Waktu: {time}",
         "clock": "EEEE d MMM, HH.mm",
         "last_address": "📍 Alamat terakhir: {address}\nBalas *alamat sama* untuk kirim ke sana.",
@@ -59,6 +60,7 @@ _TEXTS: Final = {
     "en": {
         "recipient": "Recipient: {who}",
         "collector": "Picked up by: {who}",
+        "sender": "Sender: {who}",
         "time": "Time: {time}",
         "clock": "EEEE d MMM, HH:mm",
         "last_address": "📍 Last address: {address}\nReply *same address* to ship there.",
@@ -96,11 +98,13 @@ _TEXTS: Final = {
 
 
 def detail_lines(delivery: Delivery, language: str) -> Iterator[str]:
-    """Yield the recipient and the time, if the order has them."""
+    """Yield the recipient, the sender and the time, if the order has them."""
     words = _words(language)
     if recipient := ", ".join(filter(None, (delivery.recipient_name, delivery.recipient_phone))):
         key = "collector" if delivery.method is DeliveryMethod.PICK_UP else "recipient"
         yield words[key].format(who=recipient)
+    if sender := ", ".join(filter(None, (delivery.sender_name, delivery.sender_phone))):
+        yield words["sender"].format(who=sender)
     if delivery.scheduled_for is not None:
         yield words["time"].format(time=time_text(delivery.scheduled_for, language))
 

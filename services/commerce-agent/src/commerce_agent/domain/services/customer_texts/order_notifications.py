@@ -25,6 +25,8 @@ class NotificationKind(StrEnum):
 
     PAID = "order.paid"
     SHIPPED = "order.shipped"
+    TRACKING_SET = "order.tracking_set"
+    """A shipped order's tracking number came late or was corrected."""
     READY = "order.ready"
     """Shipped, for an order that the customer picks up."""
     REFUNDED = "order.refunded"
@@ -97,6 +99,10 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "Siapkan uang tunai *{{ cash_due? }}* untuk kurir ya.\n{{ money_note? }}",
         "en": "📦 Order *{{ number }}* is on its way.\nTracking number: {{ tracking? }}\n"
         "Please have *{{ cash_due? }}* in cash ready for the courier.\n{{ money_note? }}",
+    },
+    NotificationKind.TRACKING_SET: {
+        "id": "📦 Nomor resi terbaru untuk pesanan *{{ number }}*: {{ tracking }}",
+        "en": "📦 The tracking number of order *{{ number }}* is now: {{ tracking }}",
     },
     NotificationKind.READY: {
         "id": "🛍️ Pesanan *{{ number }}* sudah siap diambil. Kami tunggu ya, {{ name }}!\n"
@@ -299,6 +305,12 @@ STANDARD_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "id": "Pesanan {{number}} sudah dikirim. Nomor resi: {{tracking}}. Balas pesan ini jika "
         "ada pertanyaan.",
         "en": "Your order {{number}} is on its way. Tracking number: {{tracking}}. Reply to this "
+        "message if you have a question.",
+    },
+    NotificationKind.TRACKING_SET: {
+        "id": "Nomor resi terbaru untuk pesanan {{number}} adalah {{tracking}}. Balas pesan ini "
+        "jika ada pertanyaan.",
+        "en": "The tracking number of your order {{number}} is now {{tracking}}. Reply to this "
         "message if you have a question.",
     },
     NotificationKind.READY: {

@@ -24,6 +24,7 @@ router = console_router("/console/settings/notifications", Scope.TENANT_WRITE)
 OCCASIONS: Final = {
     NotificationKind.PAID: N_("When the payment arrives"),
     NotificationKind.SHIPPED: N_("When the order is shipped"),
+    NotificationKind.TRACKING_SET: N_("When a tracking number is added or corrected"),
     NotificationKind.READY: N_("When the order is ready for pick-up"),
     NotificationKind.REFUNDED: N_("When money is refunded"),
     NotificationKind.UNMATCHED: N_("When a payment does not match the order"),
@@ -66,6 +67,7 @@ OWN_PLACEHOLDERS: Final = {
     NotificationKind.RETURNED: _MONEY_NOTE,
     NotificationKind.PAYMENT_REVERSED: _AMOUNT | _DUE,
     NotificationKind.SHIPPED: {"tracking?": N_("Tracking number"), "cash_due?": N_("Cash to pay")},
+    NotificationKind.TRACKING_SET: {"tracking": N_("Tracking number")},
     NotificationKind.READY: {"cash_due?": N_("Cash to pay")},
     NotificationKind.PROOF_REJECTED: {"reason": N_("Reason"), "held_until?": N_("Time limit")},
     NotificationKind.REFUNDED: _AMOUNT,
