@@ -1,4 +1,4 @@
-"""The gateway keeps an idle connection open for longer than a proxy does."""
+"""When the gateway closes a connection: later than a proxy, and not before its answer is read."""
 
 import asyncio
 import socket
@@ -16,35 +16,54 @@ def test_the_default_outlasts_caddys_two_minutes():
     assert HttpSettings().http_keep_alive_seconds > timedelta(minutes=2)
 
 
-@pytest.mark.parametrize("fast_path", [True, False])
-async def test_the_setting_decides_when_an_idle_connection_closes(
-    gateway_db, monkeypatch, fast_path
-):
+@pytest.fixture(params=[True, False], ids=["fast path", "plain"])
+async def port(request, gateway_db, monkeypatch):
     monkeypatch.setattr(BoundedHttp, "most", BoundedHttp.most)
     with socket.create_server(("127.0.0.1", 0)) as free:
         port = free.getsockname()[1]
     settings = settings_for(
-        gateway_db, http_port=port, http_keep_alive_seconds=77, http_fast_path=fast_path
+        gateway_db, http_port=port, http_keep_alive_seconds=77, http_fast_path=request.param
     )
     stop = asyncio.Event()
     serving = asyncio.create_task(serve(settings, stop))
     try:
-        reader, writer = await _connect(port, serving)
-        writer.write(b"GET /health HTTP/1.1\r\nhost: localhost\r\n\r\n")
-        assert (await reader.readuntil(b"}")).startswith(b"HTTP/1.1 200")
-        [connection] = [each for each in BoundedHttp._idle if each.server[1] == port]
-        closes_in = connection.timeout_keep_alive_task.when() - asyncio.get_running_loop().time()
-        writer.close()
-        assert 50 < closes_in <= 78
+        await _wait_until_listening(port, serving)
+        yield port
     finally:
         stop.set()
         await serving
 
 
-async def _connect(port, serving):
+async def test_the_setting_decides_when_an_idle_connection_closes(port):
+    reader, writer = await asyncio.open_connection("127.0.0.1", port)
+    writer.write(b"GET /health HTTP/1.1\r\nhost: localhost\r\n\r\n")
+    assert (await reader.readuntil(b"}")).startswith(b"HTTP/1.1 200")
+    [connection] = [
+        each for each in BoundedHttp._idle if each.client == writer.get_extra_info("sockname")
+    ]
+    closes_in = connection.timeout_keep_alive_task.when() - asyncio.get_running_loop().time()
+    writer.close()
+    assert 50 < closes_in <= 78
+
+
+async def test_a_client_that_is_still_uploading_receives_the_whole_refusal(port):
+    size = 20_000_000  # more than the sockets' buffers hold
+    reader, writer = await asyncio.open_connection("127.0.0.1", port)
+    writer.write(b"POST /health HTTP/1.1\r\nhost: localhost\r\ncontent-length: %d\r\n\r\n" % size)
+    writer.write(b"x" * size)
+    await writer.drain()
+    answer = await reader.read()
+    writer.close()
+    assert answer.startswith(b"HTTP/1.1 413")
+    assert b'"content_too_large"' in answer
+
+
+async def _wait_until_listening(port, serving):
     while not serving.done():
         try:
-            return await asyncio.open_connection("127.0.0.1", port)
+            _, writer = await asyncio.open_connection("127.0.0.1", port)
         except ConnectionRefusedError:
             await asyncio.sleep(0.05)
+        else:
+            return writer.close()
     raise AssertionError("the gateway stopped")

@@ -8,7 +8,7 @@ import resource
 from contextlib import suppress
 from datetime import timedelta
 from itertools import islice
-from typing import Any, ClassVar
+from typing import Any, ClassVar, cast
 
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
@@ -16,6 +16,8 @@ MAX_HEADER_BYTES = 65_536
 """Limit on a request's non-body bytes: request line, headers, chunk framing and trailers."""
 _HEADER_TIMEOUT = timedelta(seconds=20)
 """Time allowed for the request line and headers."""
+_LINGER = timedelta(seconds=5)
+"""Time for a client that is still sending a body to read the response that refused it."""
 _TOO_LARGE = (
     b"HTTP/1.1 431 Request Header Fields Too Large\r\n"
     b"content-length: 0\r\nconnection: close\r\n\r\n"
@@ -35,6 +37,32 @@ def max_connections() -> int:
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
     files = _MAX_CONNECTIONS if hard == resource.RLIM_INFINITY else hard
     return min(_MAX_CONNECTIONS, max(files - _RESERVED_FILES, files // 2))
+
+
+class _LingeringClose(asyncio.Protocol):
+    """The transport of one response. It closes in stages while the request is still arriving.
+
+    Closing a socket that has unread data resets it, and the client may then lose the response
+    (RFC 9112, section 9.6). So this takes the connection over and discards the rest of the request.
+    """
+
+    def __init__(self, http: HttpToolsProtocol) -> None:
+        self._http = http
+        self.write, self.is_closing = http.transport.write, http.transport.is_closing
+
+    def close(self) -> None:
+        http, transport = self._http, self._http.transport
+        if http.cycle.more_body and not (http.pipeline or transport.is_closing()):
+            transport.set_protocol(self)
+            http.flow.resume_reading()
+            http.loop.call_later(_LINGER.total_seconds(), transport.abort)
+            with suppress(OSError):  # the client has already gone
+                transport.write_eof()
+        else:
+            transport.close()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self._http.connection_lost(exc)
 
 
 class BoundedHttp(HttpToolsProtocol):
@@ -84,6 +112,8 @@ class BoundedHttp(HttpToolsProtocol):
     def on_headers_complete(self) -> None:
         self._mark_busy()
         super().on_headers_complete()
+        if self.cycle is not None:  # an upgrade to a WebSocket has none
+            self.cycle.transport = cast("asyncio.Transport", _LingeringClose(self))
 
     def on_response_complete(self) -> None:
         super().on_response_complete()
