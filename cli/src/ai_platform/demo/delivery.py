@@ -3,14 +3,17 @@
 from datetime import timedelta
 from typing import Final
 
-from ai_platform.demo.shop import DemoDelivery, kopi_braga
+from ai_platform.demo.shop import DemoShop, kopi_braga
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.delivery.couriers import CourierAccount, RateProvider
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, Zone
 from shared.kernel.ids import TenantId
 
+_PICK_UP_PHONE: Final = "+6280000000000"
 
-def delivery_rules(delivery: DemoDelivery) -> DeliveryRules:
+
+def delivery_rules(shop: DemoShop) -> DeliveryRules:
+    delivery = shop.delivery
     return DeliveryRules(
         home_city=delivery.city,
         zones=tuple(
@@ -30,12 +33,15 @@ def delivery_rules(delivery: DemoDelivery) -> DeliveryRules:
             provider=RateProvider.SANDBOX,
             origin_postal_code=delivery.postal_code,
             couriers=tuple(delivery.couriers),
+            contact_name=shop.name,
+            contact_phone=_PICK_UP_PHONE,
+            origin_address=shop.address,
         ),
     )
 
 
 SHOP_LOCATION: Final = kopi_braga().delivery.location
-DEMO_DELIVERY: Final = delivery_rules(kopi_braga().delivery)
+DEMO_DELIVERY: Final = delivery_rules(kopi_braga())
 """The coffee shop's."""
 
 

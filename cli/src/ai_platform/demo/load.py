@@ -182,7 +182,7 @@ class DemoLoader:
             await self.tenants.set_shipping(
                 created.id, ShippingRule(origin=Location(*shop.delivery.location))
             )
-            await seed_delivery_rules(self.tenants.uow, created.id, delivery_rules(shop.delivery))
+            await seed_delivery_rules(self.tenants.uow, created.id, delivery_rules(shop))
             return created.id
 
     async def _terms(self, tenant_id: TenantId, shop: DemoShop) -> None:

@@ -99,7 +99,7 @@ class ShippingSpec(StrictModel):
     def delivery_rules(self) -> DeliveryRules:
         if self.like_demo:
             slug = COFFEE_SHOP if self.like_demo is True else self.like_demo
-            return delivery_rules(demo_shops()[slug].delivery)
+            return delivery_rules(demo_shops()[slug])
         return DeliveryRules(
             area=Area.parse(self.area),
             outside=self.outside,

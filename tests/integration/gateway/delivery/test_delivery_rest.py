@@ -9,6 +9,12 @@ from tests.support.fakes.fake_waha import Reset, Status
 from tests.support.gateway.app import is_problem
 
 ACCOUNT = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne", "sicepat"]}
+NO_PICK_UP = {
+    "contact_name": "",
+    "contact_phone": "",
+    "origin_address": "",
+    "collection": "pick_up",
+}
 SURABAYA = {"method": "shipping", "address": "Jl. Darmo 5, Wonokromo, Surabaya"}
 EAST_JAVA = {
     "name": "Jatim",
@@ -76,7 +82,7 @@ async def test_the_key_is_checked_kept_and_never_shown(orders_api, shop, gateway
     public = {"provider": "biteship", "origin_postal_code": "40115", "couriers": ["jne"]}
     await orders_api.must("PUT", "/courier-account", public)
 
-    assert await orders_api.must("GET", "/courier-account") == public
+    assert await orders_api.must("GET", "/courier-account") == public | NO_PICK_UP
     [row] = await gateway_db.fetch("SELECT delivery::text FROM tenants WHERE id = $1", shop.id)
     assert KEY not in row[0]
     assert KEY.encode().hex() not in row[0]

@@ -4,11 +4,12 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Final, Protocol
+from typing import Any, Final, Protocol
 
 import structlog
 
 from commerce_agent.application.ports.delivery import (
+    CourierBookings,
     CourierGateway,
     CourierGateways,
     CourierKeyRefused,
@@ -23,6 +24,8 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.ticket import TicketDraft
 from commerce_agent.domain.services.delivery.couriers import (
     BadCourierAccount,
+    BookingNotSetUp,
+    CollectionMethod,
     CourierAccount,
     NoShippingRate,
     Rate,
@@ -89,20 +92,33 @@ class DeliverySettings:
         origin_postal_code: str,
         couriers: Sequence[str],
         key: str = "",
+        contact_name: str | None = None,
+        contact_phone: str | None = None,
+        origin_address: str | None = None,
+        collection: CollectionMethod | None = None,
     ) -> CourierAccount:
-        """Check the key with the provider and save the account. No ``key`` keeps the saved one.
+        """Check the key with the provider and save the account. Omitted fields stay as saved.
 
         Raises:
-            BadCourierAccount, CourierKeyRefused, CouriersUnavailable: nothing is changed.
+            BadCourierAccount, BadPhone, BadText, CourierKeyRefused, CouriersUnavailable: nothing
+                is changed.
         """
         tenant = await self._tenant(tenant_id)
         if tenant.currency != "IDR":
             raise BadCourierAccount("courier rates need a shop that sells in rupiah")
-        account = CourierAccount(
-            provider=provider,
-            origin_postal_code=origin_postal_code,
-            couriers=tuple(dict.fromkeys(couriers)),
-        )
+        given: dict[str, Any] = {
+            "provider": provider,
+            "origin_postal_code": origin_postal_code,
+            "couriers": tuple(dict.fromkeys(couriers)),
+            "key_ciphertext": b"",
+            "contact_name": contact_name,
+            "contact_phone": contact_phone,
+            "origin_address": origin_address,
+            "collection": collection,
+        }
+        fields = {name: value for name, value in given.items() if value is not None}
+        saved = tenant.delivery.account
+        account = replace(saved, **fields) if saved else CourierAccount(**fields)
         if provider is RateProvider.BITESHIP:
             key = key.strip() or self._key(tenant)
             if not _BITESHIP_KEY.fullmatch(key):
@@ -128,6 +144,13 @@ class DeliverySettings:
     def gateway(self, tenant: Tenant, account: CourierAccount) -> CourierGateway:
         """Open the gateway for the tenant's account. Raises `CouriersUnavailable`."""
         return self.gateways.open(account.provider, self._key(tenant))
+
+    def bookings(self, tenant: Tenant, account: CourierAccount) -> CourierBookings:
+        """Open the account's bookings. Raises `CouriersUnavailable` and `BookingNotSetUp`."""
+        gateway = self.gateway(tenant, account)
+        if not isinstance(gateway, CourierBookings):
+            raise BookingNotSetUp
+        return gateway
 
     def _key(self, tenant: Tenant) -> str:
         account = tenant.delivery.account

@@ -1,14 +1,24 @@
-"""Opens a shop's courier service: Biteship, or the sandbox with made-up rates."""
+"""Opens a shop's courier service: Biteship, or the sandbox with made-up rates and parcels."""
 
 import math
+import re
 from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import timedelta
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, timedelta
 from typing import Final
 
-from commerce_agent.application.ports.delivery import CourierGateway, CouriersUnavailable, Parcel
+from commerce_agent.application.ports.delivery import (
+    Booking,
+    BookingNotFound,
+    BookingRefused,
+    BookingRequest,
+    CourierGateway,
+    CouriersUnavailable,
+    Parcel,
+)
 from commerce_agent.domain.services.delivery.couriers import (
     COURIERS,
+    BookingStatus,
     ParcelStatus,
     Rate,
     RateProvider,
@@ -19,6 +29,7 @@ from commerce_agent.infrastructure.delivery.biteship_client import BITESHIP_URL,
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from shared.config.settings import PlatformSettings
 from shared.kernel.clock import Clock, utc_now
+from shared.kernel.errors import Detail
 
 _SERVICES: Final = {
     "jne": (("reg", "Reguler", 1000, 2), ("yes", "YES", 9000, 1)),
@@ -26,11 +37,24 @@ _SERVICES: Final = {
 }
 """Code, name, surcharge per kilogram and days, by courier."""
 _REGULAR: Final = (("reg", "Reguler", 0, 2),)
+_JOURNEY: Final = (
+    (timedelta(0), BookingStatus.WAITING, "Menunggu kurir [demo]"),
+    (timedelta(minutes=10), BookingStatus.IN_TRANSIT, "Paket diterima kurir [demo]"),
+    (timedelta(minutes=20), BookingStatus.DELIVERED, "Paket sudah diterima [demo]"),
+)
+"""The steps of a booked parcel, by the time since its booking."""
+_WAYBILL: Final = re.compile(r"DEMO([0-9]{16})")
+_TICKS_PER_MILLISECOND: Final = 4096
+"""The resolution of the time in the platform's ids, which is unique within a process."""
 
 
 @dataclass(frozen=True, slots=True)
 class SandboxCouriers:
-    """Implements `CourierGateway`. Fees grow with weight and the distance between postal codes."""
+    """Implements `CourierGateway` and `CourierBookings`, and stores nothing.
+
+    Fees grow with weight and the distance between postal codes. A waybill holds the time of its
+    booking's reference, from which the parcel's status follows. A cancellation is not remembered.
+    """
 
     now: Clock
 
@@ -55,7 +79,12 @@ class SandboxCouriers:
         ]
 
     async def track(self, courier: str, waybill: str) -> Tracking:
-        """Report every parcel as on its way."""
+        """Report a booked parcel's journey, and any other parcel as on its way."""
+        if journey := self._journey(waybill):
+            status, events = journey
+            return Tracking(
+                courier=courier, waybill=waybill, status=status.parcel_status, events=events
+            )
         now = self.now()
         return Tracking(
             courier=courier,
@@ -65,6 +94,43 @@ class SandboxCouriers:
                 TrackingEvent(now - timedelta(minutes=1), "Paket menuju kota tujuan [demo]"),
                 TrackingEvent(now - timedelta(minutes=2), "Paket diterima kurir [demo]"),
             ),
+        )
+
+    async def book(self, request: BookingRequest) -> Booking:
+        parcel = Parcel(
+            origin_postal_code=request.origin.postal_code,
+            postal_code=request.destination.postal_code,
+            grams=sum(each.grams * each.quantity for each in request.items),
+            value=0,
+        )
+        rates = await self.rates(parcel, [each for each in COURIERS if each == request.courier])
+        fee = next((each.fee for each in rates if each.service == request.service), None)
+        if fee is None:
+            reason = Detail("the courier has no such service")
+            raise BookingRefused(reason, reason=reason)
+        milliseconds, ticks = request.reference.int >> 80, request.reference.int >> 64 & 0xFFF
+        waybill = f"DEMO{milliseconds * _TICKS_PER_MILLISECOND + ticks}"
+        return replace(await self.booking(waybill), price=fee)
+
+    async def booking(self, provider_id: str) -> Booking:
+        if not (journey := self._journey(provider_id)):
+            raise BookingNotFound
+        status, events = journey
+        return Booking(id=provider_id, status=status, note=events[0].note, waybill=provider_id)
+
+    async def cancel(self, provider_id: str, reason: str) -> None:
+        if (await self.booking(provider_id)).status is not BookingStatus.WAITING:
+            refusal = Detail("the courier has already picked the parcel up")
+            raise BookingRefused(refusal, reason=refusal)
+
+    def _journey(self, waybill: str) -> tuple[BookingStatus, tuple[TrackingEvent, ...]] | None:
+        if not (match := _WAYBILL.fullmatch(waybill)):
+            return None
+        booked_at = datetime.fromtimestamp(int(match[1]) / _TICKS_PER_MILLISECOND / 1000, UTC)
+        age = max(self.now() - booked_at, timedelta(0))
+        steps = [each for each in reversed(_JOURNEY) if each[0] <= age]
+        return steps[0][1], tuple(
+            TrackingEvent(booked_at + after, note) for after, _, note in steps
         )
 
 

@@ -61,10 +61,12 @@ class ProviderHttp:
         json: object = None,
         headers: Mapping[str, str] | None = None,
         returns_403: bool = False,
+        time_limit: timedelta | None = None,
     ) -> ProviderResponse:
         """Make one request, using Basic auth with ``key`` as the user and no password.
 
         ``returns_403`` is for a provider whose 403 says in its body whether the key is the cause.
+        ``time_limit`` replaces the client's timeout for this request.
 
         Raises:
             ProviderUnavailable: a timeout, an outage or a rate limit.
@@ -75,9 +77,12 @@ class ProviderHttp:
             "authorization": "Basic " + base64.b64encode(f"{key}:".encode()).decode(),
             **(headers or {}),
         }
-        request = self._client.build_request(method, url, headers=request_headers, json=json)
+        seconds = (time_limit or self._timeout).total_seconds()
+        request = self._client.build_request(
+            method, url, headers=request_headers, json=json, timeout=seconds
+        )
         try:
-            async with asyncio.timeout(self._timeout.total_seconds()):
+            async with asyncio.timeout(seconds):
                 status, response_headers, content = await self._exchange(request)
         except (TimeoutError, httpx2.HTTPError) as error:
             raise ProviderUnavailable from error

@@ -5,7 +5,11 @@ from dataclasses import asdict
 from datetime import datetime, timedelta
 from typing import Any, Final
 
-from commerce_agent.domain.services.delivery.couriers import CourierAccount, RateProvider
+from commerce_agent.domain.services.delivery.couriers import (
+    CollectionMethod,
+    CourierAccount,
+    RateProvider,
+)
 from commerce_agent.domain.services.delivery.rules import Area, DeliveryRules, OutsideArea, Zone
 from commerce_agent.domain.value_objects.delivery import (
     Delivery,
@@ -37,6 +41,10 @@ def delivery_rules_row(rules: DeliveryRules) -> Row:
             "origin_postal_code": account.origin_postal_code,
             "couriers": list(account.couriers),
             "key_ciphertext": account.key_ciphertext.hex(),
+            "contact_name": account.contact_name,
+            "contact_phone": account.contact_phone,
+            "origin_address": account.origin_address,
+            "collection": account.collection.value,
         },
     }
 
@@ -59,6 +67,10 @@ def to_delivery_rules(stored: Mapping[str, Any]) -> DeliveryRules:
             origin_postal_code=account["origin_postal_code"],
             couriers=tuple(account["couriers"]),
             key_ciphertext=bytes.fromhex(account["key_ciphertext"]),
+            contact_name=account.get("contact_name", ""),
+            contact_phone=account.get("contact_phone", ""),
+            origin_address=account.get("origin_address", ""),
+            collection=CollectionMethod(account.get("collection", CollectionMethod.PICK_UP)),
         ),
     )
 

@@ -8,6 +8,7 @@ from pydantic import Field, SecretStr
 
 from commerce_agent.domain.services.delivery.couriers import (
     COURIERS,
+    CollectionMethod,
     ParcelStatus,
     RateProvider,
     ShippingOffer,
@@ -117,11 +118,19 @@ class DeliveryRulesBody(RequestBody):
 
 
 class CourierAccountBody(RequestBody):
+    """Bookings need the contact and the address. Omit them to keep them; send `""` to clear."""
+
     provider: RateProvider = RateProvider.BITESHIP
     api_key: SecretStr | None = Field(default=None, description="Omit it to keep the saved key.")
     origin_postal_code: str = Field(pattern=r"^[1-9][0-9]{4}$")
     couriers: list[str] = Field(
         min_length=1, max_length=len(COURIERS), description=f"Of {', '.join(COURIERS)}."
+    )
+    contact_name: str | None = Field(default=None, max_length=100)
+    contact_phone: str | None = Field(default=None, max_length=40)
+    origin_address: str | None = Field(default=None, max_length=500)
+    collection: CollectionMethod | None = Field(
+        default=None, description="The default for bookings."
     )
 
 
@@ -129,6 +138,10 @@ class CourierAccountResponse(ResponseBody):
     provider: RateProvider
     origin_postal_code: str
     couriers: list[str]
+    contact_name: str = ""
+    contact_phone: str = ""
+    origin_address: str = ""
+    collection: CollectionMethod = CollectionMethod.PICK_UP
 
 
 class RateRequest(RequestBody):

@@ -1,4 +1,4 @@
-"""Couriers and their services, a shop's account for their rates, and the choice among them."""
+"""Couriers and their services, a shop's account with them, and the choice among them."""
 
 import re
 from collections.abc import Sequence
@@ -8,7 +8,9 @@ from enum import StrEnum
 from typing import Final
 
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
-from shared.kernel.errors import Detail, Invalid
+from commerce_agent.domain.value_objects.phone import parse_phone
+from commerce_agent.domain.value_objects.text import optional_line, paragraph
+from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.money import Money
 
 COURIERS: Final = {
@@ -35,21 +37,63 @@ class BadCourierAccount(Invalid):
     message = "The courier account is not valid."
 
 
+class BookingNotSetUp(Conflict):
+    code = "booking_not_set_up"
+    message = "To book couriers, add a courier account and a pick-up address in the settings."
+
+
 class RateProvider(StrEnum):
     BITESHIP = "biteship"
     SANDBOX = "sandbox"
 
 
+class CollectionMethod(StrEnum):
+    """The way in which a parcel reaches the courier."""
+
+    PICK_UP = "pick_up"
+    DROP_OFF = "drop_off"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Stop:
+    """One end of a parcel's route, with the person whom the courier calls there."""
+
+    name: str
+    phone: str
+    address: str
+    postal_code: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CourierAccount:
-    """Where a shop gets rates and tracking. Raises `BadCourierAccount`."""
+    """A shop's account for rates, tracking and bookings.
+
+    Raises:
+        BadCourierAccount, BadPhone, BadText: a field is not valid.
+    """
 
     provider: RateProvider
     origin_postal_code: str
     couriers: tuple[str, ...]
     key_ciphertext: bytes = field(default=b"", repr=False)
+    contact_name: str = ""
+    contact_phone: str = ""
+    origin_address: str = ""
+    """Needed for bookings, with the contact. Couriers also bring undelivered parcels back here."""
+    collection: CollectionMethod = CollectionMethod.PICK_UP
+    """The default for new bookings."""
 
     def __post_init__(self) -> None:
+        phone = self.contact_phone.strip()
+        origin = {
+            "contact_name": optional_line(self.contact_name, field="contact_name", longest=100),
+            "contact_phone": phone and parse_phone(phone),
+            "origin_address": paragraph(self.origin_address, field="origin_address", longest=500),
+        }
+        if any(origin.values()) and not all(origin.values()):
+            raise BadCourierAccount("give the pick-up name, phone and address together, or none")
+        for name, value in origin.items():
+            object.__setattr__(self, name, value)
         if not re.fullmatch(r"[1-9][0-9]{4}", self.origin_postal_code):
             raise BadCourierAccount("the shop's postal code must have five digits")
         if not self.couriers:
@@ -58,6 +102,21 @@ class CourierAccount:
             raise BadCourierAccount(
                 Detail("the couriers are %(couriers)s", couriers=", ".join(COURIERS))
             )
+
+    @property
+    def can_book(self) -> bool:
+        return bool(self.origin_address)
+
+    def origin(self) -> Stop:
+        """Return the place that parcels leave from. Raises `BookingNotSetUp`."""
+        if not self.can_book:
+            raise BookingNotSetUp
+        return Stop(
+            name=self.contact_name,
+            phone=self.contact_phone,
+            address=self.origin_address,
+            postal_code=self.origin_postal_code,
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -87,6 +146,27 @@ class ParcelStatus(StrEnum):
     RETURNING = "returning"
     FAILED = "failed"
     UNKNOWN = "unknown"
+
+
+class BookingStatus(StrEnum):
+    """A booked parcel's status. Unlike `ParcelStatus`, it tells the ways to end apart."""
+
+    WAITING = "waiting"
+    IN_TRANSIT = "in_transit"
+    DELIVERED = "delivered"
+    ON_HOLD = "on_hold"
+    RETURNING = "returning"
+    RETURNED = "returned"
+    CANCELLED = "cancelled"
+    """By the shop or the courier, or because no courier was found."""
+    LOST = "lost"
+    UNKNOWN = "unknown"
+
+    @property
+    def parcel_status(self) -> ParcelStatus:
+        if self in (BookingStatus.CANCELLED, BookingStatus.LOST):
+            return ParcelStatus.FAILED
+        return ParcelStatus.RETURNING if self is BookingStatus.RETURNED else ParcelStatus(self)
 
 
 @dataclass(frozen=True, slots=True)

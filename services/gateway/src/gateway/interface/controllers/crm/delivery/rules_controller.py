@@ -57,10 +57,8 @@ async def set_courier_account(
     """Connect Biteship or the sandbox. Returns 422 `courier_key_refused` for a wrong key."""
     return await shipping.settings.connect(
         tenant,
-        provider=body.provider,
-        origin_postal_code=body.origin_postal_code,
-        couriers=body.couriers,
         key=body.api_key.get_secret_value() if body.api_key else "",
+        **body.model_dump(exclude={"api_key"}),
     )
 
 
