@@ -1,17 +1,21 @@
 """Selecting many orders, and marking them prepared or shipped together."""
 
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.application.queries.order_queries import OrderOverview, OrderOverviews
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.order import OrderNotFound
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order_errors import RestUnpaid
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.application.services.orders.transitions import ship_order
+from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.domain.services.packing import packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId
-from shared.kernel.errors import Invalid
+from shared.kernel.errors import Conflict, DomainError, Invalid, NotFound
 from shared.kernel.ids import TenantId
 
 MAX_ORDERS: Final = MAX_PAGE_SIZE
@@ -20,6 +24,15 @@ MAX_ORDERS: Final = MAX_PAGE_SIZE
 class TooManyOrders(Invalid):
     code = "too_many_orders"
     message = "At most 200 orders can be handled at once. Choose some of them."
+
+
+@dataclass(frozen=True, slots=True)
+class StepOutcome:
+    """The result of a step for one order. A step that was already taken succeeds."""
+
+    order_id: OrderId
+    number: str | None
+    error: DomainError | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +58,69 @@ class PackingService:
         if missing := [str(each) for each in wanted if each not in found]:
             raise OrderNotFound(order_ids=missing)
         return [found[each] for each in wanted]
+
+    async def prepare(
+        self, tenant_id: TenantId, order_ids: Sequence[OrderId] | None
+    ) -> list[StepOutcome]:
+        """Mark the orders, or all that are ready, as being prepared. Raises `TooManyOrders`."""
+        return await self._apply(tenant_id, order_ids, _prepare)
+
+    async def ship(
+        self, tenant_id: TenantId, order_ids: Sequence[OrderId] | None
+    ) -> list[StepOutcome]:
+        """Mark the orders, or all that are ready, as shipped. Raises `TooManyOrders`."""
+        return await self._apply(tenant_id, order_ids, _ship)
+
+    async def _apply(
+        self,
+        tenant_id: TenantId,
+        order_ids: Sequence[OrderId] | None,
+        step: Callable[[UnitOfWork, Order], Awaitable[None]],
+    ) -> list[StepOutcome]:
+        """Give each order its own transaction, so that one refusal does not stop the others."""
+        if order_ids is None:
+            order_ids = [each.order.id for each in await self.select(tenant_id, None)]
+        outcomes = []
+        for order_id in _distinct(order_ids):
+            number, refusal = None, None
+            try:
+                async with self.uow(tenant_id) as uow:
+                    order = await uow.orders.get(order_id)
+                    number = order.number
+                    await step(uow, order)
+                    await uow.commit()
+            except (Conflict, NotFound) as error:
+                refusal = error
+            outcomes.append(StepOutcome(order_id, number, refusal))
+        return outcomes
+
+
+async def _prepare(uow: UnitOfWork, order: Order) -> None:
+    hold = await _hold(uow, order)
+    if hold and not isinstance(hold, RestUnpaid):
+        raise hold
+    if not _has_reached(order, FulfilmentStatus.PROCESSING):
+        order.prepare(at=await uow.now())
+
+
+async def _ship(uow: UnitOfWork, order: Order) -> None:
+    if _has_reached(order, FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
+        return
+    if hold := await _hold(uow, order):
+        raise hold
+    at = await uow.now()
+    await ship_order(uow, order, at=at)
+    await follow_rest(uow, order, at=at)
+
+
+async def _hold(uow: UnitOfWork, order: Order) -> Conflict | None:
+    payments = await uow.payments.receipts_of(order.id) if order.refunds.asked else ()
+    return packing_hold(order, payments)
+
+
+def _has_reached(order: Order, *stages: FulfilmentStatus) -> bool:
+    """Check whether the step is a repetition. An order that has ended keeps its last stage."""
+    return order.fulfilment_status in stages and not order.status.is_final
 
 
 def _distinct(order_ids: Sequence[OrderId]) -> list[OrderId]:
