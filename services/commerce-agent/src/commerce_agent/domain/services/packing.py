@@ -32,6 +32,14 @@ def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
     return RestUnpaid() if order.is_on_credit and not is_collected else None
 
 
+@dataclass(frozen=True, slots=True)
+class PickedLine:
+    number: str
+    """The order's number."""
+    quantity: int
+    details: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pick:
     """The units of one variant that some orders need."""
@@ -40,8 +48,7 @@ class Pick:
     sku: str
     name: str
     quantity: int
-    lines: tuple[tuple[str, OrderLine], ...]
-    """Each order's number and its line, which may have options or a note."""
+    lines: tuple[PickedLine, ...]
 
 
 def pick_list(orders: Iterable[Order]) -> list[Pick]:
@@ -56,7 +63,7 @@ def pick_list(orders: Iterable[Order]) -> list[Pick]:
             sku=lines[-1][1].sku,
             name=lines[-1][1].name,
             quantity=sum(line.quantity for _, line in lines),
-            lines=tuple(lines),
+            lines=tuple(PickedLine(number, line.quantity, line.details) for number, line in lines),
         )
         for variant_id, lines in by_variant.items()
     )

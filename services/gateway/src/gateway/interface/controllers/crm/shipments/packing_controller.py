@@ -1,0 +1,144 @@
+"""Routes for packing: the orders that are ready, their pick list, and steps for many orders."""
+
+from collections.abc import Sequence
+from typing import Annotated, Self
+
+from fastapi import APIRouter, Depends, Query
+from pydantic import Field, model_validator
+
+from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
+from commerce_agent.application.services.shipments.packing import (
+    MAX_ORDERS,
+    PackingService,
+    StepOutcome,
+)
+from commerce_agent.domain.services.packing import packing_hold, pick_list
+from commerce_agent.domain.value_objects.ids import OrderId, VariantId
+from gateway.crm.dependencies import PathTenant, Service
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.schemas.common import Cursor, Limit, PageOf, RequestBody, ResponseBody
+from gateway.interface.schemas.orders import OrderResponse
+from shared.kernel.ids import TenantId
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=ApiRoute
+)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+
+
+class OrderSelection(RequestBody):
+    """Either `order_ids`, or `all_ready` for every order that is ready to pack."""
+
+    order_ids: list[OrderId] | None = Field(default=None, min_length=1, max_length=MAX_ORDERS)
+    all_ready: bool = False
+
+    @model_validator(mode="after")
+    def _check_choice(self) -> Self:
+        if self.all_ready == (self.order_ids is not None):
+            raise ValueError("give either order_ids or all_ready")
+        return self
+
+
+class Refusal(ResponseBody):
+    """An error that concerns one order of several."""
+
+    code: str
+    detail: str
+
+
+class OrderOutcome(ResponseBody):
+    """`error` is null if the order has taken the step, now or earlier."""
+
+    order_id: OrderId
+    number: str | None
+    error: Refusal | None
+
+
+class OrderOutcomes(ResponseBody):
+    data: list[OrderOutcome]
+
+
+class PackingPage(PageOf[OrderResponse]):
+    """`held` names the page's orders that cannot leave yet. They are not in `data`."""
+
+    held: list[OrderOutcome]
+
+
+class PickedLine(ResponseBody):
+    """An order's share of a variant. `details` holds the line's options and note."""
+
+    number: str
+    quantity: int
+    details: str
+
+
+class PickResponse(ResponseBody):
+    variant_id: VariantId
+    sku: str
+    name: str
+    quantity: int
+    lines: list[PickedLine]
+
+
+class PickListResponse(ResponseBody):
+    order_ids: list[OrderId]
+    data: list[PickResponse]
+
+
+@router.get("/ready")
+async def list_orders_to_pack(
+    tenant: Reader,
+    queries: Service[PackingQueries],
+    group: PackingGroup = PackingGroup.READY,
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PackingPage:
+    """List the orders that are ready to pack, the oldest first.
+
+    The group `later` has those that are due after today, and `pick_up` those that are not shipped.
+    """
+    page = await queries.list(tenant, group, limit=limit, cursor=cursor)
+    holds = [(each.order, packing_hold(each.order, each.payments)) for each in page.data]
+    return PackingPage(
+        data=[OrderResponse.model_validate(order) for order, hold in holds if not hold],
+        held=_outcomes([StepOutcome(order.id, order.number, hold) for order, hold in holds if hold]),
+        next_cursor=page.next_cursor,
+    )
+
+
+@router.get("/pick-list", responses=errors(404))
+async def get_pick_list(
+    tenant: Reader,
+    packing: Service[PackingService],
+    order_ids: Annotated[list[OrderId] | None, Query()] = None,
+) -> PickListResponse:
+    """Sum the orders' units by variant, less refunded units. The default is all that are ready."""
+    orders = [each.order for each in await packing.select(tenant, order_ids)]
+    return PickListResponse(
+        order_ids=[each.id for each in orders],
+        data=[PickResponse.model_validate(each) for each in pick_list(orders)],
+    )
+
+
+@router.post("/prepare")
+async def prepare_orders(
+    body: OrderSelection, tenant: Writer, packing: Service[PackingService]
+) -> OrderOutcomes:
+    """Mark orders as being prepared. One that cannot be has an `error`; the rest go through."""
+    return OrderOutcomes(data=_outcomes(await packing.prepare(tenant, body.order_ids)))
+
+
+@router.post("/ship")
+async def ship_orders(
+    body: OrderSelection, tenant: Writer, packing: Service[PackingService]
+) -> OrderOutcomes:
+    """Mark orders as shipped. One that cannot be has an `error`; the rest go through."""
+    return OrderOutcomes(data=_outcomes(await packing.ship(tenant, body.order_ids)))
+
+
+def _outcomes(outcomes: Sequence[StepOutcome]) -> list[OrderOutcome]:
+    return [OrderOutcome.model_validate(each) for each in outcomes]

@@ -1,0 +1,31 @@
+// The ticked orders of the Packing page. They stay ticked across live refreshes and a visit to a
+// printout, and an order that arrives meanwhile is never ticked.
+
+import { t } from "../shell/i18n.js";
+
+const KEY = `packing${location.search}`;
+const region = document.getElementById("packing");
+let ticked = new Set(JSON.parse(sessionStorage.getItem(KEY)));
+
+const boxes = (filter = "") => [...region.querySelectorAll(`[name=order_ids]${filter}`)];
+
+function show() {
+  for (const box of boxes()) box.checked = ticked.has(box.value);
+  ticked = new Set(boxes(":checked").map((box) => box.value));
+  sessionStorage.setItem(KEY, JSON.stringify([...ticked]));
+  const all = document.getElementById("select-all");
+  if (all) all.checked = ticked.size > 0 && !boxes(":not([data-held], :checked)").length;
+  document.getElementById("packing-actions").hidden = !ticked.size;
+  document.getElementById("ticked").textContent = t("%(count)s selected", { count: ticked.size });
+}
+
+region.addEventListener("input", (event) => {
+  event.stopPropagation(); // an edited field would hold back the region's refresh
+  const { id, checked, value } = event.target;
+  if (id !== "select-all") ticked[checked ? "add" : "delete"](value);
+  else ticked = new Set(checked ? boxes(":not([data-held])").map((box) => box.value) : []);
+  show();
+});
+region.addEventListener("region:refreshed", show);
+addEventListener("pageshow", show);
+show();
