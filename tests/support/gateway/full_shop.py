@@ -82,6 +82,8 @@ BODIES: dict[str, Any] = {
     "/reject-proof": {"reason": "X"},
     "/payment-method": {"method": "link"},
     "/payment-methods": {"methods": ["cash"]},
+    "/shipments/prepare": {"all_ready": True},
+    "/shipments/ship": {"all_ready": True},
     "/orders/place": {
         "customer_id": str(new_id()),
         "items": [{"product_id": str(new_id()), "variant_id": str(new_id())}],

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_errors import RestUnpaid
 from commerce_agent.domain.entities.order_line import OrderLine
-from commerce_agent.domain.entities.payment import Payment
+from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.value_objects.ids import VariantId
-from shared.kernel.errors import Conflict
+from shared.kernel.errors import Conflict, Detail
 
 
 class CancellationUnderWay(Conflict):
@@ -16,9 +16,9 @@ class CancellationUnderWay(Conflict):
     message = "This order is being cancelled."
 
 
-class RefundUnderWay(Conflict):
-    code = "refund_under_way"
-    message = "A refund of this order is under way."
+class NothingToPack(Conflict):
+    code = "nothing_to_pack"
+    message = "All items of this order are refunded."
 
 
 def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
@@ -27,7 +27,9 @@ def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
         return CancellationUnderWay()
     # `asked` remains after a refund has failed.
     if order.refunds.asked and any(each.refund_due for each in payments):
-        return RefundUnderWay()
+        return RefundInProgress(Detail("A refund is under way. Wait before you pack."))
+    if order.status.is_paid and not order.refunds.remaining(order.lines):
+        return NothingToPack()
     is_collected = order.is_paid_at_hand_over or order.collect_later or order.is_pick_up
     return RestUnpaid() if order.is_on_credit and not is_collected else None
 

@@ -45,6 +45,7 @@ from gateway.interface.controllers.crm.payments import (
     payment_controller,
 )
 from gateway.interface.controllers.crm.pricing import adjustment_controller, tax_controller
+from gateway.interface.controllers.crm.shipments import packing_controller
 from gateway.interface.controllers.crm.team import (
     alert_controller,
     api_key_controller,
@@ -66,6 +67,7 @@ CRM_ROUTERS = tuple(
         stock_controller,
         order_controller,
         adjustment_controller,
+        packing_controller,  # before the route that would match "ready" as an id
         voucher_controller,
         price_list_controller,
         tax_controller,

@@ -7,14 +7,14 @@ from typing import Final
 from commerce_agent.application.queries.order_queries import OrderOverview, OrderOverviews
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
+from commerce_agent.application.services.orders.transitions import ship_order
+from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.order_errors import RestUnpaid
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from commerce_agent.application.services.orders.transitions import ship_order
-from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.domain.services.packing import packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.errors import Conflict, DomainError, Invalid, NotFound
 from shared.kernel.ids import TenantId
 

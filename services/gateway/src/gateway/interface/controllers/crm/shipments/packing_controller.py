@@ -105,7 +105,9 @@ async def list_orders_to_pack(
     holds = [(each.order, packing_hold(each.order, each.payments)) for each in page.data]
     return PackingPage(
         data=[OrderResponse.model_validate(order) for order, hold in holds if not hold],
-        held=_outcomes([StepOutcome(order.id, order.number, hold) for order, hold in holds if hold]),
+        held=_outcomes(
+            [StepOutcome(order.id, order.number, hold) for order, hold in holds if hold]
+        ),
         next_cursor=page.next_cursor,
     )
 
