@@ -26,9 +26,10 @@ async def step(clothes, name, body):
     return (await clothes.must("POST", f"/shipments/{name}", body))["data"]
 
 
-async def refund(clothes, order, units):
-    items = [{"line_id": order["lines"][0]["id"], "quantity": units}]
-    await clothes.must("POST", f"/orders/{order['id']}/refund", {"items": items})
+async def refund(api, order, units=0):
+    body = {"items": [{"line_id": order["lines"][0]["id"], "quantity": units}]} if units else {}
+    url = f"/v1/crm/orders/{order['id']}/refund"
+    (await api.http.post(url, json=body, headers=api.key)).raise_for_status()
 
 
 async def test_only_orders_that_may_leave_today_are_ready(clothes, gateway_db):
@@ -55,10 +56,10 @@ async def test_only_orders_that_may_leave_today_are_ready(clothes, gateway_db):
     assert numbers(await step(clothes, "ship", ALL)) == numbers([paid, cod, trusted])
 
 
-async def test_the_pick_list_sums_variants_without_refunded_units(clothes):
+async def test_the_pick_list_sums_variants_without_refunded_units(clothes, packing_api):
     first = await clothes.paid(("GAMIS-M", 3), ("GAMIS-L", 1))
     second = await clothes.paid(("GAMIS-M", 2), note="bungkus kado")
-    await refund(clothes, first, 1)
+    await refund(packing_api, first, 1)
 
     everything = (await clothes.must("GET", "/shipments/pick-list"))["data"]
     twice = f"/shipments/pick-list?order_ids={second['id']}&order_ids={second['id']}"
@@ -74,11 +75,13 @@ async def test_the_pick_list_sums_variants_without_refunded_units(clothes):
     assert [each["quantity"] for each in (await clothes.must("GET", twice))["data"]] == [2]
 
 
-async def test_orders_that_cannot_ship_are_named_and_the_rest_go_through(clothes, gateway_db):
+async def test_orders_that_cannot_ship_are_named_and_the_rest_go_through(
+    clothes, packing_api, gateway_db
+):
     unpaid, part_paid = await clothes.placed(), await clothes.paid(amount=40_000)
     refunded, refunding, good = await clothes.paid(), await clothes.paid(), await clothes.paid()
     await clothes.must("POST", "/shipments/prepare", ids(refunded))
-    await clothes.must("POST", f"/orders/{refunded['id']}/refund", {})
+    await refund(packing_api, refunded)
     # A provider has been asked to refund the line, and has not answered yet.
     asked = """UPDATE orders SET refunds = '{"asked": {"1": 1}}' WHERE id = $1"""
     await gateway_db.execute(asked, refunding["id"])

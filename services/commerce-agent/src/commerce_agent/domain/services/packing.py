@@ -16,11 +16,6 @@ class CancellationUnderWay(Conflict):
     message = "This order is being cancelled."
 
 
-class NothingToPack(Conflict):
-    code = "nothing_to_pack"
-    message = "All items of this order are refunded."
-
-
 def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
     """Return the reason why an order that is in the shop should not be packed yet."""
     if order.called_off is not None and not order.status.is_paid:
@@ -28,8 +23,6 @@ def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
     # `asked` remains after a refund has failed.
     if order.refunds.asked and any(each.refund_due for each in payments):
         return RefundInProgress(Detail("A refund is under way. Wait before you pack."))
-    if order.status.is_paid and not order.refunds.remaining(order.lines):
-        return NothingToPack()
     is_collected = order.is_paid_at_hand_over or order.collect_later or order.is_pick_up
     return RestUnpaid() if order.is_on_credit and not is_collected else None
 
