@@ -17,7 +17,7 @@ COLUMNS = {
     "notes": "author",
     "order_lines": "price_kind sku name options",
     "orders": "number currency charges included_charges refunds replaces_number shown_digest"
-    " payment_method",
+    " payment_method earlier_bills",
     "participants": "added_by",
     "payment_events": "question reference state currency provider_id",
     "payment_proofs": "path mimetype digest decided_by",

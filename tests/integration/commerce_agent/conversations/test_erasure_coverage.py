@@ -162,6 +162,7 @@ class Shop:
             delivery={"address": word},
             note=word,
             tracking=word,
+            requested={"request": {"words": word}, "at": utc_now().isoformat()},
             called_off=reason | {"at": utc_now().isoformat()},
             write_offs=[reason | {"kind": "waived", "amount": 0, "at": utc_now().isoformat()}],
             adjustments={"discount": reason, "shipping_fee": reason | {"amount": 0}},

@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.order_errors import (
     IllegalOrderTransition,
     LineAmbiguous,
     LineNotFound,
+    NoRequestWaiting,
     NotForSale,
     OrderIncomplete,
     OrderNotFound,
@@ -33,6 +34,8 @@ from commerce_agent.domain.entities.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,
+    OrderCorrectionDeclined,
+    OrderCorrectionRequested,
     OrderCreditGranted,
     OrderDelivered,
     OrderExpired,
@@ -69,6 +72,11 @@ from commerce_agent.domain.services.pricing import (
     total,
 )
 from commerce_agent.domain.value_objects.cancellation import CancellationRequest
+from commerce_agent.domain.value_objects.corrections import (
+    CorrectionRequest,
+    RequestedCorrection,
+    RequestStatus,
+)
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.deposits import DepositSettings
 from commerce_agent.domain.value_objects.ids import CustomerId, LineId, OrderId, ReplyId, VariantId
@@ -177,6 +185,9 @@ class Order(Aggregate):
     """The goods may leave the shop before they are paid."""
     rest_asked_at: datetime | None = None
     ready: ReadyDay | None = None
+    corrected_at: datetime | None = None
+    """When staff last corrected the placed order."""
+    requested: RequestedCorrection | None = None
 
     @classmethod
     def start(
@@ -289,6 +300,14 @@ class Order(Aggregate):
     @property
     def has_unique_amount(self) -> bool:
         return any(each.kind is ChargeKind.UNIQUE_AMOUNT for each in self.charges)
+
+    @property
+    def waiting_request(self) -> CorrectionRequest | None:
+        """The correction that the customer has asked for, until staff decide."""
+        requested = self.requested
+        return (
+            requested.request if requested and requested.status is RequestStatus.WAITING else None
+        )
 
     def is_overdue(self, at: datetime) -> bool:
         """Check whether the stock reservation has expired without payment."""
@@ -785,6 +804,26 @@ class Order(Aggregate):
             )
         )
 
+    def request_correction(self, request: CorrectionRequest, *, at: datetime) -> None:
+        """Note the customer's request. It takes the place and the time of one that is waiting."""
+        if request != self.waiting_request:
+            since = self.requested.at if self.requested and self.waiting_request else at
+            self.requested = RequestedCorrection(request=request, at=since)
+            self._record(
+                OrderCorrectionRequested(**self._event_fields(at), number=self.number or "")
+            )
+
+    def approve_request(self) -> None:
+        """Note that a correction answers the waiting request. Raises `NoRequestWaiting`."""
+        self._decide_request(RequestStatus.APPROVED)
+
+    def decline_request(self, reason: str, *, actor: str, at: datetime) -> None:
+        """Raises `NoRequestWaiting`."""
+        self._decide_request(RequestStatus.DECLINED, reason)
+        self._record(
+            OrderCorrectionDeclined(**self._event_fields(at), number=self.number or "", actor=actor)
+        )
+
     def prepare(self, *, at: datetime) -> None:
         """Mark the order as processing. Raises `IllegalOrderTransition`."""
         self._fulfil(FulfilmentStatus.PROCESSING)
@@ -896,6 +935,11 @@ class Order(Aggregate):
                 **self._event_fields(at), number=self.number or "", expires_at=self.expires_at
             )
         )
+
+    def _decide_request(self, status: RequestStatus, reason: str = "") -> None:
+        if self.requested is None or self.waiting_request is None:
+            raise NoRequestWaiting
+        self.requested = replace(self.requested, status=status, reason=reason)
 
     def _require_settles(self, amount: int) -> None:
         self._require_transition(OrderStatus.PAID)

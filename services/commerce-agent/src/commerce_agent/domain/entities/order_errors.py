@@ -80,3 +80,8 @@ class RestUnpaid(IllegalOrderTransition):
 
     code = "rest_unpaid"
     message = "A part of this order is still due. Record it, or choose to collect it later."
+
+
+class NoRequestWaiting(Conflict):
+    code = "no_request_waiting"
+    message = "No request to correct this order is waiting."

@@ -127,6 +127,35 @@ class OrderWrittenOff(OrderEvent):
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
+class OrderCorrected(OrderEvent):
+    """Staff corrected a placed order. Its total went from ``previous_amount`` to ``amount``."""
+
+    name: ClassVar[str] = "order.corrected"
+
+    number: str
+    amount: int
+    previous_amount: int
+    currency: str
+    changed: tuple[str, ...]
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderCorrectionRequested(OrderEvent):
+    name: ClassVar[str] = "order.correction_requested"
+
+    number: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class OrderCorrectionDeclined(OrderEvent):
+    name: ClassVar[str] = "order.correction_declined"
+
+    number: str
+    actor: str
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
 class OrderExpired(OrderEvent):
     name: ClassVar[str] = "order.expired"
 

@@ -16,6 +16,7 @@ EVENTS: Final = frozenset(
         "job": "cancelled completed created failed retrying",
         "member": "added changed",
         "order": "cancelled confirmed delivered expired hold_extended line_set paid processing"
+        " corrected correction_declined correction_requested"
         " credit_granted part_paid proof_received proof_rejected refunded reopened rest_overdue"
         " rest_requested repriced returned reversed shipped started tracking_set written_off",
         "payment": "applied disputed ended received recorded refunded reversed started",

@@ -133,6 +133,10 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "The order should have expired or been cancelled, but a technical error prevents it. It is"
         " tried again every hour. Tell the person who runs this server.",
     ),
+    "correction_requested": (
+        "Order %(number)s: the customer asks for a change",
+        "Approve or decline it on the order's page before you send the order.",
+    ),
     "rest_overdue": (
         "Order %(number)s: the rest is overdue",
         "Ask the customer again, or give them a new due date. If the goods are still with you, you"

@@ -1,12 +1,20 @@
 """Order lines against the catalogue: adding items, filling a basket, and current prices."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum
 
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import BadOrder, NotForSale, Order, OrderLine, PriceChange
+from commerce_agent.domain.entities.order import (
+    BadOrder,
+    BadQuantity,
+    NotForSale,
+    Order,
+    OrderLine,
+    PriceChange,
+)
+from commerce_agent.domain.entities.order_line import new_line
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.variant import Variant
 from commerce_agent.domain.services.customer_texts.storefront import item_name, option_name
@@ -19,7 +27,10 @@ from commerce_agent.domain.services.option_choice import (
     choose_options,
     requests_for,
 )
-from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from commerce_agent.domain.services.order_corrections import agreed_lines
+from commerce_agent.domain.services.order_terms import require_minimums
+from commerce_agent.domain.value_objects.corrections import ItemChange
+from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.options import ChosenOption
 from shared.kernel.cart import Cart, CartItem, CartOrigin
 from shared.kernel.errors import Detail
@@ -119,6 +130,66 @@ def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, .
             sku=line.sku,
             **error.data,
         ) from error
+
+
+async def corrected_lines(
+    uow: UnitOfWork, order: Order, changes: Sequence[ItemChange]
+) -> tuple[OrderLine, ...]:
+    """Return a placed order's lines after the changes, and lock their products.
+
+    Raises `LineNotFound`, `BelowMinimum`, and as `add_to` and `agreed_lines` do.
+    """
+    if not changes:
+        return order.lines
+    ids = {each.product_id for each in (*order.lines, *changes) if each.product_id}
+    products = {each: await uow.products.get(each) for each in sorted(ids)}  # one lock order
+    by_line = {order.line(each.line_id).id: each for each in changes if each.line_id}
+    if len(by_line) < sum(each.line_id is not None for each in changes):
+        raise BadOrder("Name each line only once.")
+    left = {each.id: each.quantity for each in order.refunds.remaining(order.lines)}
+    wanted: list[tuple[LineId | None, OrderLine]] = []
+    for line in order.lines:
+        kept = replace(line, quantity=left.get(line.id, 0))
+        wanted.append((line.id, _changed(kept, by_line.get(line.id, ItemChange()), products)))
+    wanted += [(None, _changed(None, each, products)) for each in changes if not each.line_id]
+    places, lines = zip(*wanted, strict=True)
+    lines = (await _lower_prices(uow, replace(order, lines=lines))).apply(lines)
+    list_prices = {v.id: v.price for each in products.values() for v in each.variants}
+    after = replace(
+        order, lines=agreed_lines(order, [*zip(places, lines, strict=True)], list_prices)
+    )
+    for line in after.lines:
+        most = await max_units(uow, order, line.product_id)
+        if after.units_of(line.variant_id) > max(most, order.units_of(line.variant_id)):
+            raise BadQuantity(most=most)
+    touched = {each.product_id for each in set(after.lines) ^ set(order.lines)}
+    require_minimums(
+        replace(after, lines=tuple(each for each in after.lines if each.product_id in touched)),
+        products,
+    )
+    return after.lines
+
+
+def _changed(
+    line: OrderLine | None, change: ItemChange, products: Mapping[ProductId, Product]
+) -> OrderLine:
+    """Apply a change to a line, or to none. Options and note do not pass to another product."""
+    quantity = (line.quantity if line else 1) if change.quantity is None else change.quantity
+    if quantity < (0 if line else 1):
+        raise BadQuantity
+    options, note = change.options, change.note
+    product_id, variant_id = change.product_id, change.variant_id
+    if line is not None and (product_id in (None, line.product_id) or not quantity):
+        is_same = variant_id in (None, line.variant_id) and options is None and note is None
+        if is_same or not quantity:  # it may no longer be on sale
+            return replace(line, quantity=quantity)
+        product_id, variant_id = line.product_id, variant_id or line.variant_id
+        options = tuple(requests_for(line.options)) if options is None else options
+        note = line.note if note is None else note
+    if product_id is None or variant_id is None:
+        raise BadOrder("Name the variant to add.")
+    product = products[product_id]
+    return new_line(product, variant_id, quantity, options=options or (), note=note or "")
 
 
 class Shortfall(StrEnum):

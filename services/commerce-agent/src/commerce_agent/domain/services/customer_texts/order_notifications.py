@@ -47,6 +47,8 @@ class NotificationKind(StrEnum):
     REST_DUE = "order.rest_due"
     CHANGED = "order.changed"
     """Staff replaced an order. It is sent for the new one."""
+    CORRECTED = "order.corrected"
+    CORRECTION_DECLINED = "order.correction_declined"
     CANCELLED_BY_SHOP = "order.cancelled_by_shop"
     RETURNED = "order.returned"
     """Cancelled by staff, for a parcel that was refused or not collected."""
@@ -175,6 +177,18 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "Yang perlu dibayar: *{{ amount_due? }}*\n\n{{ how_to_pay? }}",
         "en": "Hi {{ name }}, we have changed order {{ replaces }} to this:\n\n{{ summary }}\n"
         "To pay: *{{ amount_due? }}*\n\n{{ how_to_pay? }}",
+    },
+    NotificationKind.CORRECTED: {
+        "id": "Halo {{ name }}, pesanan {{ number }} sudah kami perbarui:\n\n{{ summary }}\n"
+        "Yang perlu dibayar: *{{ amount_due? }}*\n{{ money_note? }}\n\n{{ how_to_pay? }}",
+        "en": "Hi {{ name }}, we have updated order {{ number }}:\n\n{{ summary }}\n"
+        "To pay: *{{ amount_due? }}*\n{{ money_note? }}\n\n{{ how_to_pay? }}",
+    },
+    NotificationKind.CORRECTION_DECLINED: {
+        "id": "Maaf {{ name }}, perubahan yang diminta untuk pesanan *{{ number }}* tidak bisa "
+        "kami lakukan: {{ reason }}",
+        "en": "Sorry {{ name }}, we cannot make the change that you asked for in order "
+        "*{{ number }}*: {{ reason }}",
     },
     NotificationKind.CANCELLED_BY_SHOP: {
         "id": "Halo {{ name }}, pesanan *{{ number }}* sudah dibatalkan.\n{{ money_note? }}\n"
@@ -374,6 +388,18 @@ STANDARD_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "pesan ini untuk rincian dan cara membayarnya.",
         "en": "We have changed your order. It is now order {{number}}, with a total of {{total}}. "
         "Reply to this message for the details and how to pay.",
+    },
+    NotificationKind.CORRECTED: {
+        "id": "Pesanan {{number}} sudah kami perbarui, dengan total {{total}}. Balas pesan ini "
+        "untuk rincian dan pembayarannya.",
+        "en": "We have updated your order {{number}}. Its total is {{total}}. Reply to this "
+        "message for the details and any payment.",
+    },
+    NotificationKind.CORRECTION_DECLINED: {
+        "id": "Perubahan untuk pesanan {{number}} tidak bisa kami lakukan. Alasannya: {{reason}}. "
+        "Balas pesan ini jika ada pertanyaan.",
+        "en": "We cannot make the change to your order {{number}}. The reason: {{reason}}. Reply "
+        "to this message if you have a question.",
     },
     NotificationKind.CANCELLED_BY_SHOP: {
         "id": "Pesanan {{number}} sudah dibatalkan. Balas pesan ini jika sudah membayar atau ada "

@@ -1,6 +1,7 @@
--- Enforce the transitions of `OrderStatus`, with three exceptions. Paying an order that the shop
+-- Enforce the transitions of `OrderStatus`, with four exceptions. Paying an order that the shop
 -- has begun moves its status to its fulfilment status. A part payment places an expired order
--- again. Reversing a recorded payment, or one of several, makes its order unpaid again.
+-- again. Reversing a recorded payment, or one of several, makes its order unpaid again. So does
+-- a correction that makes it dearer before it ships.
 CREATE FUNCTION orders_follow_the_graph() RETURNS trigger
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -19,7 +20,9 @@ BEGIN
         ('processing', 'shipped'), ('processing', 'refunded'),
         ('shipped', 'delivered'), ('shipped', 'refunded'), ('delivered', 'refunded')
     ) OR (OLD.status = 'confirmed' AND NEW.status = OLD.fulfilment_status)
-      OR (OLD.status = 'expired' AND NEW.status = 'confirmed' AND NEW.due_at IS NOT NULL) THEN
+      OR (OLD.status = 'expired' AND NEW.status = 'confirmed' AND NEW.due_at IS NOT NULL)
+      OR (OLD.status IN ('paid', 'processing') AND NEW.status = 'confirmed'
+          AND NEW.total > OLD.total AND NEW.corrected_at IS DISTINCT FROM OLD.corrected_at) THEN
         RETURN NEW;
     ELSIF OLD.status IN ('paid', 'processing', 'shipped', 'delivered') AND NEW.status = 'confirmed'
     AND NEW.paid < NEW.total AND EXISTS (

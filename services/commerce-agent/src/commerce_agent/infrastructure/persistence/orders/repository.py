@@ -52,6 +52,10 @@ from commerce_agent.infrastructure.persistence.catalogue.options import (
     to_chosen_options,
 )
 from commerce_agent.infrastructure.persistence.delivery import delivery_row, to_delivery
+from commerce_agent.infrastructure.persistence.orders.correction_rows import (
+    requested_row,
+    to_requested,
+)
 from commerce_agent.infrastructure.persistence.orders.costs import record_costs
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
@@ -338,7 +342,7 @@ def _to_row(order: Order) -> Row:
     return to_row(
         order,
         orders,
-        but=("customer_id", "currency", "paid", "created_at", "updated_at"),
+        but=("customer_id", "currency", "paid", "earlier_bills", "created_at", "updated_at"),
         status=order.status.value,
         subtotal=order.subtotal.amount,
         charges=charge_rows(order.charges),
@@ -352,6 +356,7 @@ def _to_row(order: Order) -> Row:
         delivery=delivery_row(order.delivery),
         shown_digest=order.shown.digest if order.shown else None,
         called_off=_called_off_row(order.called_off),
+        requested=requested_row(order.requested),
         payment_method=order.payment_method.value if order.payment_method else None,
         fulfilment_status=order.fulfilment_status.value,
         ready_on=order.ready and order.ready.day,
@@ -395,6 +400,7 @@ def _to_order(row: Mapping[Any, Any], lines: Sequence[Mapping[Any, Any]]) -> Ord
         adjustments=to_adjustments(row["adjustments"]),
         shown=Recap(row["shown_digest"]) if row["shown_digest"] else None,
         called_off=_to_called_off(row["called_off"]),
+        requested=to_requested(row["requested"]),
         payment_method=PaymentMethod(row["payment_method"]) if row["payment_method"] else None,
         fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
     )

@@ -61,6 +61,9 @@ orders = Table(
     Column("ready_on", Date),
     timestamp_column("ready_at"),
     Column("collect_later", Boolean, nullable=False, server_default="false"),
+    timestamp_column("corrected_at"),
+    Column("requested", JSONB(none_as_null=True)),
+    Column("earlier_bills", JSONB, nullable=False, server_default=text("'[]'")),
     Column("is_quiet_change", Boolean, nullable=False, server_default="false"),
     Column("version", Integer, nullable=False, server_default="1"),
     timestamp_column("created_at", now=True),
@@ -129,7 +132,7 @@ orders = Table(
 ``fulfilment_status`` in step for writers that set only ``status``.
 
 ``asked_in`` is the reply that asks the customer to confirm the recap. Only the ledger's trigger
-writes ``paid``.
+writes ``paid``. Only the reports read ``earlier_bills``: what was sold before each correction.
 """
 
 order_lines = Table(

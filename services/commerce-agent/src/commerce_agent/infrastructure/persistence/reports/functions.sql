@@ -153,6 +153,7 @@ BEGIN
         SELECT created_at, amount FROM ledger_entries
         WHERE tenant_id = NEW.tenant_id AND order_id = NEW.id
     ) e WHERE (e.amount < 0) = is_paid;
+    moment := greatest(moment, NEW.corrected_at);
     IF is_paid THEN
         SELECT greatest(moment, max(w.at), NEW.confirmed_at) INTO moment
         FROM jsonb_to_recordset(NEW.write_offs) w (at timestamptz);

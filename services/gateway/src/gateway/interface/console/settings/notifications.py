@@ -37,6 +37,8 @@ OCCASIONS: Final = {
     NotificationKind.PART_PAID: N_("When a part is paid"),
     NotificationKind.REST_DUE: N_("When the rest is asked for"),
     NotificationKind.CHANGED: N_("When you change an order"),
+    NotificationKind.CORRECTED: N_("When you correct an order"),
+    NotificationKind.CORRECTION_DECLINED: N_("When you decline a requested change"),
     NotificationKind.CANCELLED_BY_SHOP: N_("When you cancel an order"),
     NotificationKind.RETURNED: N_("When an unpaid parcel comes back"),
     NotificationKind.PAYMENT_REVERSED: N_("When you reverse a payment"),
@@ -63,6 +65,8 @@ OWN_PLACEHOLDERS: Final = {
         "summary": N_("The whole bill"),
     }
     | _DUE,
+    NotificationKind.CORRECTED: {"summary": N_("The whole bill")} | _DUE | _MONEY_NOTE,
+    NotificationKind.CORRECTION_DECLINED: {"reason": N_("Reason")},
     NotificationKind.CANCELLED_BY_SHOP: _MONEY_NOTE,
     NotificationKind.RETURNED: _MONEY_NOTE,
     NotificationKind.PAYMENT_REVERSED: _AMOUNT | _DUE,

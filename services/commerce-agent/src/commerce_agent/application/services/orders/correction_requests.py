@@ -1,0 +1,115 @@
+"""A customer's request to correct a placed order, which waits for staff."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Final
+
+from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
+from commerce_agent.application.services.orders.items import corrected_lines
+from commerce_agent.application.services.tickets.opening import open_ticket
+from commerce_agent.application.tasks import notification_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
+from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.order_corrections import (
+    NothingToCorrect,
+    corrected_delivery,
+    require_correctable,
+)
+from commerce_agent.domain.value_objects.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.text import line
+from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
+from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from shared.kernel.ids import TenantId
+
+_OPENED_BY: Final = "orders"
+
+
+@dataclass(frozen=True, slots=True)
+class CorrectionRequests:
+    uow: UnitOfWorkFactory
+
+    async def request_correction(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        request: CorrectionRequest,
+        *,
+        effect: Effect[Order] | None = None,
+    ) -> Order:
+        """Keep the request with the order, and open a ticket. The customer is sent nothing.
+
+        It is added to a request that is still waiting. Stock, the time and the fee are checked when
+        staff approve it.
+
+        Raises:
+            OrderNotFound, OrderNotCorrectable: there is no order to correct.
+            NothingToCorrect: it has neither a change nor the customer's words.
+            And as `corrected_delivery` and `corrected_lines` do.
+        """
+        async with self.uow(tenant_id, effect) as uow:
+            order, at = await uow.orders.get(order_id), await uow.now()
+            require_correctable(order)
+            if request == CorrectionRequest():
+                raise NothingToCorrect
+            if waiting := order.waiting_request:
+                request = waiting.merged_with(request)
+            corrected_delivery(order, request)
+            await corrected_lines(uow, order, request.items)
+            order.request_correction(request, at=at)
+            draft = TicketDraft.of_system(
+                SystemText("correction_requested", {"number": order.number or ""}),
+                priority=TicketPriority.HIGH,
+                links=TicketLinks(
+                    conversation_id=effect.key.conversation_id if effect else None,
+                    customer_id=order.customer_id,
+                    order_id=order.id,
+                ),
+                source_key=_ticket_key(order),
+            )
+            await open_ticket(uow, draft, opened_by=_OPENED_BY)
+            await uow.commit(journal_step_for(effect, order))
+        return order
+
+    async def decline(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        *,
+        reason: str,
+        actor: str,
+        expected_version: int | None = None,
+        notify: bool = True,
+    ) -> Order:
+        """Decline the waiting request, also of an order that has shipped, and tell the customer.
+
+        Raises `OrderNotFound`, `NoRequestWaiting`, `VersionConflict`, `BadText`.
+        """
+        async with self.uow(tenant_id) as uow:
+            order, at = await uow.orders.get(order_id), await uow.now()
+            expect_version(order.version, expected_version)
+            order.decline_request(line(reason, field="reason", longest=500), actor=actor, at=at)
+            await resolve_request_ticket(uow, order, actor=actor, at=at)
+            if notify:
+                task = notification_task(NotificationKind.CORRECTION_DECLINED, order.id)
+                await uow.tx.enqueue(replace(task, key=f"{task.key} {at.isoformat()}"))
+            await uow.commit()
+        return order
+
+
+async def resolve_request_ticket(
+    uow: UnitOfWork, order: Order, *, actor: str, at: datetime
+) -> None:
+    """Resolve the ticket of the request that staff have just decided."""
+    ticket = await uow.tickets.find_by_source(_ticket_key(order))
+    if ticket is not None and ticket.status.is_unsolved:
+        tenant = await uow.tenants.get(order.tenant_id)
+        ticket.move(TicketStatus.RESOLVED, actor=actor, sla=tenant.sla, at=at)
+
+
+def _ticket_key(order: Order) -> str:
+    assert order.requested is not None
+    return f"order {order.id} {order.requested.at.timestamp()} correction_requested"
