@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from commerce_agent.domain.value_objects import order_status
-from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES, OrderStatus
 
 ROOT = Path(__file__).parents[4]
 DEFINITIONS = """
@@ -92,7 +92,7 @@ def test_the_files_list_the_statuses_that_order_status_does():
     found = {name: order_status_lists(body) for name, body in functions_in_files().items()}
 
     assert {name: lists for name, lists in found.items() if lists} == {
-        "orders_follow_the_graph": [paid],
+        "orders_follow_the_graph": [set(TO_FULFIL_STATUSES), paid],
         "orders_follow_status": [paid - {OrderStatus.PAID}],
         "record_sale": [paid],
         "follow_up_obstacle": [{status for status in OrderStatus if status.is_final}],
