@@ -1,7 +1,7 @@
 """The page for zones and couriers, and delivery details on the order and product pages."""
 
 from shared.kernel.ids import new_id
-from tests.support.fakes.fake_biteship import KEY
+from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM
 from tests.support.gateway.console import INDONESIAN, field_errors, text_of
 
 PAGE = "/console/settings/delivery"
@@ -35,6 +35,25 @@ async def test_an_owner_sets_the_area_a_zone_couriers_and_times(http, orders_api
     assert ([each["name"] for each in rules["zones"]], rules["lead_minutes"]) == (["Dekat"], 30)
     await post("zone/delete?name=Dekat", {})
     assert (await orders_api.must("GET", "/delivery-rules"))["zones"] == []
+
+
+async def test_an_owner_sets_up_bookings_and_is_warned_of_a_test_key(http, shop, owner):
+    def save(form):
+        return http.post(f"{PAGE}/couriers", data=COURIERS | form, headers=owner)
+
+    webhook = f"/couriers/biteship/{shop.id}"
+    await save({})
+    assert webhook not in await text_of(http, PAGE, owner)
+    wrong = await save(PICK_UP_FROM | {"contact_phone": "08"})
+    assert set(field_errors(wrong)) == {"contact_phone"}
+    await save(PICK_UP_FROM | {"origin_address": "Ruko <b>7</b>", "collection": "drop_off"})
+
+    page = await text_of(http, PAGE, owner | INDONESIAN)
+    shown = (webhook, "Ruko &lt;b&gt;7", 'value="drop_off" checked', "Ini kunci uji coba")
+    assert [each for each in shown if each not in page] == []
+    await save({"provider": "sandbox", "api_key": ""} | PICK_UP_FROM)
+    page = await text_of(http, PAGE, owner)
+    assert (webhook in page, "test key" in page, "no courier comes" in page) == (False, False, True)
 
 
 async def test_staff_place_an_order_with_a_courier_and_a_recipient(http, orders_api, owner):

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from tests.support.fakes.fake_biteship import KEY
+from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM
 from tests.support.fakes.fake_waha import Reset, Status
 from tests.support.gateway.app import is_problem
 
@@ -88,6 +88,21 @@ async def test_the_key_is_checked_kept_and_never_shown(orders_api, shop, gateway
     assert KEY.encode().hex() not in row[0]
     assert (await orders_api.ask("DELETE", "/courier-account")).status_code == 204
     assert await orders_api.must("GET", "/courier-account") is None
+
+
+async def test_the_pick_up_address_is_whole_and_stays_unless_it_is_cleared(orders_api):
+    def save(fields):
+        return orders_api.ask("PUT", "/courier-account", ACCOUNT | fields)
+
+    is_problem(await save({"origin_address": "Jl. Braga 12"}), 422, "bad_courier_account")
+    is_problem(await save(PICK_UP_FROM | {"contact_phone": "nanti"}), 422, "bad_phone")
+    await save(PICK_UP_FROM | {"contact_phone": "0812-0000-0001", "collection": "drop_off"})
+    await save({"couriers": ["jne"]})
+    is_problem(await save({"contact_name": " "}), 422, "bad_courier_account")
+
+    saved = await orders_api.must("GET", "/courier-account")
+    assert saved.items() >= (PICK_UP_FROM | {"collection": "drop_off"}).items()
+    assert (await save(NO_PICK_UP)).json().items() >= NO_PICK_UP.items()
 
 
 async def test_rates_come_from_biteship_cheapest_first(orders_api, biteship):

@@ -152,6 +152,10 @@ class DeliverySettings:
             raise BookingNotSetUp
         return gateway
 
+    def has_test_key(self, tenant: Tenant) -> bool:
+        """Check for a key with which Biteship confirms bookings and sends no courier."""
+        return self._key(tenant).startswith("biteship_test.")
+
     def _key(self, tenant: Tenant) -> str:
         account = tenant.delivery.account
         if account is None or not account.key_ciphertext:

@@ -8,7 +8,11 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.delivery import CourierKeyRefused
-from commerce_agent.domain.services.delivery.couriers import COURIERS, RateProvider
+from commerce_agent.domain.services.delivery.couriers import (
+    COURIERS,
+    CollectionMethod,
+    RateProvider,
+)
 from commerce_agent.domain.services.delivery.rules import (
     AmbiguousPlace,
     Area,
@@ -19,6 +23,7 @@ from commerce_agent.domain.services.delivery.rules import (
 )
 from commerce_agent.domain.services.delivery.schedule import opening_hours
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on, parse_money
@@ -54,6 +59,10 @@ class CourierForm(FormModel):
     api_key: str = Field(default="", max_length=2100)
     origin_postal_code: str = Field(max_length=10)
     couriers: list[str] = Field(default=[], max_length=len(COURIERS))
+    contact_name: str = Field(default="", max_length=100)
+    contact_phone: str = Field(default="", max_length=40)
+    origin_address: str = Field(default="", max_length=500)
+    collection: CollectionMethod = CollectionMethod.PICK_UP
 
 
 class TimesForm(FormModel):
@@ -73,6 +82,8 @@ async def delivery_page(view: CurrentView) -> Response:
         "console/delivery/settings.html",
         rules=tenant.delivery,
         couriers=COURIERS,
+        has_test_key=view.container.shipping.settings.has_test_key(tenant),
+        webhook_url=view.container.addresses.courier_webhook(tenant.id),
         has_sandbox=view.container.settings.http.simulator_enabled,
         has_hours=not opening_hours(tenant.business_hours, tenant.profile.hours).is_always,
         lead_minutes=tenant.delivery.lead_time // timedelta(minutes=1),
@@ -133,13 +144,9 @@ async def delete_zone(view: CurrentView, name: str) -> Response:
 
 @router.post("/couriers")
 async def save_couriers(view: CurrentView, form: Annotated[CourierForm, Form()]) -> Response:
-    with errors_on("api_key", CourierKeyRefused):
+    with errors_on("api_key", CourierKeyRefused), errors_on("contact_phone", BadPhone):
         await view.container.shipping.settings.connect(
-            view.tenant_id,
-            provider=form.provider,
-            origin_postal_code=form.origin_postal_code,
-            couriers=form.couriers,
-            key=form.api_key,
+            view.tenant_id, key=form.api_key, **form.model_dump(exclude={"api_key"})
         )
     return done(_("Courier rates are on"), reload=True)
 

@@ -46,7 +46,7 @@ async def set_delivery_rules(
 async def get_courier_account(
     tenant: Reader, shipping: Service[DeliveryService]
 ) -> CourierAccount | None:
-    """Get the account for courier rates, without its key; `null` if there is none."""
+    """Get the account for courier rates and bookings, without its key; `null` if there is none."""
     return (await shipping.settings.get(tenant)).account
 
 
@@ -64,5 +64,5 @@ async def set_courier_account(
 
 @router.delete("/courier-account", status_code=204)
 async def delete_courier_account(tenant: Writer, shipping: Service[DeliveryService]) -> None:
-    """Stop using courier rates and tracking, and delete the key."""
+    """Stop using courier rates, bookings and tracking, and delete the key. Cancels no booking."""
     await shipping.settings.disconnect(tenant)
