@@ -10,6 +10,7 @@ from shared.kernel.ids import ChannelId, TenantId
 
 WAHA_WEBHOOK_PREFIX = "/v1/crm/webhook/whatsapp/"
 CLOUD_WEBHOOK_PREFIX = "/v1/crm/webhook/whatsapp-cloud/"
+BITESHIP_WEBHOOK_PREFIX = "/v1/crm/webhook/couriers/biteship/"
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,6 +28,10 @@ class PublicAddresses:
     def payment_webhook(self, account: PaymentAccount) -> str:
         """Return the URL that the account's provider posts notifications to."""
         return self.base_url + webhook_path(account.provider, account.tenant_id, account.id)
+
+    def courier_webhook(self, tenant_id: TenantId) -> str:
+        """Return the URL that Biteship posts a shop's status changes to."""
+        return f"{self.base_url}{BITESHIP_WEBHOOK_PREFIX}{tenant_id}"
 
     def media(self, shop: SimulatedShop, native_id: str) -> str:
         """Return the URL of an attachment in a simulated chat."""
