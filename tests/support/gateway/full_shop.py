@@ -159,7 +159,7 @@ TABLES = (
     "order_lines", "order_numbers", "stock_movements", "tickets", "ticket_numbers", "payments",
     "payment_events", "payment_accounts", "sandbox_payments",
     "vouchers", "price_lists", "price_list_prices", "price_list_customers",
-    "ledger_entries", "reconciliations", "payment_proofs",
+    "ledger_entries", "reconciliations", "payment_proofs", "returns",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
@@ -306,6 +306,13 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         ids["send"],
         ids["order"],
     )
+    line = {"name": "rahasia", "quantity": 1, "reason": "other", "note": "", "wanted": None}
+    line |= {"product_id": ids["product"], "variant_id": ids["variant"], "line_id": ids["variant"]}
+    await gateway_db.execute(
+        "INSERT INTO returns (tenant_id, id, ticket_id, order_id, status, lines, photo_ids,"
+        " requested_by) VALUES ($1, $2, $2, $3, 'refused', $4, ARRAY[$5::uuid], 'Ani')",
+        *(shop.id, ids["ticket"], ids["order"], json.dumps([line | {"restocked": 0}]), ids["send"]),
+    )
     ids["payment"] = str(await a_payment(gateway_db, shop.id, order_id=ids["order"]))
     await gateway_db.execute(
         "INSERT INTO payment_accounts (tenant_id, id, provider, name, is_production,"
@@ -402,6 +409,8 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "order_id": ids["order"],
         "payment_id": ids["payment"],
         "ticket_id": ids["ticket"],
+        "return_id": ids["ticket"],
+        "photo_id": ids["send"],
         "price_list_id": ids["price_list"],
         "voucher_id": ids["voucher"],
         "label_id": ids["label"],

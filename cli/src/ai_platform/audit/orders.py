@@ -116,7 +116,8 @@ RULES = (
             WITH held AS (
                 SELECT tenant_id, order_id, variant_id, sum(reserved) AS units
                 FROM stock_movements
-                WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL GROUP BY 1, 2, 3
+                WHERE tenant_id = ANY(:tenants) AND order_id IS NOT NULL AND return_id IS NULL
+                GROUP BY 1, 2, 3
             ), wanted AS (
                 SELECT l.tenant_id, l.order_id, l.variant_id,
                        sum(CASE WHEN (o.status = 'confirmed' OR o.status = 'expired'

@@ -20,7 +20,7 @@ RULES = (
                        o.status = 'refunded' AS is_refunded, sum(l.quantity) AS ordered,
                        (SELECT -coalesce(sum(m.on_hand), 0) FROM stock_movements m
                         WHERE m.tenant_id = o.tenant_id AND m.order_id = o.id
-                          AND m.variant_id = l.variant_id) AS deducted
+                          AND m.variant_id = l.variant_id AND m.return_id IS NULL) AS deducted
                 FROM orders o JOIN order_lines l ON l.tenant_id = o.tenant_id AND l.order_id = o.id
                 CROSS JOIN {REFUNDED_UNITS}
                 WHERE o.tenant_id = ANY(:tenants) AND NOT o.is_test AND {MOVES_STOCK}

@@ -27,6 +27,7 @@ COLUMNS = {
     "queue_messages": "queue kind key ordering_key",
     "reconciliations": "differences",
     "report_totals": "metric",
+    "returns": "amounts requested_by",
     "sandbox_payments": "reference code currency items description return_url refunds",
     "sends": "author released_by error_code",
     "simulator_messages": "native_id",
@@ -80,7 +81,7 @@ COLUMNS = {
     "setup_links": "digest",
     "tenants": "slug name currency timezone language profile llm_config_name wrapped_key selling"
     " tax payment_settings service agent_rights follow_up_rules ai_paused_by"
-    " checking_model delivery custom_tools",
+    " checking_model delivery custom_tools return_policy",
     "ticket_boards": "name columns",
     "ticket_templates": "name subject description checklist",
     "users": "email password_hash",

@@ -98,6 +98,8 @@ class Shop:
         for link in ({"conversation_id": chat.id}, {"order_id": order}, {"payment_id": payment}):
             await self.ticket(word, **link)
         ticket = await self.ticket(word, customer_id=customer)
+        words = {"lines": [{"note": word}], "answer": word, "requested_by": "Ani"}
+        await self.new("returns", order_id=order, ticket_id=ticket, status="refused", **words)
         await self.work(chat, order, word)
         merged = new_id()
         await self.event("conversation.merged", {"conversation_id": chat.id, "merged_id": merged})

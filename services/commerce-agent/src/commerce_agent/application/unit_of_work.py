@@ -49,6 +49,7 @@ from commerce_agent.domain.repositories.payment_repository import (
 from commerce_agent.domain.repositories.price_list_repository import PriceListRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
+from commerce_agent.domain.repositories.return_repository import ReturnRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
@@ -77,6 +78,7 @@ class UnitOfWork(Protocol):
     import_changes: ImportChanges
     stock: Stock
     orders: OrderRepository
+    returns: ReturnRepository
     price_lists: PriceListRepository
     vouchers: VoucherRepository
     payments: PaymentRepository

@@ -32,6 +32,7 @@ from commerce_agent.application.services.payments.status_sync import PaymentStat
 from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
@@ -64,6 +65,7 @@ from commerce_agent.infrastructure.persistence.payments.proofs import SqlPayment
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
+from commerce_agent.infrastructure.persistence.returns.queries import SqlReturnQueries
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -175,6 +177,8 @@ def build_commerce(resources: Resources) -> CommerceServices:
         payment_checks=SqlPaymentCheckQueries(database),
         cash_orders=CashOrderService(uow, manual_payments),
         deposits=DepositService(uow),
+        returns=ReturnService(uow),
+        return_queries=SqlReturnQueries(database),
         receivables=SqlReceivableQueries(database),
         payment_queries=SqlPaymentQueries(database),
         payment_accounts=resources.gateways.accounts,

@@ -15,6 +15,7 @@ from commerce_agent.application.queries.order_queries import OrderOverviews, Ord
 from commerce_agent.application.queries.packing_queries import PackingQueries
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.receivables import ReceivableQueries
+from commerce_agent.application.queries.return_queries import ReturnQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.services.broadcasts.broadcast_service import BroadcastService
@@ -63,6 +64,7 @@ from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.quick_reply_service import QuickReplyService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
+from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
@@ -278,6 +280,8 @@ class CommerceServices:
     payment_checks: SqlPaymentCheckQueries
     cash_orders: CashOrderService
     deposits: DepositService
+    returns: ReturnService
+    return_queries: ReturnQueries
     receivables: ReceivableQueries
     payment_queries: SqlPaymentQueries
     payment_accounts: PaymentAccountService

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.services.search.preferences import ProductOrder
 from commerce_agent.domain.value_objects.ids import VariantId
 from shared.kernel.errors import Conflict
@@ -116,6 +117,18 @@ class Stock(Protocol):
 
     async def put_back(self, order: Order) -> None:
         """Restock units that were sold but never shipped."""
+        ...
+
+    async def reserve_wanted(self, order: Order, order_return: Return) -> None:
+        """Reserve the variants that an exchange wants. Raises `OutOfStock`."""
+        ...
+
+    async def release_wanted(self, order: Order, order_return: Return) -> None:
+        """Release whatever the return has reserved."""
+        ...
+
+    async def restock(self, order: Order, order_return: Return) -> None:
+        """Add the received units that were not written off."""
         ...
 
     async def received(self, receipt_id: UUID) -> Mapping[VariantId, int]:

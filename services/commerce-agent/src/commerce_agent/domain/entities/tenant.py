@@ -32,6 +32,7 @@ from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.locale import currency as read_currency
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
 from commerce_agent.domain.value_objects.pricing import TaxRule
+from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules, initials
 from commerce_agent.domain.value_objects.service_rules import BusinessHours, ServiceRules
@@ -166,6 +167,7 @@ class Tenant(Aggregate):
     is_being_deleted: bool = False
     storefront_enabled: bool = False
     """Whether the catalogue has a public page."""
+    return_policy: ReturnPolicy = field(default_factory=ReturnPolicy)
 
     @classmethod
     def create(
@@ -253,6 +255,12 @@ class Tenant(Aggregate):
         if rule != self.tax:
             self.tax = rule
             self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=("tax",)))
+
+    def set_return_policy(self, policy: ReturnPolicy, *, at: datetime) -> None:
+        if policy != self.return_policy:
+            self.return_policy = policy
+            fields = ("return_policy",)
+            self._record(TenantUpdated(tenant_id=self.id, occurred_at=at, fields=fields))
 
     def set_storefront(self, *, enabled: bool, at: datetime) -> None:
         """Switch the public catalogue on or off."""

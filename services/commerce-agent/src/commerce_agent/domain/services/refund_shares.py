@@ -121,6 +121,15 @@ def record_refund(
     order.refunds = replace(refunds, done=done, owed=tuple(owed)) if is_open else Refunds(done=done)
 
 
+def record_exchange(order: Order, items: RefundItems, *, at: datetime) -> int:
+    """Take exchanged units out of a paid order, and return the money that leaves it with them."""
+    shares = quote_refund(order, items, left=order.paid)
+    earlier = Refund(tuple(_unrecorded(_unrefunded(order), order.paid)), at)
+    added = (each for each in (earlier, Refund(tuple(shares), at, is_exchange=True)) if each.shares)
+    order.refunds = replace(order.refunds, done=(*order.refunds.done, *added))
+    return _sum(shares)
+
+
 def _note(order: Order, shares: Sequence[Share], restock: bool | None) -> None:
     asked = {each.item: each.quantity for each in shares if each.quantity}
     order.refunds = replace(order.refunds, asked=asked, owed=tuple(shares), restock=restock)

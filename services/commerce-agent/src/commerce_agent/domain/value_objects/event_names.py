@@ -23,6 +23,7 @@ EVENTS: Final = frozenset(
         "payment_account": "added updated",
         "whatsapp_template": "status_changed",
         "product": "created deleted restored retired updated",
+        "return": "moved",
         "send": "cancelled failed sent unknown",
         "tenant": "ai_paused ai_resumed created resumed suspended updated",
         "ticket": "answered commented edited moved opened sla_breached sla_warned",

@@ -209,6 +209,8 @@ class Adjustments:
     """The deposit that staff set for the whole order, in place of the rules."""
     carried: int = 0
     """What the order that this one replaces had received when the recap was made."""
+    exchange_of: str = ""
+    """The number of the order whose returned units this one replaces."""
 
 
 SHIPPING: Final = "shipping"
@@ -279,10 +281,11 @@ class Share:
 
 @dataclass(frozen=True, slots=True)
 class Refund:
-    """Money that went back to the customer."""
+    """Money that went back to the customer, or in an exchange to the replacement."""
 
     shares: tuple[Share, ...]
     at: datetime
+    is_exchange: bool = False
 
     @property
     def amount(self) -> int:

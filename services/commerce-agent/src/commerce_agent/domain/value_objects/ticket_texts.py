@@ -156,6 +156,10 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "If nothing else of yours uses this payment account, look it up in the payment provider's"
         " dashboard.",
     ),
+    "return_requested": (
+        "Order %(number)s: a return or an exchange",
+        "Open the return to approve or refuse it. This ticket is resolved when the return ends.",
+    ),
     "model_failing": (
         "The AI cannot answer: check the model %(model)s",
         "Until this is fixed, every chat is handed over to staff. Check the model and its key on"

@@ -171,6 +171,7 @@ _RECEIVED_FILES: Final = Removal(
     expired="""
         r.content #>> '{file,path}' IS NOT NULL AND r.content #> '{file,payment_proof}' IS NULL
         AND r.received_at < :before AND r.content #> '{transcript,pending}' IS NULL
+        AND r.id NOT IN (SELECT unnest(photo_ids) FROM returns WHERE tenant_id = :tenant)
         AND NOT EXISTS (SELECT FROM conversations c
                         WHERE c.tenant_id = :tenant AND c.id = r.conversation_id
                           AND c.owner = 'ai' AND r.direction = 'in' AND r.answered_how IS NULL)

@@ -71,6 +71,7 @@ from commerce_agent.domain.repositories.payment_repository import (
 from commerce_agent.domain.repositories.price_list_repository import PriceListRepository
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
+from commerce_agent.domain.repositories.return_repository import ReturnRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
@@ -136,6 +137,7 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
     SqlPaymentRepository,
 )
 from commerce_agent.infrastructure.persistence.price_lists import SqlPriceListRepository
+from commerce_agent.infrastructure.persistence.returns.repository import SqlReturnRepository
 from commerce_agent.infrastructure.persistence.tables import customers as customer_rows
 from commerce_agent.infrastructure.persistence.tenants.members import SqlMemberRepository
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRepository
@@ -161,6 +163,7 @@ _FLUSH_ORDER = (
     "tickets", "knowledge", "whatsapp_templates",
     "follow_ups",
     "broadcasts",
+    "returns",
     "stock",
 )  # fmt: skip
 """The stores that hold aggregates or events, in the order in which they are flushed."""
@@ -199,6 +202,7 @@ class SqlUnitOfWork:
     price_lists: LazyStore[PriceListRepository] = tenant_store(SqlPriceListRepository)
     vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
     orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
+    returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
     payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
     payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
     evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)

@@ -240,6 +240,9 @@ def _is_still_true(
         return order.status is OrderStatus.CONFIRMED or order.status.is_paid
     if occasion is NotificationKind.EXPIRED:
         return order.status is OrderStatus.EXPIRED
+    if occasion is NotificationKind.PAID and order.adjustments.exchange_of:
+        is_paid_by_credit = order.adjustments.carried >= order.total.amount
+        return not (is_paid_by_credit or order.status.holds_stock)
     if occasion is NotificationKind.PAID and order.asked_in and not order.total.amount:
         return bool(payments or order.replaces)  # else its confirmation has said everything
     if occasion is NotificationKind.PAID:

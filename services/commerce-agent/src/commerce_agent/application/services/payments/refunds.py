@@ -14,6 +14,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import BadRefund, Payment, RefundInProgress
 from commerce_agent.domain.services.refund_shares import ask_refund, ask_refund_amount
+from commerce_agent.domain.services.returns import require_outside_returns
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.pricing import (
     BadRefundItems,
@@ -158,6 +159,8 @@ async def _note(
             raise RefundInProgress
         if request.items is None:
             ask_refund_amount(order, lost, restock=request.restock)
+    for order in (each for each in paid if each.fulfilment_status.is_dispatched):
+        require_outside_returns(order, await uow.returns.of_order(order.id))
     if request.restock and not any(each.units for order in paid for each in order.refunds.owed):
         raise NothingToRestock
 

@@ -10,6 +10,7 @@ from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.events.product_events import StockLow
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
@@ -56,6 +57,12 @@ _LOCK = select(variants.c.id).where(*_BY_ID).with_for_update(key_share=True)
 _MOVEMENT = insert(stock_movements)
 _AVAILABLE = select(case((variants.c.track_stock & ~_WAS_MADE_TO_ORDER, AVAILABLE))).where(*_BY_ID)
 """Null if the order needs no stock of the variant."""
+_HELD_BY_RETURN = select(func.sum(stock_movements.c.reserved)).filter_by(
+    tenant_id=bindparam("tenant"),
+    order_id=bindparam("order"),
+    variant_id=bindparam("variant"),
+    return_id=bindparam("return"),
+)
 _LOW = (
     select(variants.c.id, variants.c.product_id, AVAILABLE, LOW_STOCK_LIMIT, NOW)
     .join_from(variants, products)
@@ -119,6 +126,26 @@ class SqlStock:
             if await self._update(_PUT_BACK, order, variant_id, wanted):
                 await self._record(order, variant_id, MovementKind.RETURNED, on_hand=wanted)
 
+    async def reserve_wanted(self, order: Order, order_return: Return) -> None:
+        for (sku, variant_id), wanted in _wanted(order_return):
+            left = await self._lock_available(variant_id)
+            if left is not None and left < wanted:
+                raise OutOfStock(sku=sku, wanted=wanted, available=left)
+            if left is not None:
+                await self._shift(order, order_return, variant_id, MovementKind.RESERVED, 0, wanted)
+
+    async def release_wanted(self, order: Order, order_return: Return) -> None:
+        for (_, variant_id), _ in _wanted(order_return):
+            values = self._key(order, variant_id) | {"return": order_return.id}
+            if held := await self._connection.scalar(_HELD_BY_RETURN, values):
+                await self._shift(order, order_return, variant_id, MovementKind.RELEASED, 0, -held)
+
+    async def restock(self, order: Order, order_return: Return) -> None:
+        for line in sorted(order_return.lines, key=lambda each: order.line(each.line_id).sku):
+            if line.restocked and await self._lock_available(line.variant_id) is not None:
+                kind = MovementKind.RETURNED
+                await self._shift(order, order_return, line.variant_id, kind, line.restocked, 0)
+
     async def received(self, receipt_id: UUID) -> dict[VariantId, int]:
         query = select(stock_movements.c.variant_id, stock_movements.c.on_hand).filter_by(
             tenant_id=self._tenant_id, receipt_id=receipt_id
@@ -129,6 +156,37 @@ class SqlStock:
         events = await low_stock_events(self._connection, self._tenant_id, self._added)
         self._added = +self._added
         return events
+
+    async def _lock_available(self, variant_id: VariantId) -> int | None:
+        """Lock a variant, and return its available units; ``None`` if it is made to order."""
+        query = _LOCK.with_only_columns(case((variants.c.track_stock, AVAILABLE)))
+        values = {"tenant": self._tenant_id, "variant": variant_id}
+        row = (await self._connection.execute(query, values)).first()
+        return row[0] if row else 0
+
+    async def _shift(
+        self,
+        order: Order,
+        cause: Return,
+        variant_id: VariantId,
+        kind: MovementKind,
+        on_hand: int,
+        reserved: int,
+    ) -> None:
+        """Change a variant's counts for a return."""
+        if order.is_test:
+            return
+        change = update(variants).filter_by(tenant_id=self._tenant_id, id=variant_id)
+        await self._connection.execute(
+            change.values(
+                on_hand=variants.c.on_hand + on_hand, reserved=variants.c.reserved + reserved
+            )
+        )
+        self._added[variant_id] += on_hand - reserved
+        row = _movement(self._tenant_id, variant_id, kind, on_hand, reserved)
+        await self._connection.execute(
+            _MOVEMENT, row | {"order_id": order.id, "return_id": cause.id}
+        )
 
     async def _require_available(self, order: Order) -> None:
         for (sku, variant_id), quantity in _sorted(order):
@@ -176,6 +234,14 @@ def _sorted(order: Order) -> list[tuple[tuple[str, VariantId], int]]:
     for line in order.refunds.remaining(order.lines):
         wanted[line.sku, line.variant_id] += line.quantity
     return sorted(wanted.items())
+
+
+def _wanted(order_return: Return) -> list[tuple[tuple[str, VariantId], int]]:
+    units: Counter[tuple[str, VariantId]] = Counter()
+    for line in order_return.lines:
+        if line.wanted:
+            units[line.wanted.sku, line.wanted.variant_id] += line.quantity
+    return sorted(units.items())
 
 
 def _movement(

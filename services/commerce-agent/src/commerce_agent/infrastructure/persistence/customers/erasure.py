@@ -20,6 +20,9 @@ _BUSY: Final = text(
     SELECT EXISTS (SELECT FROM orders WHERE tenant_id = :tenant AND customer_id = :customer
                    AND (status IN ({sql_list(IN_PROGRESS_STATUSES)})
                         OR proof_at IS NOT NULL))
+        OR EXISTS (SELECT FROM returns r JOIN orders o ON o.tenant_id = :tenant AND o.id = order_id
+                   WHERE r.tenant_id = :tenant AND o.customer_id = :customer
+                     AND r.status IN ('requested', 'approved', 'received'))
         OR EXISTS (SELECT FROM sends WHERE tenant_id = :tenant
                    AND conversation_id = ANY(:conversations)
                    AND state IN ('pending', 'sending', 'unknown'))
@@ -88,6 +91,10 @@ _CLEAR_FREE_TEXT: Final = """
     ), noted AS (
         UPDATE order_lines SET note = ''
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought) AND note <> ''
+    ), returned AS (
+        UPDATE returns SET answer = '', photo_ids = '{}', version = version + 1,
+            lines = (SELECT jsonb_agg(each || '{"note": ""}') FROM jsonb_array_elements(lines) each)
+        WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
     ), paid AS (
         UPDATE payments
         SET note = '', refund_reason = '', reversal_reason = '', version = version + 1

@@ -76,6 +76,8 @@ def adjustments_row(adjustments: Adjustments) -> Row:
         row["deposit"] = deposit_row(adjustments.deposit)
     if adjustments.carried:
         row["carried"] = adjustments.carried
+    if adjustments.exchange_of:
+        row["exchange_of"] = adjustments.exchange_of
     return row
 
 
@@ -94,12 +96,14 @@ def to_adjustments(row: Mapping[str, Any]) -> Adjustments:
         lapsed_code=row.get("lapsed_code", ""),
         deposit=to_deposit(row.get("deposit")),
         carried=row.get("carried", 0),
+        exchange_of=row.get("exchange_of", ""),
     )
 
 
 def refunds_row(refunds: Refunds) -> Row:
     done = [
         {"at": each.at.isoformat(), "shares": [asdict(share) for share in each.shares]}
+        | ({"is_exchange": True} if each.is_exchange else {})
         for each in refunds.done
     ]
     row = {"done": done, "asked": refunds.asked, "owed": [asdict(each) for each in refunds.owed]}
@@ -110,7 +114,9 @@ def refunds_row(refunds: Refunds) -> Row:
 def to_refunds(row: Mapping[str, Any]) -> Refunds:
     done = (
         Refund(
-            tuple(Share(**share) for share in each["shares"]), datetime.fromisoformat(each["at"])
+            tuple(Share(**share) for share in each["shares"]),
+            datetime.fromisoformat(each["at"]),
+            each.get("is_exchange", False),
         )
         for each in row.get("done", ())
     )

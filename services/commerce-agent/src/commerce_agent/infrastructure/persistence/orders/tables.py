@@ -192,6 +192,7 @@ stock_movements = Table(
     Column("via", Text, nullable=False, server_default=""),
     Column("note", Text, nullable=False, server_default=""),
     Column("receipt_id", UUID),
+    Column("return_id", UUID),
     Column("cost", BigInteger),
     timestamp_column("created_at", now=True),
     PrimaryKeyConstraint("tenant_id", "id"),
@@ -220,4 +221,7 @@ stock_movements = Table(
         postgresql_where=text("receipt_id is not null"),
     ),
 )
-"""The append-only stock ledger. Its ``on_hand`` and ``reserved`` sum to the variant's columns."""
+"""The append-only stock ledger. Its ``on_hand`` and ``reserved`` sum to the variant's columns.
+
+A movement with a ``return_id`` belongs to that return, and only names its order.
+"""

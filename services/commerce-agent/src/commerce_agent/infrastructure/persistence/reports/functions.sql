@@ -121,6 +121,18 @@ $$;
 CREATE TRIGGER report_ledger AFTER INSERT ON ledger_entries
 FOR EACH ROW WHEN (NEW.account IN ('allocated', 'unapplied')) EXECUTE FUNCTION report_ledger();
 
+CREATE FUNCTION report_return() RETURNS trigger
+LANGUAGE plpgsql AS $$
+BEGIN
+    INSERT INTO report_changes (tenant_id, subject_id, since)
+    VALUES (NEW.tenant_id, NEW.order_id, timestamptz 'epoch');
+    RETURN NULL;
+END
+$$;
+
+CREATE TRIGGER report_return AFTER UPDATE OF status ON returns
+FOR EACH ROW WHEN (NEW.received_at IS NOT NULL) EXECUTE FUNCTION report_return();
+
 CREATE FUNCTION report_timezone() RETURNS trigger
 LANGUAGE plpgsql AS $$
 BEGIN

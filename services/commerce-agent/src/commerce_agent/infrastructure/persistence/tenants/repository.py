@@ -21,6 +21,7 @@ from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
+from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules
 from commerce_agent.infrastructure.persistence.base.identity_map import (
@@ -149,6 +150,7 @@ def _to_row(tenant: Tenant) -> Row:
         "agent_rights": sorted(right.value for right in tenant.agent_rights),
         "follow_up_rules": follow_up_rules_row(tenant.follow_ups),
         "storefront_enabled": tenant.storefront_enabled,
+        "return_policy": asdict(tenant.return_policy),
         "custom_tools": custom_tools_row(tenant.custom_tools),
         "wrapped_key": tenant.wrapped_key,
         "ai_paused_at": tenant.ai_paused_at,
@@ -260,6 +262,7 @@ def to_tenant(row: Mapping[Any, Any]) -> Tenant:
         delivery=to_delivery_rules(row["delivery"]),
         follow_ups=to_follow_up_rules(row["follow_up_rules"]),
         storefront_enabled=row["storefront_enabled"],
+        return_policy=ReturnPolicy(**row["return_policy"]),
         custom_tools=to_custom_tools(row["custom_tools"]),
         ai_paused_at=row["ai_paused_at"],
         ai_paused_by=row["ai_paused_by"],

@@ -38,6 +38,7 @@ FIELDS: Final = {
     "ai_paused_at": N_("AI paused"),
     "agent_rights": N_("What staff may do"),
     "storefront_enabled": N_("Public catalogue"),
+    "return_policy": N_("Return policy"),
     "two_factor_required": N_("Two-step sign-in is required"),
     "follow_up_rules": N_("Follow-ups"),
     "enabled": N_("Active"),

@@ -1,0 +1,47 @@
+"""Read models of returns."""
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from typing import Protocol
+
+from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.entities.order_return import Return, ReturnStatus
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId, TicketId
+from shared.kernel.ids import TenantId
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnOverview:
+    """A return with the names of what it refers to."""
+
+    order_return: Return
+    order_number: str
+    currency: str
+    is_test: bool
+    customer_id: CustomerId
+    customer_name: str | None
+    replacement_number: str | None
+
+
+class ReturnQueries(Protocol):
+    async def get(self, tenant_id: TenantId, return_id: ReturnId) -> ReturnOverview:
+        """Raises `ReturnNotFound`."""
+        ...
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        *,
+        statuses: Collection[ReturnStatus] = (),
+        order_id: OrderId | None = None,
+        ticket_id: TicketId | None = None,
+        customer_id: CustomerId | None = None,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[ReturnOverview]:
+        """List returns, newest first. ``order_id`` is their order or their replacement."""
+        ...
+
+    async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:
+        """Count the returns of each status."""
+        ...

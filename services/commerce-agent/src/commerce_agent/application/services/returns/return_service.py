@@ -1,0 +1,396 @@
+"""The life cycle of a return: request, decision, arrival, and refund or replacement."""
+
+from collections.abc import AsyncIterator, Mapping, Sequence
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from commerce_agent.application.ports.turns.shop_agent import Effect, journal_step_for
+from commerce_agent.application.services.payments.applications import lock_orders
+from commerce_agent.application.services.payments.refunds import (
+    RefundRequest,
+    orders_concerned,
+    refund_order,
+)
+from commerce_agent.application.services.returns.notices import (
+    follow_ticket,
+    open_return_ticket,
+    tell_customer,
+)
+from commerce_agent.application.services.returns.replacement import place_replacement
+from commerce_agent.application.tasks import check_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.order_return import (
+    MAX_NOTE,
+    BadReturn,
+    NotReturnable,
+    Return,
+    ReturnAmounts,
+    ReturnLine,
+    ReturnReason,
+    ReturnStatus,
+    ReturnUnpaid,
+)
+from commerce_agent.domain.entities.ticket import PLATFORM
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.returns import (
+    credit_shares,
+    items_of,
+    price_return,
+    require_for_sale,
+    returnable,
+    wanted_item,
+)
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    LineId,
+    MessageId,
+    OrderId,
+    ProductId,
+    ReturnId,
+    VariantId,
+)
+from commerce_agent.domain.value_objects.order_status import OrderStatus
+from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
+from commerce_agent.domain.value_objects.text import paragraph
+from shared.kernel.ids import TenantId, new_id
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnItem:
+    """Units of an order line that are to come back."""
+
+    line_id: LineId
+    quantity: int
+    reason: ReturnReason
+    note: str = ""
+    wanted_variant_id: VariantId | None = None
+    wanted_product_id: ProductId | None = None
+    """By default the line's own product."""
+
+
+@dataclass(slots=True)
+class _Step:
+    """One step of staff on a return, with its locks held."""
+
+    uow: UnitOfWork
+    order: Order
+    order_return: Return
+    at: datetime
+    replacement: Order | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class ReturnService:
+    """Each step is one transaction, which also moves the ticket and tells the customer.
+
+    Steps raise `ReturnNotFound`, and `IllegalReturnTransition` when they are repeated.
+    """
+
+    uow: UnitOfWorkFactory
+
+    async def policy(self, tenant_id: TenantId) -> ReturnPolicy:
+        async with self.uow(tenant_id) as uow:
+            return (await uow.tenants.get(tenant_id)).return_policy
+
+    async def save_policy(self, tenant_id: TenantId, policy: ReturnPolicy) -> ReturnPolicy:
+        async with self.uow(tenant_id) as uow:
+            (await uow.tenants.get(tenant_id)).set_return_policy(policy, at=await uow.now())
+            await uow.commit()
+        return policy
+
+    async def returnable(self, tenant_id: TenantId, order_id: OrderId) -> dict[LineId, int]:
+        """Return the units that can still come back, by line. Raises `OrderNotFound`."""
+        async with self.uow(tenant_id) as uow:
+            return returnable(await uow.orders.get(order_id), await uow.returns.of_order(order_id))
+
+    async def request(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        items: Sequence[ReturnItem],
+        *,
+        actor: str,
+        photo_ids: Sequence[MessageId] = (),
+        return_id: ReturnId | None = None,
+        customer_id: CustomerId | None = None,
+        effect: Effect[Return] | None = None,
+    ) -> Return:
+        """Record a request and open its ticket. It reserves nothing and sends no message.
+
+        With ``return_id``, a repeated call returns what the first one made. With ``effect``, it
+        revises a waiting request for the same lines. ``customer_id`` must own the order.
+
+        Raises:
+            OrderNotFound, LineNotFound, ProductNotFound, VariantNotFound: it does not exist.
+            NotReturnable, BadReturn, BadText, NotForSale, OptionRequired: nothing is changed.
+        """
+        async with self.uow(tenant_id, effect) as uow:
+            conversation = None if effect else await uow.conversations.find_by_order(order_id)
+            order, at = await uow.orders.get(order_id), await uow.now()
+            if customer_id not in (None, order.customer_id):
+                raise OrderNotFound
+            returns = await uow.returns.of_order(order_id)
+            if repeated := next((each for each in returns if each.id == return_id), None):
+                return repeated
+            found = _waiting_for(items, returns) if effect else None
+            lines = await _lines(uow, order, items, [each for each in returns if each is not found])
+            if found is None:
+                return_id = return_id or ReturnId(new_id())
+                chat = effect.key.conversation_id if effect else conversation and conversation.id
+                policy = (await uow.tenants.get(tenant_id)).return_policy
+                found = Return(
+                    id=return_id,
+                    tenant_id=tenant_id,
+                    order_id=order_id,
+                    ticket_id=(await open_return_ticket(uow, order, return_id, chat)).id,
+                    lines=lines,
+                    requested_by=actor,
+                    created_at=at,
+                    is_late=policy.is_late(await uow.returns.handed_over_at(order_id) or at, at),
+                )
+                found.announce(actor=actor, at=at)
+                uow.returns.add(found)
+            found.revise(lines)
+            found.add_photos(photo_ids)
+            await uow.commit(journal_step_for(effect, found))
+        return found
+
+    async def add_photos(
+        self,
+        tenant_id: TenantId,
+        return_id: ReturnId,
+        photo_ids: Sequence[MessageId],
+        *,
+        effect: Effect[Return] | None = None,
+    ) -> Return:
+        """Add photos from the customer's chat. Raises `ReturnNotFound`."""
+        async with self.uow(tenant_id, effect) as uow:
+            await uow.orders.get(await uow.returns.order_of(return_id))
+            order_return = await uow.returns.get(return_id)
+            order_return.add_photos(photo_ids)
+            await uow.commit(journal_step_for(effect, order_return))
+        return order_return
+
+    async def quote(
+        self,
+        tenant_id: TenantId,
+        return_id: ReturnId,
+        *,
+        wanted: Mapping[LineId, VariantId | None] | None = None,
+        shipping_fee: int = 0,
+    ) -> ReturnAmounts:
+        """Return the amounts that `approve` would fix, or after it, that `replace` would book.
+
+        They differ only if money was refunded in between. Raises `ReturnNotFound`, `BadReturn`.
+        """
+        async with self.uow(tenant_id) as uow:
+            order = await uow.orders.get(await uow.returns.order_of(return_id))
+            found = await uow.returns.get(return_id)
+            if not found.status.is_open:
+                return found.amounts or ReturnAmounts()
+            if found.amounts is None:
+                lines = await _repriced(uow, order, found.lines, wanted or {})
+            else:
+                lines, shipping_fee = found.lines, found.amounts.shipping_fee
+            return (await _price(uow, order, lines, shipping_fee, PLATFORM))[0]
+
+    async def approve(
+        self,
+        tenant_id: TenantId,
+        return_id: ReturnId,
+        *,
+        actor: str,
+        wanted: Mapping[LineId, VariantId | None] | None = None,
+        shipping_fee: int = 0,
+        answer: str = "",
+        expected_version: int | None = None,
+    ) -> Return:
+        """Reserve the wanted variants, fix their prices and ask the customer for the parcel.
+
+        ``wanted`` changes a line's variant; ``None`` there means a refund.
+
+        Raises:
+            OutOfStock, NotForSale, VariantNotFound: a wanted variant cannot be had.
+            VersionConflict: the customer has changed the request.
+            NotReturnable: the order has been refunded.
+            BadReturn, BadText: nothing is changed.
+        """
+        async with self._step(tenant_id, return_id, actor) as step:
+            uow, order, found = step.uow, step.order, step.order_return
+            found.require_next(ReturnStatus.APPROVED)
+            expect_version(found.version, expected_version)
+            if order.status is OrderStatus.REFUNDED:
+                raise NotReturnable(left=0)
+            found.revise(await _repriced(uow, order, found.lines, wanted or {}))
+            await _require_for_sale(uow, order, found.lines)
+            amounts, _ = await _price(uow, order, found.lines, shipping_fee, actor)
+            found.approve(amounts, answer=answer, actor=actor, at=step.at)
+            await uow.stock.reserve_wanted(order, found)
+        return found
+
+    async def refuse(
+        self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, answer: str = ""
+    ) -> Return:
+        """Refuse a request. The customer is told ``answer``."""
+        async with self._step(tenant_id, return_id, actor) as step:
+            step.order_return.decide(ReturnStatus.REFUSED, answer=answer, actor=actor, at=step.at)
+        return step.order_return
+
+    async def cancel(
+        self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, answer: str = ""
+    ) -> Return:
+        """End a return whose parcel has not arrived, and release what it reserved."""
+        async with self._step(tenant_id, return_id, actor) as step:
+            step.order_return.decide(ReturnStatus.CANCELLED, answer=answer, actor=actor, at=step.at)
+            await step.uow.stock.release_wanted(step.order, step.order_return)
+        return step.order_return
+
+    async def receive(
+        self,
+        tenant_id: TenantId,
+        return_id: ReturnId,
+        *,
+        actor: str,
+        written_off: Mapping[LineId, int] | None = None,
+    ) -> Return:
+        """Restock the parcel's units, except those that are ``written_off``. Raises `BadReturn`."""
+        async with self._step(tenant_id, return_id, actor) as step:
+            step.order_return.receive(written_off or {}, actor=actor, at=step.at)
+            await step.uow.stock.restock(step.order, step.order_return)
+        return step.order_return
+
+    async def replace(self, tenant_id: TenantId, return_id: ReturnId, *, actor: str) -> Return:
+        """Place the replacement of a received exchange. It pays no money out.
+
+        Raises:
+            BadReturn: no line wants a replacement.
+            ReturnUnpaid, RefundInProgress: the order's money cannot move yet.
+        """
+        async with self._step(tenant_id, return_id, actor) as step:
+            uow, order, found = step.uow, step.order, step.order_return
+            found.require_next(ReturnStatus.COMPLETED)
+            if not order.status.is_paid:
+                raise ReturnUnpaid(status=order.status.value)
+            fee = found.amounts.shipping_fee if found.amounts else 0
+            amounts, draft = await _price(uow, order, found.lines, fee, actor)
+            if draft is None:
+                raise BadReturn("This return asks for no replacement. Refund it.")
+            await place_replacement(uow, found, order, draft, actor=actor, at=step.at)
+            found.complete(amounts, draft.id, actor=actor, at=step.at)
+            step.replacement = draft
+        return found
+
+    async def refund(
+        self, tenant_id: TenantId, return_id: ReturnId, *, actor: str, by_hand: bool = False
+    ) -> Return:
+        """Refund what was paid for a received return's units, also in place of an exchange.
+
+        A worker asks the provider, and staff get a ticket if it refuses. If the order's money has
+        already gone back, the return just ends.
+
+        Raises `ReturnUnpaid`, `RefundInProgress`, `SurplusFirst`.
+        """
+        async with self._step(tenant_id, return_id, actor) as step:
+            uow, order, found = step.uow, step.order, step.order_return
+            found.require_next(ReturnStatus.COMPLETED)
+            if order.status is OrderStatus.CONFIRMED:
+                raise ReturnUnpaid(status=order.status.value)
+            credit = sum(each.amount for each in credit_shares(order, found.lines))
+            found.complete(ReturnAmounts(credit=credit), None, actor=actor, at=step.at)
+            await uow.stock.release_wanted(order, found)
+            request = RefundRequest(
+                actor=actor, items=items_of(found.lines), by_hand=by_hand, restock=False
+            )
+            for receipt in await refund_order(uow, order, request) if credit else ():
+                if receipt.refund_due is not None:
+                    await uow.tx.enqueue(check_task(receipt.id))
+        return found
+
+    @asynccontextmanager
+    async def _step(
+        self, tenant_id: TenantId, return_id: ReturnId, actor: str
+    ) -> AsyncIterator[_Step]:
+        async with self.uow(tenant_id) as uow:
+            order_id = await uow.returns.order_of(return_id)
+            concerned = await orders_concerned(uow, [order_id])
+        async with self.uow(tenant_id) as uow:
+            conversation = await uow.conversations.find_by_order(order_id)
+            order = (await lock_orders(uow, concerned))[order_id]
+            found = await uow.returns.get(return_id)
+            step = _Step(uow, order, found, await uow.now())
+            yield step
+            await follow_ticket(uow, found, actor=actor)
+            # A refund is announced when it is paid out.
+            if step.replacement or found.status is not ReturnStatus.COMPLETED:
+                await tell_customer(uow, conversation, found, order, step.replacement)
+            await uow.commit()
+
+
+def _waiting_for(items: Sequence[ReturnItem], returns: Sequence[Return]) -> Return | None:
+    waiting = (each for each in returns if each.status is ReturnStatus.REQUESTED)
+    return next((e for e in waiting if e.units.keys() == {item.line_id for item in items}), None)
+
+
+async def _lines(
+    uow: UnitOfWork, order: Order, items: Sequence[ReturnItem], others: Sequence[Return]
+) -> tuple[ReturnLine, ...]:
+    left, lines = returnable(order, others), {}
+    for item in items:
+        line, wanted = order.line(item.line_id), None
+        if line.id in lines or item.quantity < 1:
+            raise BadReturn
+        if item.quantity > left.get(line.id, 0):
+            raise NotReturnable(sku=line.sku, left=left.get(line.id, 0))
+        if item.wanted_variant_id is not None:
+            product = await uow.products.get(item.wanted_product_id or line.product_id)
+            wanted = wanted_item(line, product, item.wanted_variant_id)
+        lines[line.id] = ReturnLine(
+            line_id=line.id,
+            product_id=line.product_id,
+            variant_id=line.variant_id,
+            name=line.name,
+            quantity=item.quantity,
+            reason=item.reason,
+            note=paragraph(item.note, field="note", longest=MAX_NOTE),
+            wanted=wanted,
+        )
+    if not lines:
+        raise BadReturn
+    await _require_for_sale(uow, order, tuple(lines.values()))
+    return tuple(lines.values())
+
+
+async def _repriced(
+    uow: UnitOfWork,
+    order: Order,
+    lines: Sequence[ReturnLine],
+    changes: Mapping[LineId, VariantId | None],
+) -> tuple[ReturnLine, ...]:
+    """Apply staff's choice of variants, and today's prices."""
+    if not changes.keys() <= {each.line_id for each in lines}:
+        raise BadReturn
+    repriced = []
+    for each in lines:
+        variant_id = changes.get(each.line_id, each.wanted.variant_id if each.wanted else None)
+        product = await uow.products.get(each.product_id)
+        if each.wanted and all(variant.id != variant_id for variant in product.variants):
+            product = await uow.products.get(each.wanted.product_id)
+        wanted = wanted_item(order.line(each.line_id), product, variant_id) if variant_id else None
+        repriced.append(replace(each, wanted=wanted))
+    return tuple(repriced)
+
+
+async def _require_for_sale(uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine]) -> None:
+    for each in lines:
+        if each.wanted:
+            product = await uow.products.get(each.wanted.product_id)
+            require_for_sale(order.line(each.line_id), product, each.wanted.variant_id)
+
+
+async def _price(
+    uow: UnitOfWork, order: Order, lines: Sequence[ReturnLine], shipping_fee: int, actor: str
+) -> tuple[ReturnAmounts, Order | None]:
+    tax, at = (await uow.tenants.get(order.tenant_id)).tax, await uow.now()
+    return price_return(order, lines, shipping_fee=shipping_fee, tax=tax, actor=actor, at=at)

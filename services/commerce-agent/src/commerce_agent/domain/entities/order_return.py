@@ -1,0 +1,239 @@
+"""Return entity: units of a shipped order that come back, for a refund or an exchange."""
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+from enum import StrEnum
+from typing import Final
+
+from commerce_agent.domain.events.return_events import ReturnMoved
+from commerce_agent.domain.value_objects.ids import (
+    LineId,
+    MessageId,
+    OrderId,
+    ProductId,
+    ReturnId,
+    TicketId,
+    VariantId,
+)
+from commerce_agent.domain.value_objects.text import paragraph
+from shared.kernel.errors import Conflict, Invalid, NotFound
+from shared.kernel.events import Aggregate
+from shared.kernel.ids import TenantId
+
+MAX_PHOTOS: Final = 10
+MAX_NOTE: Final = 500
+
+
+class ReturnNotFound(NotFound):
+    code = "return_not_found"
+    message = "There is no such return."
+
+
+class IllegalReturnTransition(Conflict):
+    code = "illegal_return_transition"
+    message = "The return is not at this step. A colleague may have handled it already."
+
+
+class NotReturnable(Conflict):
+    """``data['left']`` is the number of the line's units that can still be returned."""
+
+    code = "not_returnable"
+    message = "Only items that were shipped, and not refunded or returned since, can be returned."
+
+
+class ReturnUnderWay(Conflict):
+    code = "return_under_way"
+    message = "These items belong to a return. Finish, refuse or cancel it on its page."
+
+
+class ReturnUnpaid(Conflict):
+    code = "return_unpaid"
+    message = "The order holds no full payment to refund or to exchange. Record its payment first."
+
+
+class BadReturn(Invalid):
+    code = "bad_return"
+    message = "Choose at least one item of the order, and each item only once."
+
+
+class ReturnStatus(StrEnum):
+    REQUESTED = "requested"
+    APPROVED = "approved"
+    REFUSED = "refused"
+    CANCELLED = "cancelled"
+    RECEIVED = "received"
+    COMPLETED = "completed"
+
+    @property
+    def is_open(self) -> bool:
+        return self in _NEXT
+
+    def can_become(self, target: "ReturnStatus") -> bool:
+        return target in _NEXT.get(self, ())
+
+
+_NEXT: Final = {
+    ReturnStatus.REQUESTED: (ReturnStatus.APPROVED, ReturnStatus.REFUSED, ReturnStatus.CANCELLED),
+    ReturnStatus.APPROVED: (ReturnStatus.RECEIVED, ReturnStatus.CANCELLED),
+    ReturnStatus.RECEIVED: (ReturnStatus.COMPLETED,),
+}
+
+
+class ReturnReason(StrEnum):
+    TOO_SMALL = "too_small"
+    TOO_LARGE = "too_large"
+    DEFECTIVE = "defective"
+    WRONG_ITEM = "wrong_item"
+    NOT_AS_DESCRIBED = "not_as_described"
+    CHANGED_MIND = "changed_mind"
+    OTHER = "other"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WantedItem:
+    """The variant that replaces a line's units."""
+
+    product_id: ProductId
+    variant_id: VariantId
+    sku: str
+    name: str
+    unit_price: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnLine:
+    """Some units of one order line."""
+
+    line_id: LineId
+    product_id: ProductId
+    variant_id: VariantId
+    name: str
+    quantity: int
+    reason: ReturnReason
+    note: str = ""
+    """The customer's words."""
+    wanted: WantedItem | None = None
+    restocked: int = 0
+    """The units that went back into stock on arrival. The others were written off."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnAmounts:
+    """A return's money, in minor units of its order's currency."""
+
+    credit: int = 0
+    """What the customer paid for the returned units."""
+    price: int = 0
+    """The replacement's total, with its shipping fee; zero without one."""
+    shipping_fee: int = 0
+
+    @property
+    def due(self) -> int:
+        """The amount that the customer still pays."""
+        return max(self.price - self.credit, 0)
+
+    @property
+    def surplus(self) -> int:
+        """The amount that the customer gets back."""
+        return max(self.credit - self.price, 0)
+
+
+@dataclass(eq=False, kw_only=True)
+class Return(Aggregate):
+    """A request to send units back, and what became of it. Its order's lock guards it.
+
+    The wanted variants are reserved from approval until it is cancelled or completed.
+    """
+
+    id: ReturnId
+    tenant_id: TenantId
+    order_id: OrderId
+    ticket_id: TicketId
+    lines: tuple[ReturnLine, ...]
+    requested_by: str
+    created_at: datetime
+    status: ReturnStatus = ReturnStatus.REQUESTED
+    photo_ids: tuple[MessageId, ...] = ()
+    """The customer's messages that carry the photos."""
+    is_late: bool = False
+    """Requested after the days of the shop's policy."""
+    answer: str = ""
+    """What staff last told the customer, such as where to send the parcel or why they refuse."""
+    amounts: ReturnAmounts | None = None
+    """As approved, and once it is completed, as booked."""
+    received_at: datetime | None = None
+    replacement_id: OrderId | None = None
+    version: int = 1
+
+    @property
+    def is_exchange(self) -> bool:
+        return any(each.wanted for each in self.lines)
+
+    @property
+    def units(self) -> Counter[LineId]:
+        return Counter({each.line_id: each.quantity for each in self.lines})
+
+    def announce(self, *, actor: str, at: datetime) -> None:
+        """Record the event of the present status."""
+        self._record(
+            ReturnMoved(
+                tenant_id=self.tenant_id,
+                occurred_at=at,
+                return_id=self.id,
+                order_id=self.order_id,
+                status=self.status.value,
+                actor=actor,
+            )
+        )
+
+    def add_photos(self, photo_ids: Iterable[MessageId]) -> None:
+        """Add photos, each once. Further ones than `MAX_PHOTOS` stay only in the chat."""
+        self.photo_ids = tuple(dict.fromkeys((*self.photo_ids, *photo_ids)))[:MAX_PHOTOS]
+
+    def revise(self, lines: Iterable[ReturnLine]) -> None:
+        """Replace the lines of a request. Raises `IllegalReturnTransition` once it is decided."""
+        if self.status is not ReturnStatus.REQUESTED:
+            raise IllegalReturnTransition(status=self.status.value)
+        self.lines = tuple(lines)
+
+    def approve(self, amounts: ReturnAmounts, *, answer: str, actor: str, at: datetime) -> None:
+        """Raises `IllegalReturnTransition`, `BadText`."""
+        self.decide(ReturnStatus.APPROVED, answer=answer, actor=actor, at=at)
+        self.amounts = amounts
+
+    def decide(self, status: ReturnStatus, *, answer: str, actor: str, at: datetime) -> None:
+        """Change the status, with words for the customer. Raises as `approve` does."""
+        answer = paragraph(answer, field="answer", longest=MAX_NOTE)
+        self._become(status, actor, at)
+        self.answer = answer
+
+    def receive(self, written_off: Mapping[LineId, int], *, actor: str, at: datetime) -> None:
+        """Record the parcel's arrival. Raises `IllegalReturnTransition`, `BadReturn`."""
+        units = self.units
+        if any(key not in units or not 0 <= n <= units[key] for key, n in written_off.items()):
+            raise BadReturn("Only units of this return can be written off.")
+        self._become(ReturnStatus.RECEIVED, actor, at)
+        self.received_at = at
+        self.lines = tuple(
+            replace(each, restocked=each.quantity - written_off.get(each.line_id, 0))
+            for each in self.lines
+        )
+
+    def complete(
+        self, amounts: ReturnAmounts, replacement_id: OrderId | None, *, actor: str, at: datetime
+    ) -> None:
+        """Record the replacement, or without one the refund. Raises `IllegalReturnTransition`."""
+        self._become(ReturnStatus.COMPLETED, actor, at)
+        self.amounts, self.replacement_id = amounts, replacement_id
+
+    def require_next(self, target: ReturnStatus) -> None:
+        """Raise `IllegalReturnTransition` unless the return can move to this status."""
+        if not self.status.can_become(target):
+            raise IllegalReturnTransition(status=self.status.value, target=target.value)
+
+    def _become(self, target: ReturnStatus, actor: str, at: datetime) -> None:
+        self.require_next(target)
+        self.status = target
+        self.announce(actor=actor, at=at)

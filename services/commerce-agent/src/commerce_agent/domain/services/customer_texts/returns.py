@@ -1,0 +1,53 @@
+"""Messages that tell a customer how their return stands."""
+
+from typing import Final
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import Return, ReturnAmounts, ReturnStatus
+from commerce_agent.domain.services.text.money_format import format_money
+from shared.kernel.money import Money
+
+_WORDS: Final = {
+    "id": {
+        "approved": "✅ Retur untuk pesanan *{number}* disetujui. Silakan kembalikan barang ini:",
+        "refused": "Maaf, retur untuk pesanan *{number}* tidak bisa kami setujui.",
+        "cancelled": "Retur untuk pesanan *{number}* dibatalkan.",
+        "received": "📦 Barang retur pesanan *{number}* sudah kami terima.",
+        "completed": "🔁 Pengganti untuk pesanan *{number}* sudah dibuat: pesanan *{replacement}*.",
+        "shipping_fee": "Ongkir barang pengganti: {amount}",
+        "due": "Kekurangan yang perlu dibayar: *{amount}*",
+        "surplus": "Dana yang akan kami kembalikan: *{amount}*",
+        "even": "Tidak ada biaya tambahan.",
+    },
+    "en": {
+        "approved": "✅ Your return for order *{number}* is approved. Please return these items:",
+        "refused": "Sorry, we cannot accept the return for order *{number}*.",
+        "cancelled": "The return for order *{number}* is cancelled.",
+        "received": "📦 We have received the items that you returned from order *{number}*.",
+        "completed": "🔁 The replacement for order *{number}* is placed: order *{replacement}*.",
+        "shipping_fee": "Shipping of the replacement: {amount}",
+        "due": "Left to pay: *{amount}*",
+        "surplus": "We will refund: *{amount}*",
+        "even": "There is nothing more to pay.",
+    },
+}
+
+
+def return_text(order_return: Return, order: Order, language: str, *, replacement: str = "") -> str:
+    """Format the message about a return's latest step. ``replacement`` is that order's number."""
+    words, status = _WORDS[language], order_return.status
+    lines = [words[status].format(number=order.number, replacement=replacement)]
+    if status in (ReturnStatus.APPROVED, ReturnStatus.COMPLETED):
+        lines += [
+            f"{each.quantity} × {each.name}" + (f" → {each.wanted.name}" if each.wanted else "")
+            for each in order_return.lines
+        ]
+        amounts = order_return.amounts or ReturnAmounts()
+        lines += [
+            words[name].format(amount=format_money(Money(amount, order.currency), language))
+            for name in ("shipping_fee", "due", "surplus")
+            if (amount := getattr(amounts, name))
+        ] or [words["even"]]
+    if status not in (ReturnStatus.RECEIVED, ReturnStatus.COMPLETED) and order_return.answer:
+        lines += ["", order_return.answer]
+    return "\n".join(lines)

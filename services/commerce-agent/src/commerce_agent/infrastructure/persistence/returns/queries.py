@@ -1,0 +1,105 @@
+"""SQL read models of returns."""
+
+from collections.abc import Collection, Mapping
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+from sqlalchemy import Select, func, literal, select, tuple_
+
+from commerce_agent.application.queries.page import (
+    Page,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.application.queries.return_queries import ReturnOverview
+from commerce_agent.domain.entities.order_return import ReturnNotFound, ReturnStatus
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId, TicketId
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.returns.repository import to_return
+from commerce_agent.infrastructure.persistence.returns.tables import returns
+from commerce_agent.infrastructure.persistence.tables import customers
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.mapping import from_row
+from shared.persistence.unit_of_work import Transaction
+
+_REPLACEMENT = orders.alias("replacement")
+_OVERVIEWS = (
+    select(
+        returns,
+        *orders.c["currency", "is_test", "customer_id"],
+        orders.c.number.label("order_number"),
+        customers.c.name.label("customer_name"),
+        select(_REPLACEMENT.c.number)
+        .filter_by(tenant_id=returns.c.tenant_id, id=returns.c.replacement_id)
+        .scalar_subquery()
+        .label("replacement_number"),
+    )
+    .join_from(
+        returns,
+        orders,
+        (orders.c.tenant_id == returns.c.tenant_id) & (orders.c.id == returns.c.order_id),
+    )
+    .join_from(orders, customers)
+    .order_by(returns.c.created_at.desc(), returns.c.id.desc())
+)
+
+
+class SqlReturnQueries:
+    """SQL implementation of `ReturnQueries`. Each call is its own transaction."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def get(self, tenant_id: TenantId, return_id: ReturnId) -> ReturnOverview:
+        for each in await self._read(tenant_id, _OVERVIEWS.where(returns.c.id == return_id)):
+            return each
+        raise ReturnNotFound
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        *,
+        statuses: Collection[ReturnStatus] = (),
+        order_id: OrderId | None = None,
+        ticket_id: TicketId | None = None,
+        customer_id: CustomerId | None = None,
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[ReturnOverview]:
+        query, own = _OVERVIEWS.limit(validate_limit(limit) + 1), returns.c
+        if statuses:
+            query = query.where(own.status.in_([each.value for each in statuses]))
+        if order_id is not None:
+            query = query.where((own.order_id == order_id) | (own.replacement_id == order_id))
+        if ticket_id is not None:
+            query = query.where(own.ticket_id == ticket_id)
+        if customer_id is not None:
+            query = query.where(orders.c.customer_id == customer_id)
+        if cursor is not None:
+            last = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
+            position = literal(last["at"], own.created_at.type), literal(last["id"])
+            query = query.where(tuple_(own.created_at, own.id) < tuple_(*position))
+        return page_of(
+            await self._read(tenant_id, query),
+            limit,
+            lambda each: encode_cursor(at=each.order_return.created_at, id=each.order_return.id),
+        )
+
+    async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:
+        query = select(returns.c.status, func.count()).filter_by(tenant_id=tenant_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(query.group_by(returns.c.status))
+        return dict.fromkeys(ReturnStatus, 0) | {ReturnStatus(name): n for name, n in rows}
+
+    async def _read(
+        self, tenant_id: TenantId, query: Select[*tuple[Any, ...]]
+    ) -> tuple[ReturnOverview, ...]:
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(query.where(returns.c.tenant_id == tenant_id))
+        return tuple(
+            from_row(ReturnOverview, row, order_return=to_return(row)) for row in rows.mappings()
+        )

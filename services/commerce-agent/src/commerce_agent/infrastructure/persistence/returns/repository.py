@@ -1,0 +1,122 @@
+"""SQL storage for returns."""
+
+from collections.abc import Mapping
+from dataclasses import asdict
+from datetime import datetime
+from typing import Any
+from uuid import UUID
+
+import orjson
+from sqlalchemy import ColumnElement, func, insert, select
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.domain.entities.order_return import (
+    Return,
+    ReturnAmounts,
+    ReturnLine,
+    ReturnNotFound,
+    ReturnReason,
+    ReturnStatus,
+    WantedItem,
+)
+from commerce_agent.domain.events.order_events import OrderDelivered, OrderShipped
+from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId
+from commerce_agent.infrastructure.persistence.base.identity_map import (
+    IdentityMap,
+    Row,
+    write_changes,
+)
+from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.returns.tables import returns
+from shared.kernel.events import DomainEvent
+from shared.kernel.ids import TenantId
+from shared.persistence.mapping import from_row, to_row
+from shared.persistence.tables import domain_events
+
+
+class SqlReturnRepository:
+    """SQL repository for one tenant's returns, inside a transaction."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        self._connection = connection
+        self._tenant_id = tenant_id
+        self._identity_map: IdentityMap[Return] = IdentityMap(_to_row)
+
+    async def order_of(self, return_id: ReturnId) -> OrderId:
+        for each in await self._read(returns.c.id == return_id):
+            return each.order_id
+        raise ReturnNotFound
+
+    async def get(self, return_id: ReturnId) -> Return:
+        for each in await self._read(returns.c.id == return_id):
+            return self._identity_map.load(each)
+        raise ReturnNotFound
+
+    async def of_order(self, order_id: OrderId) -> list[Return]:
+        return list(map(self._identity_map.load, await self._read(returns.c.order_id == order_id)))
+
+    async def of_customer(self, customer_id: CustomerId) -> list[Return]:
+        theirs = select(orders.c.id).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
+        return await self._read(returns.c.order_id.in_(theirs))
+
+    async def handed_over_at(self, order_id: OrderId) -> datetime | None:
+        query = select(func.max(domain_events.c.occurred_at)).where(
+            domain_events.c.tenant_id == self._tenant_id,
+            domain_events.c.order_key == str(order_id),
+            domain_events.c.name.in_([OrderShipped.name, OrderDelivered.name]),
+        )
+        moment: datetime | None = await self._connection.scalar(query)
+        return moment
+
+    def add(self, order_return: Return) -> None:
+        self._identity_map.add(order_return)
+
+    async def flush(self) -> list[DomainEvent]:
+        for each in self._identity_map.new():
+            row = _to_row(each) | {"tenant_id": self._tenant_id, "id": each.id}
+            await self._connection.execute(insert(returns).values(row))
+        for each, changes, _ in self._identity_map.changed():
+            await write_changes(
+                self._connection,
+                returns,
+                tenant_id=self._tenant_id,
+                aggregate=each,
+                changes=changes,
+            )
+        return self._identity_map.settle()
+
+    async def _read(self, which: ColumnElement[bool]) -> list[Return]:
+        query = select(returns).where(returns.c.tenant_id == self._tenant_id, which)
+        rows = await self._connection.execute(query.order_by(returns.c.created_at, returns.c.id))
+        return [to_return(row) for row in rows.mappings()]
+
+
+def _to_row(order_return: Return) -> Row:
+    return to_row(
+        order_return,
+        returns,
+        status=order_return.status.value,
+        lines=orjson.loads(orjson.dumps(order_return.lines, default=str)),
+        photo_ids=list(order_return.photo_ids),
+        amounts=asdict(order_return.amounts) if order_return.amounts else None,
+    )
+
+
+def to_return(row: Mapping[Any, Any]) -> Return:
+    return from_row(
+        Return,
+        row,
+        status=ReturnStatus(row["status"]),
+        lines=tuple(_to_line(_with_ids(each)) for each in row["lines"]),
+        photo_ids=tuple(row["photo_ids"]),
+        amounts=row["amounts"] and ReturnAmounts(**row["amounts"]),
+    )
+
+
+def _to_line(row: Row) -> ReturnLine:
+    wanted = row["wanted"] and WantedItem(**_with_ids(row["wanted"]))
+    return from_row(ReturnLine, row, reason=ReturnReason(row["reason"]), wanted=wanted)
+
+
+def _with_ids(row: Row) -> Row:
+    return {name: UUID(value) if name.endswith("_id") else value for name, value in row.items()}

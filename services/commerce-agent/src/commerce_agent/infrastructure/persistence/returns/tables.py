@@ -1,0 +1,45 @@
+"""The table of returns."""
+
+from sqlalchemy import (
+    Boolean,
+    CheckConstraint,
+    Column,
+    ForeignKeyConstraint,
+    Index,
+    Integer,
+    PrimaryKeyConstraint,
+    Table,
+    Text,
+    text,
+)
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, UUID
+
+from commerce_agent.domain.entities.order_return import ReturnStatus
+from shared.persistence.metadata import metadata, sql_list, tenant_id, timestamp_column
+
+returns = Table(
+    "returns",
+    metadata,
+    tenant_id(),
+    Column("id", UUID, nullable=False),
+    Column("order_id", UUID, nullable=False),
+    Column("ticket_id", UUID, nullable=False),
+    Column("status", Text, nullable=False, server_default="requested"),
+    Column("lines", JSONB, nullable=False),
+    Column("photo_ids", ARRAY(UUID), nullable=False, server_default=text("'{}'")),
+    Column("is_late", Boolean, nullable=False, server_default="false"),
+    Column("answer", Text, nullable=False, server_default=""),
+    Column("amounts", JSONB(none_as_null=True)),
+    Column("replacement_id", UUID),
+    Column("requested_by", Text, nullable=False),
+    Column("version", Integer, nullable=False, server_default="1"),
+    timestamp_column("received_at"),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
+    ForeignKeyConstraint(["tenant_id", "replacement_id"], ["orders.tenant_id", "orders.id"]),
+    ForeignKeyConstraint(["tenant_id", "ticket_id"], ["tickets.tenant_id", "tickets.id"]),
+    CheckConstraint(f"status in ({sql_list(ReturnStatus)})", name="status"),
+    Index("ix_returns_order", "tenant_id", "order_id"),
+)
+"""Returns. ``lines`` holds the fields of each `ReturnLine`, and ``photo_ids`` are messages."""
