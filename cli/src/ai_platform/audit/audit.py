@@ -18,6 +18,7 @@ from ai_platform.audit import (
     orders,
     payment_methods,
     payments,
+    returns,
     sends,
     tenancy,
     turns,
@@ -40,6 +41,7 @@ RULES: tuple[Rule, ...] = (
     *payments.RULES,
     *payment_methods.RULES,
     *books.RULES,
+    *returns.RULES,
     *helpdesk.RULES,
     *tenancy.RULES,
 )

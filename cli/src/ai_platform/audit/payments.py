@@ -7,6 +7,11 @@ from shared.persistence.metadata import sql_list
 WRITTEN_OFF = """(SELECT coalesce(sum(w.amount), 0)
                   FROM jsonb_to_recordset(o.write_offs) AS w (amount bigint))"""
 """The part of the order ``o`` that was waived or kept by a collector."""
+_EXCHANGED = """(SELECT coalesce(sum(s.net + s.service + s.tax), 0)
+    FROM jsonb_to_recordset(o.refunds -> 'done') AS r (shares jsonb, is_exchange boolean),
+         jsonb_to_recordset(r.shares) AS s (net bigint, service bigint, tax bigint)
+    WHERE r.is_exchange)"""
+"""The money that moved from the order ``o`` to its replacements."""
 
 RULES = (
     Rule(
@@ -96,7 +101,8 @@ RULES = (
                 WHERE e.tenant_id = ANY(:tenants) AND e.account = 'allocated' GROUP BY 1, 2
             ), counted AS (
                 SELECT o.tenant_id, o.id, o.status, o.paid, o.total - {WRITTEN_OFF} AS price,
-                       coalesce(a.kept, 0) AS kept, coalesce(a.refunded, 0) AS refunded
+                       coalesce(a.kept, 0) AS kept, coalesce(a.refunded, 0) AS refunded,
+                       {_EXCHANGED} AS exchanged
                 FROM orders o LEFT JOIN applied a USING (tenant_id, id)
                 WHERE o.tenant_id = ANY(:tenants)
             )
@@ -106,7 +112,8 @@ RULES = (
             FROM counted
             WHERE paid <> kept OR kept NOT BETWEEN 0 AND price
                OR CASE WHEN status IN ({sql_list(PAID_STATUSES)})
-                       THEN kept + refunded < price OR kept = 0 AND price > 0
+                       THEN kept + refunded + exchanged < price
+                            OR kept + exchanged = 0 AND price > 0
                        WHEN status = 'confirmed' THEN kept = price AND kept > 0
                        ELSE kept > 0 AND status <> 'cancelled' END
             """,  # noqa: S608 - constants

@@ -85,10 +85,11 @@ _LOCK_CUSTOMER = text(
 _COUNT_ORDERS = text(
     f"""
     UPDATE customers SET (total_orders, total_spent) = (
-        SELECT count(*), coalesce(sum(coalesce((
+        SELECT count(*) FILTER (WHERE is_sale), coalesce(sum(coalesce((
             SELECT sum(allocated) FROM payments
-            WHERE tenant_id = :tenant AND order_id = o.id AND allocated > 0), total)), 0)
-        FROM orders o
+            WHERE tenant_id = :tenant AND order_id = o.id AND allocated > 0),
+            total * CAST(is_sale AS integer))), 0)
+        FROM orders o, LATERAL (SELECT adjustments -> 'exchange_of' IS NULL) exchange (is_sale)
         WHERE tenant_id = :tenant AND customer_id = :customer AND NOT is_test
           AND status IN ({sql_list(PAID_STATUSES)}))
     WHERE tenant_id = :tenant AND id = :customer

@@ -1,0 +1,52 @@
+"""Audit rules for returns and exchanges."""
+
+from ai_platform.audit.rules import Rule
+
+_LINES = """jsonb_to_recordset(r.lines)
+    AS l (variant_id uuid, quantity integer, restocked integer, wanted jsonb)"""
+
+RULES = (
+    Rule(
+        name="return-stock-wrong",
+        promise="A return reserves its wanted units from approval until it ends, and restocks"
+        " only what arrived.",
+        query=f"""
+            WITH moved AS (
+                SELECT tenant_id, return_id, variant_id, sum(reserved) AS held,
+                       sum(on_hand) AS added
+                FROM stock_movements
+                WHERE tenant_id = ANY(:tenants) AND return_id IS NOT NULL GROUP BY 1, 2, 3
+            )
+            SELECT m.tenant_id, ARRAY['return:' || return_id, 'variant:' || m.variant_id] AS ids,
+                   'holds ' || held || ' and restocked ' || added || ' instead of ' || due.wanted
+                   || ' and ' || due.restocked AS detail
+            FROM moved m, LATERAL (
+                SELECT coalesce(sum(l.quantity) FILTER (
+                           WHERE r.status IN ('approved', 'received')
+                             AND l.wanted ->> 'variant_id' = m.variant_id::text), 0) AS wanted,
+                       coalesce(sum(l.restocked) FILTER (WHERE l.variant_id = m.variant_id), 0)
+                       AS restocked
+                FROM returns r, {_LINES} WHERE r.tenant_id = m.tenant_id AND r.id = m.return_id
+            ) due
+            -- a variant that was made to order at one of the two steps did not move in it
+            WHERE held NOT IN (0, due.wanted) OR added NOT IN (0, due.restocked)
+            """,  # noqa: S608 - constants
+    ),
+    Rule(
+        name="return-units-exceeded",
+        promise="No more units of an order come back than it had.",
+        query=f"""
+            WITH returned AS (
+                SELECT r.tenant_id, r.order_id, l.variant_id, sum(l.quantity) AS units
+                FROM returns r, {_LINES}
+                WHERE r.tenant_id = ANY(:tenants) AND r.status NOT IN ('refused', 'cancelled')
+                GROUP BY 1, 2, 3
+            )
+            SELECT tenant_id, ARRAY['order:' || order_id, 'variant:' || variant_id] AS ids,
+                   units || ' returned of ' || coalesce(sum(quantity), 0) AS detail
+            FROM returned LEFT JOIN order_lines USING (tenant_id, order_id, variant_id)
+            GROUP BY tenant_id, order_id, variant_id, units
+            HAVING units > coalesce(sum(quantity), 0)
+            """,  # noqa: S608 - constants
+    ),
+)
