@@ -60,6 +60,8 @@ BODIES: dict[str, Any] = {
     "/items/{variant_id}": {"quantity": 1},
     "/delivery": {"method": "pick_up"},
     "/shipping-rates": {"address": "X"},
+    "/shipments": {"order_ids": [str(new_id())]},
+    "/settle": {"outcome": "retry"},
     "/shipping-service": {"service": "X"},
     "/courier-account": {"origin_postal_code": "40111", "couriers": ["jne"]},
     "/vouchers": {"code": "XX", "percent_off": 10},
@@ -159,7 +161,7 @@ TABLES = (
     "order_lines", "order_numbers", "stock_movements", "tickets", "ticket_numbers", "payments",
     "payment_events", "payment_accounts", "sandbox_payments",
     "vouchers", "price_lists", "price_list_prices", "price_list_customers",
-    "ledger_entries", "reconciliations", "payment_proofs", "returns",
+    "ledger_entries", "reconciliations", "payment_proofs", "returns", "shipments",
     "ticket_boards", "ticket_events", "ticket_comments", "ticket_templates", "memberships",
     "labels", "conversation_labels", "quick_replies", "notes", "notice_templates",
     "knowledge_entries", "knowledge_passages", "knowledge_questions",
@@ -313,6 +315,13 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         " requested_by) VALUES ($1, $2, $2, $3, 'refused', $4, ARRAY[$5::uuid], 'Ani')",
         *(shop.id, ids["ticket"], ids["order"], json.dumps([line | {"restocked": 0}]), ids["send"]),
     )
+    ids["shipment"] = str(new_id())
+    await gateway_db.execute(
+        "INSERT INTO shipments (tenant_id, id, order_id, provider, courier, service, collection,"
+        " grams, units, status, detail)"
+        " VALUES ($1, $2, $3, 'biteship', 'jne', 'reg', 'pick_up', 500, 1, 'failed', 'rahasia')",
+        *(shop.id, ids["shipment"], ids["order"]),
+    )
     ids["payment"] = str(await a_payment(gateway_db, shop.id, order_id=ids["order"]))
     await gateway_db.execute(
         "INSERT INTO payment_accounts (tenant_id, id, provider, name, is_production,"
@@ -408,6 +417,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "customer_id": ids["customer"],
         "order_id": ids["order"],
         "payment_id": ids["payment"],
+        "shipment_id": ids["shipment"],
         "ticket_id": ids["ticket"],
         "return_id": ids["ticket"],
         "photo_id": ids["send"],

@@ -131,6 +131,13 @@ _RELEASE_LEASES: Final = """
     UPDATE queue_messages SET lease_id = NULL, lease_until = NULL, published_at = NULL
     WHERE lease_until IS NOT NULL OR published_at IS NOT NULL
     """
+# the old installation may have booked these, or staff may have sent the parcels another way
+_DOUBT_BOOKINGS: Final = """
+    UPDATE shipments
+    SET status = 'unknown', may_exist = true, problem = 'outcome_unknown', version = version + 1,
+        detail = 'It was waiting in a restored backup and may have been booked already'
+    WHERE status IN ('pending', 'unknown') AND provider_id IS NULL
+    """
 # settled payments are asked about too, for refunds, but after the open ones
 _CHECK_PAYMENTS: Final = """
     SELECT count(enqueue_task(gen_random_uuid(), tenant_id, $1, $2, id::text, '{}', NULL, NULL,
@@ -162,6 +169,7 @@ async def settle_pending_work(connection: asyncpg.Connection) -> PendingWork:
     await connection.execute(_RELEASE_LEASES)
     await connection.execute(_SKIP_FOLLOW_UPS, REASON)
     await connection.execute(_PAUSE_BROADCASTS, REASON)
+    await connection.execute(_DOUBT_BOOKINGS)
     await connection.execute(_MARK_CHATS)
     work = PendingWork(
         sends=await count(_FAIL_SENDS, REASON),

@@ -20,6 +20,7 @@ from commerce_agent.application.ports.channels import (
     ChannelFilesByKind,
     ChannelServers,
 )
+from commerce_agent.application.ports.delivery import CourierGateways
 from commerce_agent.application.ports.inbound import Transcriber
 from commerce_agent.application.ports.knowledge import Embedder
 from commerce_agent.application.ports.payments.accounts import PaymentGateways
@@ -60,6 +61,7 @@ from commerce_agent.application.services.payments.reconciliation_service import 
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
+from commerce_agent.application.services.shipments.status_sync import ShipmentSync
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.lease import LeaseKeeper
 from commerce_agent.application.services.turns.limits import TurnLimits
@@ -103,7 +105,12 @@ from commerce_agent.infrastructure.whatsapp_cloud import (
     GraphCloudNumbers,
     MetaTemplateCatalog,
 )
-from commerce_agent.interface.handlers.routes import broadcast_routes, staff_routes, task_routes
+from commerce_agent.interface.handlers.routes import (
+    broadcast_routes,
+    shipment_routes,
+    staff_routes,
+    task_routes,
+)
 from llm_worker.application.ports.llm_settings import LLMSettingsSource
 from shared.cache.open import open_cache
 from shared.cache.port import Cache
@@ -160,6 +167,7 @@ async def build(
         open_payment_gateways(settings, work.database, keys) as gateways,
         open_embedder(settings.embeddings) as embedder,
         open_transcriber(settings.transcription) as transcriber,
+        aclosing(HttpCourierGateways.of(settings)) as couriers,
     ):
         conversations = ConversationService(
             partial(SqlUnitOfWork, work.database), CacheChangeNotifier(cache)
@@ -176,10 +184,19 @@ async def build(
                 sender=sender,
                 embedder=embedder,
                 transcriber=transcriber,
+                couriers=couriers,
             )
             return
         async with _open_agent(
-            settings, work.database, keys, cache, conversations, gateways, guards, embedder
+            settings,
+            work.database,
+            keys,
+            cache,
+            conversations,
+            gateways,
+            guards,
+            embedder,
+            couriers,
         ) as llm_agent:
             yield assemble(
                 settings,
@@ -192,6 +209,7 @@ async def build(
                 sender=sender,
                 embedder=embedder,
                 transcriber=transcriber,
+                couriers=couriers,
             )
 
 
@@ -208,6 +226,7 @@ def assemble(
     files: ChannelFiles | None = None,
     embedder: Embedder | None = None,
     transcriber: Transcriber | None = None,
+    couriers: CourierGateways | None = None,
 ) -> Container:
     """Wire the services and task routes from already opened resources."""
     uow: UnitOfWorkFactory = partial(SqlUnitOfWork, work.database)
@@ -259,10 +278,14 @@ def assemble(
     )
     graph = GraphClients(keys, settings.outbound_hosts, settings.waha.waha_timeout_seconds)
     templates = WhatsAppTemplateService(uow, MetaTemplateCatalog(graph))
+    shipments = ShipmentSync(
+        uow, DeliverySettings(uow, keys, couriers or HttpCourierGateways.of(settings))
+    )
     return Container(
         work=work,
         routes=to_staff
         | broadcast_routes(BroadcastRunner(uow, rng), SqlUnitOfWork.joining)
+        | shipment_routes(shipments, SqlUnitOfWork.joining)
         | {TEMPLATE_SYNC_TASK: Route(handle=templates.handle)}
         | {NUMBER_CHECK_TASK: Route(handle=NumberMonitor(uow, GraphCloudNumbers(graph)).handle)}
         | task_routes(
@@ -317,6 +340,7 @@ async def _open_agent(
     gateways: PaymentGateways,
     guards: "ResilienceState | None",
     embedder: Embedder | None,
+    couriers: CourierGateways,
 ) -> AsyncIterator[ShopAgent]:
     from commerce_agent.infrastructure.llm.crm_langgraph_runner import CRMLangGraphRunner
     from llm_worker.bootstrap import open_models
@@ -334,7 +358,6 @@ async def _open_agent(
         if guards is None:
             publisher = BreakerStatusPublisher(cache, models.circuits, "commerce-agent")
             await opened.enter_async_context(publisher.kept())
-        couriers = await opened.enter_async_context(aclosing(HttpCourierGateways.of(settings)))
         endpoints = HttpToolEndpoints(settings.security.outbound_allow_hosts)
         opened.push_async_callback(endpoints.aclose)
         uow = partial(SqlUnitOfWork, database)

@@ -179,6 +179,9 @@ class Shop:
         )
         proof = {"path": f"{self.id}/chats/{order}.png", "mimetype": "image/png", "digest": "d"}
         await self.new("payment_proofs", order_id=order, status="rejected", reason=word, **proof)
+        parcel = dict.fromkeys(("provider", "courier", "service", "collection", "status"), "x")
+        parcel |= dict.fromkeys(("waybill", "routing_code", "detail"), word)
+        await self.new("shipments", order_id=order, grams=1, units=1, **parcel)
         return order, payment
 
     async def ticket(self, word, **link):

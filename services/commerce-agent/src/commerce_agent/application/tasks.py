@@ -192,6 +192,14 @@ def reconcile_task(day: date) -> Task:
     return Task(queue=Queue.CRM_TASKS, kind=RECONCILE_TASK, key=day.isoformat())
 
 
+SHIPMENT_TASK: Final = "shipment.sync"
+
+
+def shipment_task(shipment_id: UUID, at: datetime | None = None) -> Task:
+    """Build the task that books, cancels or checks a shipment, now or at ``at``."""
+    return Task(queue=Queue.CRM_TASKS, kind=SHIPMENT_TASK, key=str(shipment_id), available_at=at)
+
+
 TICKET_TASK: Final = "ticket.clock"
 
 

@@ -50,6 +50,7 @@ from commerce_agent.domain.repositories.price_list_repository import PriceListRe
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.return_repository import ReturnRepository
+from commerce_agent.domain.repositories.shipment_repository import ShipmentRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
@@ -79,6 +80,7 @@ class UnitOfWork(Protocol):
     stock: Stock
     orders: OrderRepository
     returns: ReturnRepository
+    shipments: ShipmentRepository
     price_lists: PriceListRepository
     vouchers: VoucherRepository
     payments: PaymentRepository

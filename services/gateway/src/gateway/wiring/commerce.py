@@ -33,6 +33,7 @@ from commerce_agent.application.services.price_lists import PriceListService
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.returns.return_service import ReturnService
+from commerce_agent.application.services.shipments.booking import ShipmentService
 from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
@@ -66,6 +67,7 @@ from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymen
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from commerce_agent.infrastructure.persistence.returns.queries import SqlReturnQueries
+from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueries
 from commerce_agent.infrastructure.persistence.tenants.queries import SqlTenantQueries
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRegistry
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -131,6 +133,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
     overviews = SqlOrderOverviews(database)
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)
+    delivery_settings = DeliverySettings(uow, resources.keys, couriers)
     manual_payments = ManualPaymentService(uow, checks, random.Random())
     tenants = TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now)
     return CommerceServices(
@@ -169,7 +172,9 @@ def build_commerce(resources: Resources) -> CommerceServices:
         voucher_queries=SqlVoucherQueries(database),
         order_adjustments=OrderAdjustmentService(uow),
         staff_orders=StaffOrderService(uow),
-        shipping=DeliveryService(uow, DeliverySettings(uow, resources.keys, couriers)),
+        shipping=DeliveryService(uow, delivery_settings),
+        shipments=ShipmentService(uow, delivery_settings),
+        shipment_queries=SqlShipmentQueries(database),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),
         manual_payments=manual_payments,
         payment_settings=PaymentSettingsService(uow),

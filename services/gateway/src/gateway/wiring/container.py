@@ -65,6 +65,7 @@ from commerce_agent.application.services.quick_reply_service import QuickReplySe
 from commerce_agent.application.services.reports.cash_book import CashBookService
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.returns.return_service import ReturnService
+from commerce_agent.application.services.shipments.booking import ShipmentService
 from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
@@ -89,6 +90,7 @@ from commerce_agent.infrastructure.persistence.helpdesk.queries import SqlHelpde
 from commerce_agent.infrastructure.persistence.knowledge.queries import SqlKnowledgeQueries
 from commerce_agent.infrastructure.persistence.payments.proofs import SqlPaymentCheckQueries
 from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueries
 from commerce_agent.infrastructure.persistence.tickets.queries import SqlTicketQueries
 from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
 from commerce_agent.infrastructure.persistence.webhooks.queries import SqlWebhookDeliveries
@@ -273,6 +275,8 @@ class CommerceServices:
     order_adjustments: OrderAdjustmentService
     staff_orders: StaffOrderService
     shipping: DeliveryService
+    shipments: ShipmentService
+    shipment_queries: SqlShipmentQueries
     payments: PaymentService
     manual_payments: ManualPaymentService
     payment_settings: PaymentSettingsService

@@ -25,6 +25,7 @@ EVENTS: Final = frozenset(
         "product": "created deleted restored retired updated",
         "return": "moved",
         "send": "cancelled failed sent unknown",
+        "shipment": "changed",
         "tenant": "ai_paused ai_resumed created resumed suspended updated",
         "ticket": "answered commented edited moved opened sla_breached sla_warned",
         "variant": "added deleted price_changed stock_low stock_set updated",

@@ -147,6 +147,56 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Check your Biteship balance and API key. Until then, customers get your zone's fee or wait"
         " for you to name one.",
     ),
+    "shipment_not_booked": (
+        "Order %(number)s: the courier was not booked",
+        "Nothing was charged. Correct the cause and book again, or send the parcel another way.",
+    ),
+    "shipment_outcome_unknown": (
+        "Order %(number)s: check whether the courier is booked",
+        "Biteship may have booked it without answering. On the order's page, ask again, which"
+        " never books twice. Or look for the reference %(booking)s in Biteship's dashboard and"
+        " record what you find.",
+    ),
+    "shipment_unreachable": (
+        "Biteship gives no status of your parcels",
+        "Check the courier account in the settings. Until it works again, mark booked orders as"
+        " shipped and delivered yourself.",
+    ),
+    "shipment_order_changed": (
+        "Order %(number)s: book the courier again",
+        "The order's payment or items changed, so its booking was cancelled. Throw the old label"
+        " away, and book again when the order is ready.",
+    ),
+    "shipment_order_differs": (
+        "Order %(number)s: its courier booking no longer fits",
+        "The order was paid, cancelled, refunded or sent another way after the booking. Cancel"
+        " the booking if you still have the parcel. Otherwise contact the courier, who still"
+        " collects any COD amount.",
+    ),
+    "shipment_not_cancelled": (
+        "Order %(number)s: the courier booking could not be cancelled",
+        "The booking still stands, with any COD amount. Keep the parcel if you still have it, and"
+        " contact Biteship.",
+    ),
+    "shipment_courier_cancelled": (
+        "Order %(number)s: the courier cancelled the booking",
+        "Its label and tracking number are no longer valid. Book again, or send the parcel"
+        " another way.",
+    ),
+    "shipment_held_up": (
+        "Order %(number)s: the parcel is held up",
+        "The courier reports a hold, or is taking unusually long. Ask the courier, and tell the"
+        " customer.",
+    ),
+    "shipment_returning": (
+        "Order %(number)s: the parcel is coming back",
+        "The courier could not deliver it. When it is back, send it again, refund it, or record"
+        " the return of an unpaid order.",
+    ),
+    "shipment_lost": (
+        "Order %(number)s: the parcel is lost or destroyed",
+        "Claim its value from Biteship. Send the order again or refund it, and tell the customer.",
+    ),
     "unknown_payment": (
         "A payment of %(amount)s that belongs to no order",
         "If nothing else of yours uses this payment account, find out whose money it is.",

@@ -20,6 +20,7 @@ from commerce_agent.application.tasks import (
     number_check_task,
     reconcile_task,
     repair_task,
+    shipment_task,
     template_sync_task,
     timer_task,
     turn_task,
@@ -112,6 +113,16 @@ _PAYMENTS = _sweep(
                       AND q.queue = 'crm_tasks' AND q.kind = 'payment.check'
                       AND q.key = p.id::text)
     ORDER BY p.tenant_id, p.check_at LIMIT :most
+    """
+)
+_SHIPMENTS = _sweep(
+    """
+    SELECT s.tenant_id, s.id FROM shipments s
+    WHERE s.check_at < platform_now() - interval '30 seconds'
+      AND NOT EXISTS (SELECT FROM {tasks} q WHERE q.tenant_id = s.tenant_id
+                      AND q.queue = 'crm_tasks' AND q.kind = 'shipment.sync'
+                      AND q.key = s.id::text)
+    ORDER BY s.tenant_id, s.check_at LIMIT :most
     """
 )
 _TICKETS = _sweep(
@@ -237,7 +248,7 @@ class SqlSweeper:
         """Recreate lost tasks and return how many were found.
 
         Covers inbox events, turns, sends, webhook deliveries, stock reservations, payment checks,
-        broadcasts, and ticket and conversation timers.
+        shipments, broadcasts, and ticket and conversation timers.
         """
         found = [
             *[
@@ -258,6 +269,7 @@ class SqlSweeper:
             ],
             *[(row.tenant_id, expiry_task(row)) for row in await self._find(_EXPIRED_RESERVATIONS)],
             *[(row.tenant_id, check_task(row.id)) for row in await self._find(_PAYMENTS)],
+            *[(row.tenant_id, shipment_task(row.id)) for row in await self._find(_SHIPMENTS)],
             *[(row.tenant_id, clock_task(row)) for row in await self._find(_TICKETS)],
             *[(row.tenant_id, broadcast_task(row.id)) for row in await self._find(_BROADCASTS)],
             *[

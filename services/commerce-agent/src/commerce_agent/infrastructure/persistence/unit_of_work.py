@@ -31,6 +31,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 )
 from commerce_agent.application.ports.turns.store import JournalEntry, TurnSnapshotReader, TurnStore
 from commerce_agent.application.services.follow_ups.planning import plan_follow_ups
+from commerce_agent.application.services.shipments.booking import review_bookings
 from commerce_agent.application.tasks import (
     follow_up_task,
     notification_tasks_for,
@@ -72,6 +73,7 @@ from commerce_agent.domain.repositories.price_list_repository import PriceListRe
 from commerce_agent.domain.repositories.product_repository import ProductRepository
 from commerce_agent.domain.repositories.quick_reply_repository import QuickReplyRepository
 from commerce_agent.domain.repositories.return_repository import ReturnRepository
+from commerce_agent.domain.repositories.shipment_repository import ShipmentRepository
 from commerce_agent.domain.repositories.tenant_repository import MemberRepository, TenantRepository
 from commerce_agent.domain.repositories.ticket_repository import (
     TicketBoardRepository,
@@ -138,6 +140,7 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
 )
 from commerce_agent.infrastructure.persistence.price_lists import SqlPriceListRepository
 from commerce_agent.infrastructure.persistence.returns.repository import SqlReturnRepository
+from commerce_agent.infrastructure.persistence.shipments import SqlShipmentRepository
 from commerce_agent.infrastructure.persistence.tables import customers as customer_rows
 from commerce_agent.infrastructure.persistence.tenants.members import SqlMemberRepository
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRepository
@@ -161,7 +164,7 @@ _FLUSH_ORDER = (
     "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
     "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
     "tickets", "knowledge", "whatsapp_templates",
-    "follow_ups",
+    "follow_ups", "shipments",
     "broadcasts",
     "returns",
     "stock",
@@ -203,6 +206,7 @@ class SqlUnitOfWork:
     vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
     orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
     returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
+    shipments: LazyStore[ShipmentRepository] = tenant_store(SqlShipmentRepository)
     payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
     payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
     evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
@@ -382,6 +386,7 @@ class SqlUnitOfWork:
         events = [event for each in used for event in await each.flush()]
         self.tx.record(*events)
         await plan_follow_ups(self, events)
+        await review_bookings(self, events)
         for task in (task for event in events for task in notification_tasks_for(event)):
             await self.tx.enqueue(task)
         for customer_id in {

@@ -23,6 +23,7 @@ from commerce_agent.application.services.payments.reconciliation_service import 
 )
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.services.payments.webhooks import PaymentWebhookHandler
+from commerce_agent.application.services.shipments.status_sync import ShipmentSync
 from commerce_agent.application.services.tickets.ticket_service import TicketService
 from commerce_agent.application.services.turns.turn_service import TurnService
 from commerce_agent.application.services.webhooks import CallbackService
@@ -44,6 +45,7 @@ from commerce_agent.application.tasks import (
     REMOVAL_TASK,
     REPAIR_TASK,
     SEND_ALERT_TASK,
+    SHIPMENT_TASK,
     TICKET_TASK,
     TRANSCRIPTION_TASK,
     TURN_TASK,
@@ -175,6 +177,11 @@ def staff_routes(*, dispatch: Handle, alert: Handle, email: Handle) -> dict[str,
 def broadcast_routes(runner: BroadcastRunner, join: Join) -> dict[str, Route]:
     """Build the route of the task that advances a broadcast."""
     return {BROADCAST_TASK: Route(handle=runner.handle, give_up=_joined(join, runner.give_up))}
+
+
+def shipment_routes(sync: ShipmentSync, join: Join) -> dict[str, Route]:
+    """Build the route of the task that books, cancels and checks a shipment."""
+    return {SHIPMENT_TASK: Route(handle=sync.handle, give_up=_joined(join, sync.give_up))}
 
 
 def _joined(join: Join, step: _GiveUp) -> GiveUp:

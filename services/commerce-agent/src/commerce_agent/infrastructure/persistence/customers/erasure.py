@@ -23,6 +23,9 @@ _BUSY: Final = text(
         OR EXISTS (SELECT FROM returns r JOIN orders o ON o.tenant_id = :tenant AND o.id = order_id
                    WHERE r.tenant_id = :tenant AND o.customer_id = :customer
                      AND r.status IN ('requested', 'approved', 'received'))
+        OR EXISTS (SELECT FROM shipments s JOIN orders o ON o.id = s.order_id
+                   WHERE s.tenant_id = :tenant AND o.customer_id = :customer
+                   AND s.check_at IS NOT NULL)
         OR EXISTS (SELECT FROM sends WHERE tenant_id = :tenant
                    AND conversation_id = ANY(:conversations)
                    AND state IN ('pending', 'sending', 'unknown'))
@@ -94,6 +97,9 @@ _CLEAR_FREE_TEXT: Final = """
     ), returned AS (
         UPDATE returns SET answer = '', photo_ids = '{}', version = version + 1,
             lines = (SELECT jsonb_agg(each || '{"note": ""}') FROM jsonb_array_elements(lines) each)
+        WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
+    ), sent AS (
+        UPDATE shipments SET waybill = '', routing_code = '', detail = '', version = version + 1
         WHERE tenant_id = :tenant AND order_id IN (TABLE bought)
     ), paid AS (
         UPDATE payments

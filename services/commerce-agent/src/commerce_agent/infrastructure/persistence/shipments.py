@@ -1,0 +1,188 @@
+"""SQL storage for shipments: table, repository and read queries."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from sqlalchemy import (
+    BigInteger,
+    Boolean,
+    Column,
+    ForeignKeyConstraint,
+    Index,
+    Integer,
+    PrimaryKeyConstraint,
+    RowMapping,
+    Table,
+    Text,
+    Uuid,
+    select,
+    text,
+)
+from sqlalchemy.ext.asyncio import AsyncConnection
+
+from commerce_agent.application.queries.page import (
+    Page,
+    decode_cursor,
+    encode_cursor,
+    page_of,
+    validate_limit,
+)
+from commerce_agent.domain.entities.shipment import (
+    LIVE_STATUSES,
+    AlreadyBooked,
+    Shipment,
+    ShipmentNotFound,
+    ShipmentProblem,
+    ShipmentStatus,
+)
+from commerce_agent.domain.services.delivery.couriers import CollectionMethod, RateProvider
+from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
+from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.repository import (
+    AggregateMapping,
+    OneRowRepository,
+)
+from shared.kernel.ids import TenantId
+from shared.persistence.database import Database
+from shared.persistence.mapping import from_row, to_row
+from shared.persistence.metadata import (
+    lookup_index,
+    metadata,
+    sql_list,
+    tenant_id,
+    timestamp_column,
+)
+from shared.persistence.unit_of_work import Transaction
+
+shipments = Table(
+    "shipments",
+    metadata,
+    tenant_id(),
+    Column("id", Uuid, nullable=False),
+    Column("order_id", Uuid, nullable=False),
+    Column("provider", Text, nullable=False),
+    Column("courier", Text, nullable=False),
+    Column("service", Text, nullable=False),
+    Column("collection", Text, nullable=False),
+    Column("grams", BigInteger, nullable=False),
+    Column("units", Integer, nullable=False),
+    Column("cod_amount", BigInteger, nullable=False, server_default=text("0")),
+    Column("actor", Text, nullable=False, server_default=""),
+    Column("status", Text, nullable=False),
+    Column("may_exist", Boolean, nullable=False, server_default="false"),
+    Column("is_cancelling", Boolean, nullable=False, server_default="false"),
+    Column("provider_id", Text),
+    Column("waybill", Text, nullable=False, server_default=""),
+    Column("routing_code", Text, nullable=False, server_default=""),
+    Column("price", BigInteger),
+    Column("problem", Text),
+    Column("detail", Text, nullable=False, server_default=""),
+    timestamp_column("requested_at", now=True),
+    timestamp_column("answered_at"),
+    timestamp_column("check_at"),
+    Column("version", Integer, nullable=False, server_default="1"),
+    timestamp_column("created_at", now=True),
+    PrimaryKeyConstraint("tenant_id", "id"),
+    ForeignKeyConstraint(["tenant_id", "order_id"], ["orders.tenant_id", "orders.id"]),
+    Index("ix_shipments_order", "order_id"),
+    Index(
+        "uq_shipments_live",
+        "order_id",
+        "tenant_id",
+        unique=True,
+        postgresql_where=text(f"status in ({sql_list(LIVE_STATUSES)})"),
+    ),
+    lookup_index("ix_shipments_provider_id", "provider_id"),
+    lookup_index("ix_shipments_check_at", "check_at"),
+)
+
+
+class SqlShipmentRepository(OneRowRepository[Shipment]):
+    """SQL implementation of `ShipmentRepository`."""
+
+    def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
+        super().__init__(connection, tenant_id, _SHIPMENTS)
+
+    async def order_id_of(self, shipment_id: ShipmentId) -> OrderId:
+        query = select(shipments.c.order_id).where(
+            shipments.c.tenant_id == self._tenant_id, shipments.c.id == shipment_id
+        )
+        if (order_id := await self._connection.scalar(query)) is None:
+            raise ShipmentNotFound
+        return OrderId(order_id)
+
+    async def find_by_provider_id(self, provider_id: str) -> Shipment | None:
+        return await self._first(shipments.c.provider_id == provider_id)
+
+    async def live_of(self, order_id: OrderId) -> Shipment | None:
+        latest = (await self.latest_of([order_id])).get(order_id)
+        return latest if latest and latest.status.is_live else None
+
+    async def latest_of(self, order_ids: Sequence[OrderId]) -> dict[OrderId, Shipment]:
+        found = await self._all(shipments.c.order_id.in_(order_ids))
+        return {each.order_id: each for each in sorted(found, key=lambda each: each.status.is_live)}
+
+
+def _to_row(shipment: Shipment) -> Row:
+    return to_row(
+        shipment,
+        shipments,
+        provider=shipment.provider.value,
+        collection=shipment.collection.value,
+        status=shipment.status.value,
+        problem=shipment.problem and shipment.problem.value,
+        provider_id=shipment.provider_id or None,
+    )
+
+
+def to_shipment(row: RowMapping) -> Shipment:
+    return from_row(
+        Shipment,
+        row,
+        provider=RateProvider(row["provider"]),
+        collection=CollectionMethod(row["collection"]),
+        status=ShipmentStatus(row["status"]),
+        problem=row["problem"] and ShipmentProblem(row["problem"]),
+        provider_id=row["provider_id"] or "",
+    )
+
+
+_SHIPMENTS = AggregateMapping(
+    table=shipments,
+    to_row=_to_row,
+    from_row=to_shipment,
+    missing=ShipmentNotFound,
+    refusals={"uq_shipments_live": AlreadyBooked},
+)
+
+
+class SqlShipmentQueries:
+    """Reads a tenant's shipments. Each call is its own transaction."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    async def list(
+        self,
+        tenant_id: TenantId,
+        *,
+        order_id: OrderId | None = None,
+        statuses: Sequence[ShipmentStatus] = (),
+        limit: int = 50,
+        cursor: str | None = None,
+    ) -> Page[Shipment]:
+        """List shipments, newest first."""
+        limit = validate_limit(limit)
+        query = select(shipments).where(shipments.c.tenant_id == tenant_id)
+        if order_id is not None:
+            query = query.where(shipments.c.order_id == order_id)
+        if statuses:
+            query = query.where(shipments.c.status.in_(statuses))
+        if cursor is not None:
+            query = query.where(shipments.c.id < decode_cursor(cursor, id=UUID)["id"])
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(
+                query.order_by(shipments.c.id.desc()).limit(limit + 1)
+            )
+        found = [to_shipment(row) for row in rows.mappings()]
+        return page_of(found, limit, lambda each: encode_cursor(id=each.id))
