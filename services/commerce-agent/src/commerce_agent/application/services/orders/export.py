@@ -188,7 +188,7 @@ def _charge_cells(order: Order) -> Mapping[str, Value]:
         "rounding": sum_of(added, ChargeKind.ROUNDING),
         "included_service": sum_of(included, ChargeKind.SERVICE),
         "included_tax": sum_of(included, ChargeKind.TAX),
-        "refunded_tax": sum(each.tax for each in order.refunds.done),
+        "refunded_tax": sum(each.tax for each in order.refunds.done if not each.is_exchange),
     }
     given = order.adjustments.discount
     return {
