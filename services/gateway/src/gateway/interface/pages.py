@@ -13,7 +13,11 @@ from starlette.types import Scope
 
 from gateway.interface.formatting import reports
 from gateway.interface.formatting.chat import CHAT_FILTERS
-from gateway.interface.formatting.tickets import ticket_description, ticket_subject
+from gateway.interface.formatting.tickets import (
+    shipment_problem,
+    ticket_description,
+    ticket_subject,
+)
 from gateway.interface.formatting.values import FILTERS
 from gateway.interface.i18n import translations
 from shared.kernel.ids import new_id
@@ -51,6 +55,7 @@ def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
 
 _templates.filters |= FILTERS | CHAT_FILTERS
 _templates.filters |= {"ticket_subject": ticket_subject, "ticket_description": ticket_description}
+_templates.filters["shipment_problem"] = shipment_problem
 _templates.filters |= reports.FILTERS
 _templates.policies["ext.i18n.trimmed"] = True
 _templates.install_gettext_callables(  # type: ignore[attr-defined]

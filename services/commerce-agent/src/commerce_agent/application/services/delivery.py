@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, Final, Protocol
@@ -36,6 +37,7 @@ from commerce_agent.domain.services.delivery.couriers import (
     split_tracking,
 )
 from commerce_agent.domain.services.delivery.routes import (
+    PlaceUnclear,
     courier_destination,
     find_fallback,
     find_route,
@@ -339,6 +341,31 @@ class DeliveryService:
             subtotal=order.subtotal.amount,
             payment_method=order.payment_method,
         )
+
+    async def courier_services(self, tenant_id: TenantId, addresses: Iterable[str]) -> list[Rate]:
+        """List the services to the first address that names a place, the cheapest first.
+
+        Raises `BookingNotSetUp`, `NoShippingRate`, `CouriersUnavailable`, `CourierKeyRefused`.
+        """
+        async with self.uow(tenant_id) as uow:
+            tenant = await uow.tenants.get(tenant_id)
+        if (account := tenant.delivery.account) is None:
+            raise BookingNotSetUp
+        postal_code = account.origin_postal_code
+        for address in addresses:
+            with suppress(PlaceUnclear):
+                postal_code = courier_destination(address).postal_code
+                break
+        parcel = Parcel(
+            origin_postal_code=account.origin_postal_code,
+            postal_code=postal_code,
+            grams=_ESTIMATE_GRAMS,
+            value=_MIN_DECLARED_VALUE,
+        )
+        rates = await self.settings.gateway(tenant, account).rates(parcel, account.couriers)
+        if not rates:
+            raise NoShippingRate
+        return sorted(rates, key=lambda each: (each.fee, each.code))
 
     async def choose(
         self,

@@ -8,6 +8,7 @@ from commerce_agent.domain.entities.order_errors import RestUnpaid
 from commerce_agent.domain.entities.order_line import OrderLine
 from commerce_agent.domain.entities.payment import Payment, RefundInProgress
 from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.order_status import OrderStatus
 from shared.kernel.errors import Conflict, Detail
 
 
@@ -16,10 +17,17 @@ class CancellationUnderWay(Conflict):
     message = "This order is being cancelled."
 
 
+class CorrectionWaiting(Conflict):
+    code = "correction_waiting"
+    message = "The customer has asked for a change. Approve or decline it first."
+
+
 def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
     """Return the reason why an order that is in the shop should not be packed yet."""
-    if order.called_off is not None and not order.status.is_paid:
+    if order.called_off is not None and order.status is OrderStatus.CONFIRMED:
         return CancellationUnderWay()
+    if order.waiting_request is not None and not order.status.is_final:
+        return CorrectionWaiting()
     # `asked` remains after a refund has failed.
     if order.refunds.asked and any(each.refund_due for each in payments):
         return RefundInProgress(Detail("A refund is under way. Wait before you pack."))

@@ -6,6 +6,7 @@ from typing import Any, Final
 from fastapi import Response
 
 from commerce_agent.application.queries.conversation_queries import MAX_COUNT
+from commerce_agent.application.queries.packing_queries import PackingGroup
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.routing import console_router
@@ -33,6 +34,7 @@ class Attention:
     proofs: int
     cash_orders: int
     overdue: int = 0
+    to_pack: int = 0
 
 
 @router.get("")
@@ -65,6 +67,7 @@ async def _attention(view: View) -> Attention:
         chats=await helpdesk.inbox_queries.needs_person(tenant),
         to_prepare=orders[OrderStatus.PAID] + unpaid.listed_as(OrderStatus.PAID),
         to_ship=orders[OrderStatus.PROCESSING] + unpaid.listed_as(OrderStatus.PROCESSING),
+        to_pack=(await container.packing_queries.count(tenant))[PackingGroup.READY],
         proofs=unpaid.to_check if view.caller.may_collect(Right.CHECK_PROOFS) else 0,
         cash_orders=sum(unpaid.cash.values()),
         payments=len(payments.data) if view.caller.has_right(Right.REFUND) else 0,

@@ -1,5 +1,6 @@
 """Template filters that show a ticket in the reader's language, if the platform wrote it."""
 
+from commerce_agent.domain.entities.shipment import Shipment
 from commerce_agent.domain.entities.ticket import Ticket
 from commerce_agent.domain.value_objects.ticket_texts import TEXTS, SystemText
 from gateway.interface.i18n.translations import gettext
@@ -13,6 +14,13 @@ def ticket_subject(ticket: Ticket) -> str:
 def ticket_description(ticket: Ticket) -> str:
     text = _system_text(ticket)
     return text.description(gettext) if text else ticket.description
+
+
+def shipment_problem(shipment: Shipment, number: str) -> str:
+    """Return the text of the ticket about a shipment's problem."""
+    values = {"number": number, "booking": str(shipment.id), "detail": shipment.detail}
+    text = SystemText(f"shipment_{shipment.problem}", values)
+    return f"{text.subject(gettext)}\n{text.description(gettext)}"
 
 
 def _system_text(ticket: Ticket) -> SystemText | None:

@@ -40,6 +40,7 @@ from gateway.interface.console.settings import (
     webhooks,
 )
 from gateway.interface.console.setup.routers import SETUP_ROUTERS
+from gateway.interface.console.shipments import booking, packing
 from gateway.interface.console.sign_in import login, password, password_links, two_factor
 from gateway.interface.console.tickets import boards, templates, ticket
 from gateway.interface.console.tickets import pages as tickets
@@ -136,6 +137,8 @@ def include_routes(app: FastAPI) -> None:
         chat_follow_ups.router,
         tickets.router,
         *order_routers,
+        packing.router,
+        booking.router,
         order_adjustments.router,
         refund_items.router,
         vouchers.router,

@@ -12,6 +12,7 @@ from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.order_errors import RestUnpaid
+from commerce_agent.domain.entities.shipment import UNCONFIRMED_STATUSES, Shipment
 from commerce_agent.domain.services.packing import packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
@@ -24,6 +25,14 @@ MAX_ORDERS: Final = MAX_PAGE_SIZE
 class TooManyOrders(Invalid):
     code = "too_many_orders"
     message = "At most 200 orders can be handled at once. Choose some of them."
+
+
+class CourierNotBooked(Conflict):
+    code = "courier_not_booked"
+    message = (
+        "The booking of this order's courier has failed or is not settled. "
+        "If the parcel leaves anyway, ship it from the order's page."
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,6 +117,9 @@ async def _ship(uow: UnitOfWork, order: Order) -> None:
         return
     if hold := await _hold(uow, order):
         raise hold
+    shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
+    if shipment is not None and _is_unsettled(shipment, order):
+        raise CourierNotBooked(shipment_id=str(shipment.id))
     at = await uow.now()
     await ship_order(uow, order, at=at)
     await follow_rest(uow, order, at=at)
@@ -116,6 +128,14 @@ async def _ship(uow: UnitOfWork, order: Order) -> None:
 async def _hold(uow: UnitOfWork, order: Order) -> Conflict | None:
     payments = await uow.payments.receipts_of(order.id) if order.refunds.asked else ()
     return packing_hold(order, payments)
+
+
+def _is_unsettled(shipment: Shipment, order: Order) -> bool:
+    """Check for a parcel that staff meant to book, and that no courier is known to expect."""
+    if not shipment.status.is_live:
+        return shipment.problem is not None and not order.tracking
+    is_booked = shipment.status not in UNCONFIRMED_STATUSES and not shipment.is_cancelling
+    return not (is_booked and shipment.fits(order))
 
 
 def _has_reached(order: Order, *stages: FulfilmentStatus) -> bool:

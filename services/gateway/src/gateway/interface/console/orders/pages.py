@@ -22,6 +22,7 @@ from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.routing import console_router
+from gateway.interface.console.shipments.booking import booking_panel
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
@@ -125,6 +126,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         timeline=await overviews.timeline(view.tenant_id, order_id),
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,
+        **await booking_panel(view, order),
         proofs=await view.container.payment_checks.of_order(view.tenant_id, order_id),
     )
 

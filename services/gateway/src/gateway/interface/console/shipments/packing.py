@@ -1,0 +1,97 @@
+"""The Packing page, its pick list, and the steps for the ticked orders."""
+
+from collections.abc import Sequence
+from typing import Annotated, Final
+
+from fastapi import Form, Query, Response
+from pydantic import Field
+
+from commerce_agent.application.queries.order_queries import OrderOverview
+from commerce_agent.application.queries.packing_queries import PackingGroup
+from commerce_agent.application.services.shipments.booking import BookingOutcome
+from commerce_agent.application.services.shipments.packing import StepOutcome
+from commerce_agent.domain.entities.shipment import Shipment
+from commerce_agent.domain.services.packing import packing_hold, pick_list
+from commerce_agent.domain.value_objects.ids import OrderId
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FormModel, done
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+
+router = console_router("/console/packing", Scope.ORDERS_READ)
+
+_PAGE_SIZE: Final = 100
+"""The ids of a full page fit into an address of 8 KB, which is the limit of many proxies."""
+
+
+class SelectionForm(FormModel):
+    """Always ids: "all that are ready" could include an order that arrived after the packing."""
+
+    order_ids: list[OrderId] = Field(min_length=1)
+
+
+@router.get("")
+async def packing_page(
+    view: CurrentView, group: PackingGroup = PackingGroup.READY, cursor: str | None = None
+) -> Response:
+    queries = view.container.packing_queries
+    orders = await queries.list(view.tenant_id, group, limit=_PAGE_SIZE, cursor=cursor)
+    return await view.page(
+        "console/shipments/packing.html",
+        group=group,
+        orders=orders,
+        counts=await queries.count(view.tenant_id),
+        shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
+        hold_of=_hold_text,
+    )
+
+
+@router.get("/pick-list")
+async def pick_list_page(
+    view: CurrentView,
+    order_ids: Annotated[list[OrderId] | None, Query()] = None,
+    group: PackingGroup = PackingGroup.READY,
+) -> Response:
+    rows = await view.container.packing.select(view.tenant_id, order_ids)
+    picks = pick_list(each.order for each in rows)
+    return view.fragment(
+        "console/shipments/pick_list.html", rows=rows, picks=picks, group=group, hold_of=_hold_text
+    )
+
+
+@router.post("/prepare")
+async def prepare(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
+    view.require(Scope.ORDERS_WRITE)
+    outcomes = await view.container.packing.prepare(view.tenant_id, form.order_ids)
+    return report(view, outcomes, _("Being prepared: %(count)s.", count=len(outcomes)))
+
+
+@router.post("/ship")
+async def ship(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
+    view.require(Scope.ORDERS_WRITE)
+    outcomes = await view.container.packing.ship(view.tenant_id, form.order_ids)
+    return report(
+        view, outcomes, _("Shipped or ready for pick-up: %(count)s.", count=len(outcomes))
+    )
+
+
+def report(view: View, outcomes: Sequence[StepOutcome | BookingOutcome], success: str) -> Response:
+    """Confirm a step, or name in a dialog each order that did not take it."""
+    refused = [(each, error_message(each.error)) for each in outcomes if each.error]
+    if not refused:
+        return done(success)
+    response = view.fragment("console/shipments/refused.html", refused=refused, count=len(outcomes))
+    response.headers["x-done"] = ""  # the other orders have changed
+    return response
+
+
+async def latest_shipments(view: View, order_ids: Sequence[OrderId]) -> dict[OrderId, Shipment]:
+    async with view.container.unit_of_work(view.tenant_id) as uow:
+        return await uow.shipments.latest_of(order_ids)
+
+
+def _hold_text(row: OrderOverview) -> str | None:
+    hold = packing_hold(row.order, row.payments)
+    return hold and error_message(hold)
