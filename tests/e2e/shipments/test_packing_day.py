@@ -48,6 +48,7 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
         await expect(rows).to_have_count(21, timeout=TIMEOUT_MS)
         await expect(page.locator("#ticked")).to_have_text("20 selected")
         assert await page_problems(page) == []
+        await page.goto(f"{page.url}?group=ready")  # as the way back from the pick list does
 
         async with page.expect_event("load"):
             await tap(page.get_by_role("button", name="Print labels"))

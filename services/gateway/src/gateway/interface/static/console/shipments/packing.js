@@ -3,7 +3,8 @@
 
 import { t } from "../shell/i18n.js";
 
-const KEY = `packing${location.search}`;
+const query = new URLSearchParams(location.search);
+const KEY = `packing ${query.get("group") ?? "ready"} ${query.get("cursor")}`;
 const region = document.getElementById("packing");
 let ticked = new Set(JSON.parse(sessionStorage.getItem(KEY)));
 
