@@ -94,4 +94,4 @@ async def latest_shipments(view: View, order_ids: Sequence[OrderId]) -> dict[Ord
 
 def _hold_text(row: OrderOverview) -> str | None:
     hold = packing_hold(row.order, row.payments)
-    return hold and error_message(hold)
+    return error_message(hold) if hold else None
