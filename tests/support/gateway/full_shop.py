@@ -86,6 +86,8 @@ BODIES: dict[str, Any] = {
     "/payment-methods": {"methods": ["cash"]},
     "/shipments/prepare": {"all_ready": True},
     "/shipments/ship": {"all_ready": True},
+    "/shipments/tracking": {"rows": [{"number": "X", "tracking": "X"}]},
+    "/tracking": {"tracking": "X"},
     "/orders/place": {
         "customer_id": str(new_id()),
         "items": [{"product_id": str(new_id()), "variant_id": str(new_id())}],

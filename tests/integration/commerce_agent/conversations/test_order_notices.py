@@ -101,6 +101,29 @@ async def test_an_order_is_told_of_on_its_way_and_counted(sale: Sale) -> None:
     assert await sale.totals() == (0, 0)
 
 
+async def test_each_tracking_number_of_a_parcel_on_its_way_is_told_once(sale: Sale) -> None:
+    order = await sale.confirmed()
+    await sale.pay(order)
+
+    async def told_after(*numbers: str) -> list[str]:
+        earlier = len(await sale.told())
+        for number in numbers:
+            async with sale.uow(sale.chat_env.tenant) as uow:
+                (await uow.orders.get(order.id)).set_tracking(number, at=await uow.now())
+                await uow.commit()
+        return [each.rpartition(": ")[2] for each in (await sale.told())[earlier:]]
+
+    assert await told_after("JNE 001") == []
+    await sale.orders.ship(sale.chat_env.tenant, order.id)
+    assert (await sale.told())[-1].endswith("Nomor resi: JNE 001")
+    assert await told_after("JNE 002", "JNE 003") == ["JNE 003"]
+    assert await told_after("JNE 003") == []
+    assert await told_after("JNE 001") == ["JNE 001"]
+    assert await told_after("JNE 003") == ["JNE 003"]
+    await sale.orders.deliver(sale.chat_env.tenant, order.id)
+    assert await told_after("JNE 004") == []
+
+
 async def test_a_notice_that_is_asked_for_again_is_not_sent_again(sale: Sale) -> None:
     order = await sale.confirmed()
     await sale.pay(order)

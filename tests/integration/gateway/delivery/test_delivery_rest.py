@@ -183,13 +183,14 @@ async def test_recipient_and_time_are_checked_and_covered_by_the_recap(orders_ap
     await orders_api.must("PUT", "/delivery-rules", {"takes_times": True, "lead_minutes": 120})
     later = (datetime.now(UTC) + timedelta(days=1)).replace(microsecond=0)
     details = [{}, {"recipient_name": "Budi"}, {"recipient_phone": "0812-3456-7890"}]
+    details += [{"sender_name": "Budi"}, {"sender_name": "Budi", "sender_phone": "081234567890"}]
     path, recaps = await basket_to(orders_api, SURABAYA), set()
     for more in (*details, {"scheduled_for": later.isoformat()}):
         await orders_api.must("PUT", f"{path}/delivery", SURABAYA | more)
         shown = await orders_api.must("POST", f"{path}/show")
         recaps.add(shown["recap"])
 
-    assert len(recaps) == 4
+    assert len(recaps) == 6
     told = shown["order"]["delivery"]["scheduled_for"]
     assert (datetime.fromisoformat(told), told[-6:]) == (later, "+07:00")
     soon = (later - timedelta(hours=23)).isoformat()

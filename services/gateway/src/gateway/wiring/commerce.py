@@ -34,7 +34,9 @@ from commerce_agent.application.services.reports.cash_book import CashBookServic
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.services.shipments.booking import ShipmentService
+from commerce_agent.application.services.shipments.labels import ShippingLabelService
 from commerce_agent.application.services.shipments.packing import PackingService
+from commerce_agent.application.services.shipments.tracking_numbers import TrackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.variants import VariantService
@@ -131,6 +133,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
     database.on_close(wizard.close)
     checks = PaymentStatusSync(uow, resources.gateways, StoredQrImages(resources.media))
     overviews = SqlOrderOverviews(database)
+    packing = PackingService(uow, SqlPackingQueries(database), overviews)
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)
     delivery_settings = DeliverySettings(uow, resources.keys, couriers)
@@ -165,8 +168,10 @@ def build_commerce(resources: Resources) -> CommerceServices:
         order_export=OrderExport(
             files, overviews, SqlTenantQueries(database), SqlReportTotals(database)
         ),
-        packing=PackingService(uow, SqlPackingQueries(database), overviews),
-        packing_queries=SqlPackingQueries(database),
+        packing=packing,
+        packing_queries=packing.queries,
+        shipping_labels=ShippingLabelService(uow, packing),
+        tracking_numbers=TrackingService(uow, packing.queries, files),
         price_lists=PriceListService(uow),
         vouchers=VoucherService(uow),
         voucher_queries=SqlVoucherQueries(database),

@@ -66,7 +66,9 @@ from commerce_agent.application.services.reports.cash_book import CashBookServic
 from commerce_agent.application.services.reports.report_service import ReportService
 from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.application.services.shipments.booking import ShipmentService
+from commerce_agent.application.services.shipments.labels import ShippingLabelService
 from commerce_agent.application.services.shipments.packing import PackingService
+from commerce_agent.application.services.shipments.tracking_numbers import TrackingService
 from commerce_agent.application.services.stock import StockService
 from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.application.services.tickets.boards import (
@@ -269,6 +271,8 @@ class CommerceServices:
     order_export: OrderExport
     packing: PackingService
     packing_queries: PackingQueries
+    shipping_labels: ShippingLabelService
+    tracking_numbers: TrackingService
     price_lists: PriceListService
     vouchers: VoucherService
     voucher_queries: SqlVoucherQueries

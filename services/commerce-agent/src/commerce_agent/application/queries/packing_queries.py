@@ -1,11 +1,12 @@
 """Read model of the orders that wait to be packed."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping, Sequence
 from enum import StrEnum
 from typing import Protocol
 
 from commerce_agent.application.queries.order_queries import OrderOverview
 from commerce_agent.application.queries.page import Page
+from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.ids import TenantId
 
 
@@ -30,4 +31,13 @@ class PackingQueries(Protocol):
 
     async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
         """Count each group's orders, up to `MAX_COUNT`."""
+        ...
+
+    async def find_by_numbers(
+        self, tenant_id: TenantId, numbers: Collection[str], waybills: Collection[str]
+    ) -> Sequence[tuple[OrderId, str, str]]:
+        """Return the id, number and tracking of any order with such a number or waybill.
+
+        Both are given in upper case.
+        """
         ...

@@ -40,7 +40,8 @@ from gateway.interface.console.settings import (
     webhooks,
 )
 from gateway.interface.console.setup.routers import SETUP_ROUTERS
-from gateway.interface.console.shipments import booking, packing
+from gateway.interface.console.shipments import booking, packing, tracking_numbers
+from gateway.interface.console.shipments import labels as shipping_labels
 from gateway.interface.console.sign_in import login, password, password_links, two_factor
 from gateway.interface.console.tickets import boards, templates, ticket
 from gateway.interface.console.tickets import pages as tickets
@@ -139,6 +140,8 @@ def include_routes(app: FastAPI) -> None:
         *order_routers,
         packing.router,
         booking.router,
+        shipping_labels.router,
+        tracking_numbers.router,
         order_adjustments.router,
         refund_items.router,
         vouchers.router,

@@ -45,7 +45,11 @@ from gateway.interface.controllers.crm.payments import (
     payment_controller,
 )
 from gateway.interface.controllers.crm.pricing import adjustment_controller, tax_controller
-from gateway.interface.controllers.crm.shipments import packing_controller
+from gateway.interface.controllers.crm.shipments import (
+    packing_controller,
+    shipping_label_controller,
+    tracking_controller,
+)
 from gateway.interface.controllers.crm.team import (
     alert_controller,
     api_key_controller,
@@ -67,6 +71,8 @@ CRM_ROUTERS = tuple(
         stock_controller,
         order_controller,
         adjustment_controller,
+        shipping_label_controller,
+        tracking_controller,
         packing_controller,  # before the route that would match "ready" as an id
         voucher_controller,
         price_list_controller,

@@ -21,6 +21,7 @@ MAX_ROWS_ABOVE_HEADER: Final = 50
 _REQUIRED: Final = {
     ListKind.PRODUCTS: ({"sku"}, {"name", "price"}, {"parent_sku"}),
     ListKind.CUSTOMERS: ({"phone"},),
+    ListKind.TRACKING: ({"number", "tracking"},),
 }
 """A header needs all the fields of one of these sets."""
 _ADVICE: Final = {
@@ -32,6 +33,10 @@ _ADVICE: Final = {
     ListKind.CUSTOMERS: (
         "phone",
         "Customers need a phone number ('phone', 'no hp', 'whatsapp', 'telepon', 'mobile').",
+    ),
+    ListKind.TRACKING: (
+        "tracking",
+        "It needs the order ('number', 'no pesanan') and its number ('tracking', 'resi', 'awb').",
     ),
 }
 _MAX_NAMES_SHOWN: Final = 30
@@ -91,6 +96,8 @@ def explain_incomplete(header: Header, request: ParseRequest, sheets: Sequence[s
             )
         )
     field, needed = _ADVICE[request.kind]
+    if field in header.fields:
+        field = min(_REQUIRED[request.kind][0] - header.fields, default=field)
     return MissingColumn(
         Detail(
             "the file names no column '%(field)s'. %(listed)s %(needed)s Rename the columns, "

@@ -275,13 +275,31 @@ CHATWOOT: Final = Layout(
     "chatwoot", ("phone_number, identifier", "id, name, email, phone_number"), {}
 )
 
-GENERIC: Final = {ListKind.PRODUCTS: PRODUCTS, ListKind.CUSTOMERS: CUSTOMERS}
+TRACKING: Final = Layout(
+    "generic",
+    (),
+    {
+        "number": "order number, order no, order id, nomor pesanan, no pesanan, id pesanan, "
+        "kode pesanan, nomor order, no order, order, pesanan, number, invoice, no invoice, "
+        "reference, reference id, no referensi, nomor referensi",
+        "tracking": "tracking, tracking number, tracking no, resi, no resi, nomor resi, "
+        "nomer resi, waybill, waybill id, no waybill, awb, no awb, nomor awb, connote",
+        "courier": "courier, kurir, ekspedisi, jasa kirim",
+    },
+)
+
+GENERIC: Final = {
+    ListKind.PRODUCTS: PRODUCTS,
+    ListKind.CUSTOMERS: CUSTOMERS,
+    ListKind.TRACKING: TRACKING,
+}
 PROGRAMS: Final = {
     ListKind.PRODUCTS: (
         SHOPIFY, WOOCOMMERCE, SHOPEE, TIKTOK, TOKOPEDIA, LOYVERSE, MOKA, OLSERA, KASIR_PINTAR,
         SQUARE, META,
     ),
     ListKind.CUSTOMERS: (GOOGLE_CONTACTS, CHATWOOT),
+    ListKind.TRACKING: (),
 }  # fmt: skip
 
 

@@ -22,6 +22,7 @@ class ListKind(StrEnum):
 
     PRODUCTS = "products"
     CUSTOMERS = "customers"
+    TRACKING = "tracking"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

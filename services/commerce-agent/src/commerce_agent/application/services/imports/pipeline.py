@@ -5,6 +5,7 @@ It touches no database. Its rows have the column names and plain values of our o
 
 from collections.abc import Callable, Iterable, Sequence
 from itertools import takewhile
+from typing import Final
 
 from commerce_agent.application.ports.imports.sheets import SheetRow, UnreadableFile
 from commerce_agent.application.services.imports.columns import JOINED
@@ -31,8 +32,11 @@ from commerce_agent.application.services.imports.report import (
 )
 from commerce_agent.application.services.imports.rows import Rows
 from commerce_agent.application.services.imports.table import MAX_CELL_LENGTH, Table
+from commerce_agent.application.services.imports.tracking_numbers import tracking_rows
 from commerce_agent.domain.value_objects.text import BadText
 from shared.kernel.errors import Detail
+
+_READERS: Final = {ListKind.CUSTOMERS: customer_rows, ListKind.TRACKING: tracking_rows}
 
 
 def parse_tables(
@@ -57,7 +61,7 @@ def parse_tables(
     parsed: Iterable[SheetRow] = (
         ProductRows(rows, request, warnings)
         if request.kind is ListKind.PRODUCTS
-        else customer_rows(rows, warnings)
+        else _READERS[request.kind](rows, warnings)
     )
     count, has_images = 0, False
     for row in parsed:

@@ -78,7 +78,7 @@ class PackingService:
         self, tenant_id: TenantId, order_ids: Sequence[OrderId] | None
     ) -> list[StepOutcome]:
         """Mark the orders, or all that are ready, as shipped. Raises `TooManyOrders`."""
-        return await self._apply(tenant_id, order_ids, _ship)
+        return await self._apply(tenant_id, order_ids, ship_once)
 
     async def _apply(
         self,
@@ -112,7 +112,8 @@ async def _prepare(uow: UnitOfWork, order: Order) -> None:
         order.prepare(at=await uow.now())
 
 
-async def _ship(uow: UnitOfWork, order: Order) -> None:
+async def ship_once(uow: UnitOfWork, order: Order) -> None:
+    """Ship a locked order unless it has left. Raises `Conflict` if it may not leave."""
     if _has_reached(order, FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
         return
     if hold := await _hold(uow, order):

@@ -1,6 +1,6 @@
 """SQL read queries for the orders that wait to be packed."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 from uuid import UUID
@@ -17,6 +17,7 @@ from commerce_agent.application.queries.page import (
     validate_limit,
 )
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import (
     TO_FULFIL_STATUSES,
     FulfilmentStatus,
@@ -72,6 +73,16 @@ class SqlPackingQueries:
         )
         async with Transaction(self._database, tenant_id) as tx:
             return dict(zip(PackingGroup, (await tx.connection.execute(query)).one(), strict=True))
+
+    async def find_by_numbers(
+        self, tenant_id: TenantId, numbers: Collection[str], waybills: Collection[str]
+    ) -> Sequence[tuple[OrderId, str, str]]:
+        waybill = func.upper(func.substring(orders.c.tracking, "[A-Za-z0-9-]*[0-9][A-Za-z0-9-]*"))
+        query = select(orders.c.id, orders.c.number, orders.c.tracking).where(
+            orders.c.tenant_id == tenant_id, orders.c.number.in_(numbers) | waybill.in_(waybills)
+        )
+        async with Transaction(self._database, tenant_id) as tx:
+            return [(row[0], row[1], row[2]) for row in await tx.connection.execute(query)]
 
 
 def _oldest_first(tenant_id: TenantId, group: PackingGroup) -> Select[Any]:

@@ -10,7 +10,7 @@ from pydantic import Field, NaiveDatetime
 from commerce_agent.application.ports.delivery import NotTrackable
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer
-from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod
+from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery, DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.phone import BadPhone
 from gateway.domain.entities.api_key import Scope
@@ -24,6 +24,8 @@ router = console_router("/console/orders", Scope.ORDERS_READ)
 class DeliveryDetailsForm(FormModel):
     recipient_name: str = Field(default="", max_length=100)
     recipient_phone: str = Field(default="", max_length=40)
+    sender_name: str = Field(default="", max_length=100)
+    sender_phone: str = Field(default="", max_length=40)
     scheduled_for: NaiveDatetime | None = None
     """In the shop's time zone."""
     courier: str = Field(default="", max_length=100)
@@ -31,7 +33,7 @@ class DeliveryDetailsForm(FormModel):
     async def with_details(
         self, view: View, new: NewOrder
     ) -> tuple[NewOrder, ShippingOffer | None]:
-        """Add the recipient, the time and a quote for the chosen or else the cheapest service.
+        """Add the recipient, sender, time, and a quote for the chosen or the cheapest service.
 
         Raises `FieldError`, and as `DeliveryService.offer` does.
         """
@@ -45,6 +47,11 @@ class DeliveryDetailsForm(FormModel):
                 recipient_phone=self.recipient_phone,
                 scheduled_for=time,
             )
+        if delivery.method is DeliveryMethod.SHIPPING:
+            with errors_on("sender_phone", BadPhone, BadDelivery):
+                delivery = replace(
+                    delivery, sender_name=self.sender_name, sender_phone=self.sender_phone
+                )
         shipping, offer = view.container.shipping, None
         needs_fee = delivery.method is DeliveryMethod.SHIPPING and new.shipping_fee is None
         if needs_fee and (await shipping.settings.get(view.tenant_id)).account:
@@ -62,6 +69,8 @@ def details_of(delivery: Delivery | None) -> dict[str, Any]:
     return {
         "recipient_name": delivery.recipient_name,
         "recipient_phone": delivery.recipient_phone,
+        "sender_name": delivery.sender_name,
+        "sender_phone": delivery.sender_phone,
         "scheduled_for": delivery.scheduled_for and delivery.scheduled_for.replace(tzinfo=None),
         "courier": delivery.quote.code if delivery.quote else "",
     }

@@ -105,7 +105,7 @@ router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", route_class=ApiRoute)
 
 DryRun = Annotated[bool, Query(description="Report what would happen without changing anything.")]
 AllOrNothing = Annotated[bool, Query(description="Import nothing if any row is invalid.")]
-_FILE = file_body(
+SHEET_BODY = file_body(
     *(form.media_type for form in SheetFormat),
     "application/vnd.ms-excel",
     "application/vnd.oasis.opendocument.spreadsheet",
@@ -113,7 +113,7 @@ _FILE = file_body(
 )
 
 
-async def _import_options(
+async def import_options(
     column: Annotated[
         list[str] | None,
         Query(
@@ -157,13 +157,13 @@ def _add_routes(
         ),
         response_model=ImportResponse,
         responses=errors(409),
-        openapi_extra=_FILE,
+        openapi_extra=SHEET_BODY,
     )
     async def import_file(
         request: Request,
         tenant: Annotated[TenantId, Depends(PathTenant(write))],
         files: Annotated[Sheets, Depends(sheets)],
-        options: Annotated[ImportOptions, Depends(_import_options)],
+        options: Annotated[ImportOptions, Depends(import_options)],
         dry_run: DryRun = False,
         all_or_nothing: AllOrNothing = False,
     ) -> ImportReport:

@@ -1,0 +1,185 @@
+"""Tracking numbers that staff enter: for one shipped order, or pasted or imported for many."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from enum import StrEnum
+from typing import BinaryIO
+
+from commerce_agent.application.ports.imports.sheets import SheetFiles, SheetRow
+from commerce_agent.application.queries.packing_queries import PackingQueries
+from commerce_agent.application.services.imports.options import (
+    ImportOptions,
+    ListKind,
+    ParseRequest,
+)
+from commerce_agent.application.services.imports.report import FileReport
+from commerce_agent.application.services.shipments.packing import (
+    MAX_ORDERS,
+    TooManyOrders,
+    ship_once,
+)
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order, OrderNotFound
+from commerce_agent.domain.entities.shipment import AlreadyBooked
+from commerce_agent.domain.services.delivery.tracking_numbers import (
+    NotAParcel,
+    read_tracking,
+    sole_waybill,
+)
+from commerce_agent.domain.services.imports.cells import BadCell
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.text import line
+from shared.kernel.errors import Conflict, Detail, DomainError, Invalid, NotFound
+from shared.kernel.ids import TenantId
+
+
+class NotShipped(Conflict):
+    code = "not_shipped"
+    message = "This order has not been shipped. Ship it with its tracking number."
+
+
+class DuplicateTracking(Conflict):
+    code = "duplicate_tracking"
+    message = "This order has several tracking numbers in the list."
+
+
+class TrackingResult(StrEnum):
+    SHIPPED = "shipped"
+    ADDED = "added"
+    CORRECTED = "corrected"
+    UNCHANGED = "unchanged"
+
+
+@dataclass(frozen=True, slots=True)
+class TrackingRow:
+    """An order's number and its tracking number. Once recorded, it has a result or an error."""
+
+    row: int
+    number: str
+    tracking: str
+    result: TrackingResult | None = None
+    error: DomainError | None = None
+
+
+def pasted_rows(text: str) -> list[TrackingRow]:
+    """Split each line that is not empty into an order's number and the rest."""
+    lines = (re.fullmatch(r"\W*([^\s,;:|]+)[\s,;:|]*(.*)", each) for each in text.splitlines())
+    return [TrackingRow(row, *found.groups()) for row, found in enumerate(lines, 1) if found]
+
+
+@dataclass(frozen=True, slots=True)
+class TrackingService:
+    uow: UnitOfWorkFactory
+    queries: PackingQueries
+    files: SheetFiles
+
+    async def correct(self, tenant_id: TenantId, order_id: OrderId, tracking: str) -> Order:
+        """Add or correct the tracking number of a shipped order. The customer is told.
+
+        Raises `OrderNotFound`, `BadText`, `NotAParcel`, `AlreadyBooked`, `NotShipped`.
+        """
+        tracking = line(tracking, field="tracking", longest=100)
+        async with self.uow(tenant_id) as uow:
+            order = await _open_to(uow, order_id, tracking)
+            if not order.fulfilment_status.is_dispatched:
+                raise NotShipped
+            order.set_tracking(tracking, at=await uow.now())
+            await uow.commit()
+        return order
+
+    async def read(
+        self, file: BinaryIO, options: ImportOptions
+    ) -> tuple[list[TrackingRow], FileReport]:
+        """Read a CSV file or a workbook. Raises `TooManyOrders`, and as `SheetFiles.parse`."""
+        async with self.files.parse(file, ParseRequest(ListKind.TRACKING, options)) as sheet:
+            if sheet.rows_expected > MAX_ORDERS:
+                raise TooManyOrders
+            return [_imported(each) for each in sheet.rows()], sheet.report
+
+    async def record(self, tenant_id: TenantId, rows: Sequence[TrackingRow]) -> list[TrackingRow]:
+        """Give each order its number, and ship it unless it has left. Raises `TooManyOrders`.
+
+        Each row has its own transaction. The same list can be sent again without further effect.
+        """
+        if len(rows) > MAX_ORDERS:
+            raise TooManyOrders
+        rows = [_cleaned(each) for each in rows]
+        pairs = {(each.number, _key(each.tracking)) for each in rows if not each.error}
+        known = await self.queries.find_by_numbers(
+            tenant_id, {number for number, _ in pairs}, {waybill for _, waybill in pairs}
+        )
+        ids = {number: order_id for order_id, number, _ in known}
+        users = {pair for pair in pairs if pair[0] in ids}
+        users |= {(number, _key(each)) for _, number, each in known if number not in dict(pairs)}
+        outcomes = []
+        for row in rows:
+            try:
+                if row.error:
+                    raise row.error
+                if row.number not in ids:
+                    raise OrderNotFound
+                _require_unique(row, users)
+                result = await self._record(tenant_id, ids[row.number], row.tracking)
+                outcomes.append(replace(row, result=result))
+            except (Conflict, Invalid, NotFound) as error:
+                outcomes.append(replace(row, error=error))
+        return outcomes
+
+    async def _record(
+        self, tenant_id: TenantId, order_id: OrderId, tracking: str
+    ) -> TrackingResult:
+        async with self.uow(tenant_id) as uow:
+            order = await _open_to(uow, order_id, tracking)
+            result = TrackingResult.CORRECTED if order.tracking else TrackingResult.ADDED
+            if _key(order.tracking) == _key(tracking):
+                result = TrackingResult.UNCHANGED
+            else:
+                order.set_tracking(tracking, at=await uow.now())
+            if not order.fulfilment_status.is_dispatched:
+                result = TrackingResult.SHIPPED
+                await ship_once(uow, order)
+            await uow.commit()
+        return result
+
+
+async def _open_to(uow: UnitOfWork, order_id: OrderId, tracking: str) -> Order:
+    """Lock an order whose parcel can have this number. A booked one has only its courier's."""
+    order = await uow.orders.get(order_id)
+    if order.is_pick_up:
+        raise NotAParcel
+    shipment = await uow.shipments.live_of(order_id)
+    if shipment and not (shipment.waybill and shipment.waybill in tracking):
+        raise AlreadyBooked("The booked courier gives this order its tracking number.")
+    return order
+
+
+def _imported(row: SheetRow) -> TrackingRow:
+    number, tracking = (str(row.cells.get(name, "")) for name in ("number", "tracking"))
+    faults = (
+        BadCell(Detail.restore(each.detail, each.message_id, each.values)) for each in row.faults
+    )
+    return TrackingRow(row.number, number, tracking, error=next(faults, None))
+
+
+def _cleaned(row: TrackingRow) -> TrackingRow:
+    row = replace(row, number=row.number.strip("#*\"' ").upper())
+    try:
+        return row if row.error else replace(row, tracking=read_tracking(row.tracking))
+    except BadCell as error:
+        return replace(row, error=error)
+
+
+def _key(tracking: str) -> str:
+    return sole_waybill(tracking).upper()
+
+
+def _require_unique(row: TrackingRow, users: set[tuple[str, str]]) -> None:
+    """Check a row against the pairs of order and bare number, in the list and in the shop."""
+    for number, waybill in sorted(users):
+        if number == row.number and waybill != _key(row.tracking):
+            raise DuplicateTracking
+        if number != row.number and waybill == _key(row.tracking):
+            raise DuplicateTracking(
+                Detail("Order %(number)s has the same tracking number.", number=number)
+            )

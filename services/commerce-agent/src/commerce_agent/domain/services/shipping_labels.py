@@ -1,0 +1,97 @@
+"""The content of a parcel's shipping label, and the orders that get none."""
+
+from dataclasses import dataclass
+from typing import Final
+
+from commerce_agent.domain.entities.order import Order, OrderLine
+from commerce_agent.domain.entities.shipment import UNCONFIRMED_STATUSES, Shipment, may_leave
+from commerce_agent.domain.services.delivery.couriers import COURIERS, split_tracking
+from commerce_agent.domain.services.delivery.tracking_numbers import NotAParcel, sole_waybill
+from commerce_agent.domain.value_objects.ids import OrderId
+from shared.kernel.errors import Conflict
+from shared.kernel.money import Money
+
+MAX_BARCODE_LENGTH: Final = 26
+"""A longer Code 128 does not fit a label at two dots a bar on a 203 dpi printer."""
+
+
+class NoLabel(Conflict):
+    code = "no_label"
+    message = "This order has ended, or must be paid before it is sent."
+
+
+@dataclass(frozen=True, slots=True)
+class Party:
+    """A parcel's sender or recipient. What is not known is empty."""
+
+    name: str
+    phone: str
+    address: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ShippingLabel:
+    """A label. Its only amount is the cash to collect."""
+
+    order_id: OrderId
+    number: str
+    is_test: bool
+    sender: Party
+    recipient: Party
+    courier: str
+    service: str
+    routing_code: str
+    tracking: str
+    barcode: str
+    """The bare tracking number, or else the order's number."""
+    grams: int
+    cod_amount: Money | None
+    lines: tuple[OrderLine, ...]
+
+
+def shipping_label(
+    order: Order, shipment: Shipment | None, *, shop: Party, customer: Party, grams: int
+) -> ShippingLabel:
+    """Build the label of an order and its live shipment, if it has one.
+
+    Raises:
+        NotAParcel, NoLabel: it would be wrong to send a parcel with it now.
+    """
+    delivery = order.delivery
+    if delivery is None or order.is_pick_up:
+        raise NotAParcel
+    if order.number is None or not may_leave(order):
+        raise NoLabel
+    named, _ = split_tracking(order.tracking)
+    courier, service, routing_code = COURIERS.get(named, ""), "", ""
+    cod = order.amount_due.amount if order.awaits_cash and not order.collect_later else 0
+    if shipment is not None:
+        if shipment.status in UNCONFIRMED_STATUSES:
+            raise NoLabel("The courier has not confirmed the booking yet.")
+        if shipment.is_cancelling or not shipment.fits(order):
+            raise NoLabel("The booking is being cancelled, or no longer fits the order.")
+        courier, service = shipment.courier_name, shipment.service
+        routing_code, grams, cod = shipment.routing_code, shipment.grams, shipment.cod_amount
+    elif delivery.quote and delivery.quote.courier and named in ("", delivery.quote.courier):
+        courier = COURIERS.get(delivery.quote.courier, delivery.quote.courier)
+        service = delivery.quote.service
+    waybill = sole_waybill(order.tracking)
+    return ShippingLabel(
+        order_id=order.id,
+        number=order.number,
+        is_test=order.is_test,
+        sender=Party(delivery.sender_name, delivery.sender_phone) if delivery.sender_name else shop,
+        recipient=Party(
+            delivery.recipient_name or customer.name,
+            delivery.recipient_phone or customer.phone,
+            delivery.address,
+        ),
+        courier=courier,
+        service=service.upper(),
+        routing_code=routing_code,
+        tracking=order.tracking,
+        barcode=waybill if 0 < len(waybill) <= MAX_BARCODE_LENGTH else order.number,
+        grams=grams,
+        cod_amount=Money(cod, order.currency) if cod else None,
+        lines=tuple(order.refunds.remaining(order.lines)),
+    )

@@ -1,0 +1,97 @@
+"""Routes for tracking numbers that staff enter themselves."""
+
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Request
+from pydantic import Field
+
+from commerce_agent.application.services.imports.options import ImportOptions
+from commerce_agent.application.services.shipments.packing import MAX_ORDERS
+from commerce_agent.application.services.shipments.tracking_numbers import (
+    TrackingResult,
+    TrackingRow,
+    TrackingService,
+)
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.value_objects.ids import OrderId
+from gateway.crm.dependencies import Service
+from gateway.interface.controllers.crm.import_controller import (
+    SHEET_BODY,
+    ImportWarningResponse,
+    import_options,
+)
+from gateway.interface.controllers.crm.shipments.packing_controller import Refusal, Writer
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.files import spooled_body
+from gateway.interface.schemas.common import RequestBody, ResponseBody
+from gateway.interface.schemas.orders import OrderResponse
+
+router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipments"], route_class=ApiRoute)
+
+
+class TrackingNumber(RequestBody):
+    tracking: str = Field(min_length=1, max_length=100, examples=["JNE 0123456789"])
+
+
+class OrderTrackingNumber(TrackingNumber):
+    number: str = Field(max_length=100, description="The order's number.")
+
+
+class TrackingList(RequestBody):
+    rows: list[OrderTrackingNumber] = Field(min_length=1, max_length=MAX_ORDERS)
+
+
+class TrackingOutcome(ResponseBody):
+    """A row has either a `result` or an `error`."""
+
+    row: int = Field(description="Counted from 1; in a file, as in a spreadsheet program.")
+    number: str
+    tracking: str
+    result: TrackingResult | None
+    error: Refusal | None
+
+
+class TrackingOutcomes(ResponseBody):
+    data: list[TrackingOutcome]
+    warnings: list[ImportWarningResponse] = []
+
+
+@router.put("/orders/{order_id}/tracking", response_model=OrderResponse, responses=errors(409))
+async def set_tracking_number(
+    order_id: OrderId, body: TrackingNumber, tenant: Writer, numbers: Service[TrackingService]
+) -> Order:
+    """Add or correct the tracking number of a shipped order, and tell the customer.
+
+    Returns 409 `not_shipped`, `not_a_parcel`, or `already_booked` if a booking gives the number.
+    """
+    return await numbers.correct(tenant, order_id, body.tracking)
+
+
+@router.post("/shipments/tracking")
+async def record_tracking_numbers(
+    body: TrackingList, tenant: Writer, numbers: Service[TrackingService]
+) -> TrackingOutcomes:
+    """Give many orders their tracking numbers, and ship those that have not left.
+
+    A row that is refused has an `error`; the rest go through.
+    """
+    rows = [TrackingRow(row, each.number, each.tracking) for row, each in enumerate(body.rows, 1)]
+    return TrackingOutcomes.model_validate({"data": await numbers.record(tenant, rows)})
+
+
+@router.post("/shipments/tracking/import", responses=errors(422), openapi_extra=SHEET_BODY)
+async def import_tracking_numbers(
+    request: Request,
+    tenant: Writer,
+    numbers: Service[TrackingService],
+    options: Annotated[ImportOptions, Depends(import_options)],
+) -> TrackingOutcomes:
+    """Do the same from a file with the columns `number`, `tracking` and optionally `courier`.
+
+    Returns 422 `unreadable_file`, `missing_column`, `bad_import_option` or `too_many_orders`.
+    """
+    async with spooled_body(request) as file:
+        rows, report = await numbers.read(file, options)
+    outcomes = await numbers.record(tenant, rows)
+    return TrackingOutcomes.model_validate({"data": outcomes, "warnings": report.warnings})

@@ -1,0 +1,166 @@
+"""Tracking numbers that staff correct, paste or import."""
+
+import asyncio
+import io
+
+import openpyxl
+
+from tests.support.gateway.app import a_key, a_shop, is_problem
+from tests.support.gateway.console import INDONESIAN, field_errors, text_of
+from tests.support.gateway.console import agent as agent
+from tests.support.gateway.orders import OrdersApi
+from tests.support.gateway.packing import clothes as clothes
+from tests.support.gateway.packing import packing_api as packing_api
+
+PAGE = "/console/shipments/tracking"
+
+
+def results(answer):
+    return [each["result"] or each["error"]["code"] for each in answer["data"]]
+
+
+async def record(clothes, *pairs):
+    rows = [{"number": order["number"], "tracking": tracking} for order, tracking in pairs]
+    return await clothes.must("POST", "/shipments/tracking", {"rows": rows})
+
+
+async def standing(clothes, *orders):
+    now = [await clothes.order(each) for each in orders]
+    return [(each["fulfilment_status"], each["tracking"]) for each in now]
+
+
+async def test_only_a_shipped_parcel_has_its_number_corrected(clothes, packing_api, gateway_db):
+    order, picked_up = await clothes.paid(), await clothes.placed(method="cash")
+    url, body = f"/orders/{order['id']}/tracking", {"tracking": "JNE 0123456789"}
+    is_problem(await packing_api.ask("PUT", url, body), 409, "not_shipped")
+    for each in (order, picked_up):
+        await clothes.must("POST", f"/orders/{each['id']}/ship", {})
+
+    for _ in range(2):
+        assert (await clothes.must("PUT", url, body))["tracking"] == "JNE 0123456789"
+
+    changes = (
+        "SELECT count(*) FROM domain_events WHERE name = 'order.tracking_set' AND order_key = $1"
+    )
+    assert await gateway_db.fetchval(changes, order["id"]) == 1
+    is_problem(await packing_api.ask("PUT", url, {"tracking": " "}), 422, "bad_text")
+    refused = await packing_api.ask("PUT", f"/orders/{picked_up['id']}/tracking", body)
+    is_problem(refused, 409, "not_a_parcel")
+    other = await a_shop(gateway_db)
+    stranger = OrdersApi(packing_api.http, other, await a_key(gateway_db, other))
+    is_problem(await stranger.ask("PUT", url, body), 404, "order_not_found")
+    assert results(await record(stranger, (order, "JP9999999999"))) == ["order_not_found"]
+
+
+async def test_a_list_ships_its_orders_once_even_if_sent_twice(clothes, gateway_db, shop):
+    paid, cod = await clothes.paid(), await clothes.placed(("GAMIS-L", 2), method="cod")
+    rows = (paid, "JNE 0123456789"), (cod, "'JP1234567890")
+
+    answers = await asyncio.gather(record(clothes, *rows), record(clothes, *rows))
+
+    assert sorted(results(answers[0]) + results(answers[1])) == ["shipped"] * 2 + ["unchanged"] * 2
+    assert await standing(clothes, paid, cod) == [
+        ("shipped", "JNE 0123456789"),
+        ("shipped", "JP1234567890"),
+    ]
+    stock = await gateway_db.fetch(
+        "SELECT on_hand, reserved FROM variants WHERE sku = 'GAMIS-L' AND tenant_id = $1", shop.id
+    )
+    assert [tuple(each) for each in stock] == [(48, 0)]
+    notices = await gateway_db.fetch(
+        "SELECT key FROM queue_messages WHERE key ~ '^order.(shipped|tracking_set)'"
+        " AND tenant_id = $1",
+        shop.id,
+    )
+    assert [each["key"].split()[0] for each in notices] == ["order.shipped"] * 2
+    again = await record(clothes, (paid, "0123456789"), (cod, "JP1234567891"))
+    assert results(again) == ["unchanged", "corrected"]
+
+
+async def test_a_doubtful_row_is_refused_and_the_rest_go_through(clothes):
+    earlier, good, a, b, c, d = [await clothes.paid() for _ in range(6)]
+    unpaid = await clothes.placed()
+    await record(clothes, (earlier, "SiCepat 004400000001"))
+
+    answer = await record(
+        clothes,
+        ({"number": "XX-0000-0000"}, "JP0000000001"),
+        (unpaid, "JP0000000002"),
+        (a, "JP0000000003"),
+        (b, "J&T jp0000000003"),
+        (c, "JP0000000004"),
+        (c, "JP0000000005"),
+        (d, "004400000001"),
+        (d, "JNE 1,2E+11"),
+        (d, "012345 678901"),
+        ({"number": f"#{good['number'].lower()}"}, "JP0000000006"),
+    )
+
+    assert results(answer) == [
+        "order_not_found",
+        "illegal_order_transition",
+        *["duplicate_tracking"] * 5,
+        *["bad_cell"] * 2,
+        "shipped",
+    ]
+    assert earlier["number"] in answer["data"][6]["error"]["detail"]
+    assert "Excel has shortened" in answer["data"][7]["error"]["detail"]
+    assert await standing(clothes, unpaid, a, b, c, d) == [("unfulfilled", "")] * 5
+
+
+async def test_a_workbook_is_imported_without_the_numbers_that_excel_spoiled(clothes, packing_api):
+    orders = [await clothes.paid() for _ in range(4)]
+    book, file = openpyxl.Workbook(), io.BytesIO()
+    book.active.append(["Laporan kiriman"])
+    book.active.append(["No", "No. Resi", "Kurir", "No. Pesanan"])
+    cells = ("0123456789", 882233445566, 8822334455667788, None)
+    for position, (order, cell) in enumerate(zip(orders, cells, strict=True)):
+        book.active.append([position, cell, "JNE", order["number"]])
+    book.save(file)
+    url = f"{packing_api.base}/shipments/tracking/import"
+
+    sent = await packing_api.http.post(url, content=file.getvalue(), headers=packing_api.key)
+
+    assert results(sent.json()) == ["shipped", "shipped", "bad_cell", "bad_cell"]
+    assert [(each["code"], each["rows"]) for each in sent.json()["warnings"]] == [
+        ("rows_skipped", [1]),
+        ("stored_as_number", [4]),
+    ]
+    assert [tracking for _, tracking in await standing(clothes, *orders)] == [
+        "JNE 0123456789",
+        "JNE 882233445566",
+        "",
+        "",
+    ]
+    lacking = await packing_api.http.post(url, content=b"resi\nJP123456", headers=packing_api.key)
+    is_problem(lacking, 422, "missing_column")
+    assert "no column 'number'" in lacking.json()["detail"]
+
+
+async def test_staff_check_a_file_and_paste_a_list(clothes, http, agent):
+    first, second = await clothes.paid(), await clothes.paid()
+    staff = agent | INDONESIAN
+    csv = f"No Pesanan;Resi\n{first['number']};JP1234567890\n{second['number']};1,2E+11"
+    assert "Masukkan nomor resi" in await text_of(http, PAGE, staff)
+
+    read = await http.post(f"{PAGE}/upload", files={"file": ("a.csv", csv.encode())}, headers=staff)
+
+    assert f">{first['number']} JP1234567890</textarea>" in read.text
+    assert "Baris 3" in read.text
+    assert await standing(clothes, first) == [("unfulfilled", "")]
+
+    lines = f"- {first['number']}:\tJ&T JP1234567890\r\n\r\n<b>x 0123456789"
+    saved = await http.post(PAGE, data={"lines": lines}, headers=staff)
+
+    assert "1 dari 2 baris tersimpan" in saved.text
+    assert ">B&gt;X 0123456789</textarea>" in saved.text
+    assert await standing(clothes, first) == [("shipped", "J&T JP1234567890")]
+    assert set(field_errors(await http.post(PAGE, data={"lines": ",,"}, headers=staff))) == {
+        "lines"
+    }
+
+    dialog = f"/console/orders/{first['id']}/tracking-number"
+    assert dialog in await text_of(http, f"/console/orders/{first['id']}", staff)
+    assert 'value="J&amp;T JP1234567890"' in await text_of(http, dialog, staff)
+    await http.post(dialog, data={"tracking": "JNE 0123456789"}, headers=staff)
+    assert await standing(clothes, first) == [("shipped", "JNE 0123456789")]
