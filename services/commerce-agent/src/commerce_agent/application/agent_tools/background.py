@@ -8,19 +8,32 @@ from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.vouchers import public_vouchers
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.services.text.untrusted import neutralize
+from commerce_agent.domain.value_objects.corrections import RequestedCorrection, RequestStatus
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from commerce_agent.domain.value_objects.replies import TurnFacts
+from commerce_agent.domain.value_objects.replies import AmountFact, AmountRole, TurnFacts
+from shared.kernel.money import Money
 
 _MAX_NAME_LENGTH: Final = 40
 _MAX_LOOKUPS_LENGTH: Final = 2000
 _MAX_ITEMS: Final = 3
 _MAX_NOTE_LENGTH: Final = 200
+_UNDECIDED: Final = "only requested; staff have not decided"
+_RETURN_STATES: Final = {
+    ReturnStatus.REQUESTED: _UNDECIDED,
+    ReturnStatus.APPROVED: "approved; the items have not arrived, nothing is refunded or sent",
+    ReturnStatus.RECEIVED: "the items have arrived; nothing is refunded or sent yet",
+    ReturnStatus.COMPLETED: "completed; check_payment_status tells of a refund",
+}
 
 
 def describe_background(
-    context: AgentContext, orders: Sequence[Order], basket: Order | None
+    context: AgentContext,
+    orders: Sequence[Order],
+    basket: Order | None,
+    returns: Sequence[Return] = (),
 ) -> ToolOutcome:
     """Describe the turn's `Background`. All of it is also a fact for the reply check."""
     background = context.background
@@ -30,6 +43,7 @@ def describe_background(
     known |= TurnFacts(
         customer=(name,) if name else (), orders=tuple(map(order_results.order_fact, orders))
     )
+    known |= _decisions(orders, returns)
     lookups, room = [], _MAX_LOOKUPS_LENGTH
     for each in background.lookups:
         known |= each.known
@@ -38,7 +52,7 @@ def describe_background(
             room -= length
     data = {
         "customer_name": name,
-        "their_orders": [_order(context, each) for each in orders],
+        "their_orders": [_order(context, each, returns) for each in orders],
         "categories": background.categories,
         "vouchers": vouchers,
         "looked_up_earlier": lookups,
@@ -49,7 +63,7 @@ def describe_background(
     )
 
 
-def _order(context: AgentContext, order: Order) -> dict[str, Any]:
+def _order(context: AgentContext, order: Order, returns: Sequence[Return]) -> dict[str, Any]:
     context.handles.show_order(order.id, str(order.number))
     items = [f"{line.quantity} x {line.name}" for line in order.lines[:_MAX_ITEMS]]
     data: dict[str, Any] = {
@@ -70,5 +84,47 @@ def _order(context: AgentContext, order: Order) -> dict[str, Any]:
         "proof": order.proof_at and "waiting for staff",
         "tracking": order.tracking,
         "note": order.note[:_MAX_NOTE_LENGTH],
+        "change_request": order.requested and _change_request(order.requested),
+        "returns": [_return(context, order, e) for e in returns if e.order_id == order.id],
     }
     return data | {key: value for key, value in more.items() if value}
+
+
+def _change_request(requested: RequestedCorrection) -> str:
+    if requested.status is RequestStatus.WAITING:
+        return f"{_UNDECIDED}, and the order is unchanged"
+    return f"{requested.status} {requested.reason}".strip()
+
+
+def _return(context: AgentContext, order: Order, found: Return) -> dict[str, Any]:
+    data = {
+        "state": _RETURN_STATES.get(found.status, found.status.value),
+        "items": [
+            f"{each.quantity} x {each.name}" + (f" for {each.wanted.name}" if each.wanted else "")
+            for each in found.lines[:_MAX_ITEMS]
+        ],
+        "photos": len(found.photo_ids),
+        "staff_said": found.answer,
+        "replacement": found.replacement_id and "placed as a new order",
+        **{
+            name: format_money(Money(amount, order.currency), context.language)
+            for name, amount in _amounts(found).items()
+        },
+    }
+    return {key: value for key, value in data.items() if value}
+
+
+def _amounts(found: Return) -> dict[str, int]:
+    amounts = found.amounts if found.status in _RETURN_STATES else None
+    named = {"extra_to_pay": amounts.due, "to_refund": amounts.surplus} if amounts else {}
+    return {name: amount for name, amount in named.items() if amount}
+
+
+def _decisions(orders: Sequence[Order], returns: Sequence[Return]) -> TurnFacts:
+    """Return what staff said and fixed. The role of a refund would let a reply call it paid out."""
+    reasons = (each.requested.reason for each in orders if each.requested)
+    amounts = (amount for each in returns for amount in _amounts(each).values())
+    return TurnFacts(
+        shop=tuple(filter(None, (*reasons, *(each.answer for each in returns)))),
+        amounts=tuple(AmountFact(AmountRole.OTHER, each) for each in amounts),
+    )

@@ -1,16 +1,27 @@
-"""Basket lines and product options as the model sees and names them."""
+"""Order lines and product options as the model sees and names them."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
 from commerce_agent.application.agent_tools.context import AgentContext
-from commerce_agent.domain.entities.order import LineNotFound, Order, OrderLine
+from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
+from commerce_agent.domain.entities.order import LineNotFound, NotForSale, Order, OrderLine
 from commerce_agent.domain.entities.order_errors import LineAmbiguous
+from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.domain.services.text.money_format import format_money
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import OptionChoice, OptionGroup
+from shared.kernel.errors import Invalid
 
 _LINE_CODE_LENGTH = 6
+
+
+class VariantRequired(Invalid):
+    code = "which_variant"
+    message = (
+        "This product has several variants. Ask which one, or take the one that the customer named."
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,6 +32,28 @@ class WantedLine:
     quantity: int
     options: Sequence[str] = ()
     note: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class WantedChange:
+    """A new quantity or variant for a line of a placed order, or a product to add to it."""
+
+    product: str
+    quantity: int | None
+    replace_with: str | None
+    line: str | None
+
+
+@dataclass(frozen=True, slots=True)
+class WantedReturn:
+    """Units of a line that the customer wants to send back or exchange."""
+
+    product: str
+    quantity: int
+    replace_with: str | None
+    line: str | None
+    reason: ReturnReason
+    note: str
 
 
 def line_code(line: OrderLine) -> str:
@@ -36,6 +69,44 @@ def line_details(order: Order, line: OrderLine) -> dict[str, Any]:
         "note": line.note,
     }
     return {name: value for name, value in details.items() if value}
+
+
+async def find_variant(
+    context: AgentContext, products: ProductQueries, code: str
+) -> tuple[ProductId, VariantId]:
+    """Resolve a code to a variant. Raises `UnknownHandle`, `NotForSale`, `VariantRequired`."""
+    handle = context.handles.get(code)
+    if handle.variant_id is not None:
+        return handle.product_id, handle.variant_id
+    rows = await products.get_many(context.tenant_id, [handle.product_id])
+    variants = [variant for row in for_sale(rows) for variant in row.variants]
+    if not variants:
+        raise NotForSale
+    if len(variants) > 1:
+        _, codes = context.handles.show(handle.product_id, [each.id for each in variants])
+        choices = [{"code": codes[each.id], "name": each.name} for each in variants]
+        raise VariantRequired(variants=choices)
+    return handle.product_id, variants[0].id
+
+
+def lines_of(context: AgentContext, order: Order, code: str) -> list[OrderLine]:
+    """Return the lines of the product or variant with this code. Raises `UnknownHandle`."""
+    handle = context.handles.get(code)
+    return [
+        each
+        for each in order.lines
+        if each.product_id == handle.product_id and handle.variant_id in (None, each.variant_id)
+    ]
+
+
+def find_line(context: AgentContext, order: Order, code: str, line: str | None) -> OrderLine:
+    """Resolve codes to a line. Raises `UnknownHandle`, `VariantRequired`, and as `choose_line`."""
+    lines = lines_of(context, order, code)
+    names = {each.variant_id: each.name for each in lines}
+    if len(names) > 1 and not line:
+        _, codes = context.handles.show(lines[0].product_id, list(names))
+        raise VariantRequired(variants=[{"code": codes[v], "name": n} for v, n in names.items()])
+    return choose_line(lines, line)
 
 
 def choose_line(lines: Sequence[OrderLine], code: str | None) -> OrderLine:

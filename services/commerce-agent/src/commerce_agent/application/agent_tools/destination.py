@@ -146,11 +146,34 @@ def with_recipient(
         return None
     if name is not None:
         delivery = replace(delivery, recipient_name=validate_free_text(context, name))
-    if phone and parse_phone(phone)[-_SIGNIFICANT_DIGITS:] not in re.sub(
-        r"\D", "", context.written
-    ):
+    if phone is not None:
+        delivery = replace(delivery, recipient_phone=written_phone(context, phone))
+    return delivery
+
+
+def with_sender(
+    context: AgentContext, delivery: Delivery | None, name: str | None, phone: str | None
+) -> Delivery | None:
+    """Set a dropshipper as the sender. An empty name makes the shop the sender again.
+
+    Raises `UnsafeFreeText`, `BadPhone`, `BadDelivery`, `OrderIncomplete`.
+    """
+    if delivery is None:
+        if name or phone:  # dropping it would put the shop's name and prices in the parcel
+            raise OrderIncomplete("give the sender again with the address", missing="address")
+        return None
+    name = delivery.sender_name if name is None else validate_free_text(context, name)
+    kept = delivery.sender_phone if name else ""
+    phone = kept if phone is None else written_phone(context, phone)
+    return replace(delivery, sender_name=name, sender_phone=phone)
+
+
+def written_phone(context: AgentContext, phone: str) -> str:
+    """Return a phone number if the customer wrote it. Raises `UnsafeFreeText`, `BadPhone`."""
+    digits = re.sub(r"\D", "", context.written)
+    if phone and parse_phone(phone)[-_SIGNIFICANT_DIGITS:] not in digits:
         raise UnsafeFreeText
-    return delivery if phone is None else replace(delivery, recipient_phone=phone)
+    return phone
 
 
 def with_time(

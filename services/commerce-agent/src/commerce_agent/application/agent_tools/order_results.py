@@ -373,6 +373,8 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         card["delivery"] = {"method": place.method.value, "address": place.address}
         if place.recipient_name:
             card["delivery"]["recipient"] = place.recipient_name
+        if place.sender_name:
+            card["delivery"]["sender"] = place.sender_name
         if place.scheduled_for is not None:
             card["delivery"]["time"] = time_text(place.scheduled_for, context.language)
     if order.note:

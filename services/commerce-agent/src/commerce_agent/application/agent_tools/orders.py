@@ -6,7 +6,7 @@ from functools import partial
 
 from commerce_agent.application.agent_tools import delivery as shipping_results
 from commerce_agent.application.agent_tools import order_results
-from commerce_agent.application.agent_tools.basket_lines import WantedLine, choose_line
+from commerce_agent.application.agent_tools.basket_lines import WantedLine, find_line, find_variant
 from commerce_agent.application.agent_tools.confirmation import (
     AnswersSomethingElse,
     NotAgreed,
@@ -21,13 +21,14 @@ from commerce_agent.application.agent_tools.destination import (
     fits_recap,
     time_in,
     with_recipient,
+    with_sender,
     with_time,
 )
 from commerce_agent.application.agent_tools.free_text import validate_free_text
 from commerce_agent.application.agent_tools.vouchers import VoucherTools
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.ports.turns.shop_agent import PendingRecap
-from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import (
@@ -37,9 +38,7 @@ from commerce_agent.application.services.orders.order_service import (
 )
 from commerce_agent.domain.entities.order import (
     RECAP_TTL,
-    NotForSale,
     Order,
-    OrderLine,
     OrderNotOpen,
     RecapOutdated,
 )
@@ -49,16 +48,9 @@ from commerce_agent.domain.services.intents.consent import is_quote
 from commerce_agent.domain.services.intents.order_confirmation import unknown_words
 from commerce_agent.domain.services.intents.payment_words import resolve_method
 from commerce_agent.domain.services.option_choice import OptionRequest
-from commerce_agent.domain.value_objects.ids import OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
-from shared.kernel.errors import Conflict, Invalid
-
-
-class VariantRequired(Invalid):
-    code = "which_variant"
-    message = (
-        "This product has several variants. Ask which one, or take the one that the customer named."
-    )
+from shared.kernel.errors import Conflict
 
 
 class CancellationNotRequested(Conflict):
@@ -134,14 +126,15 @@ class OrderTools:
         """Raises `NoOrder`, `UnknownHandle`, `VariantRequired`, and as
         `OrderService.set_quantity`."""
         draft = await self._draft(context)
-        line_id = _line(context, draft, product, line).id
+        line_id = find_line(context, draft, product, line).id
         effect = context.change(partial(order_results.basket, context))
         if (replace_with, options, note) == (None, None, None):
             await self.orders.set_quantity(
                 context.tenant_id, draft.id, line_id, quantity, effect=effect
             )
             return
-        other = await self._variant(context, replace_with) if replace_with else (None, None)
+        code = replace_with
+        other = await find_variant(context, self.products, code) if code else (None, None)
         await self.orders.exchange(
             context.tenant_id,
             draft.id,
@@ -162,7 +155,7 @@ class OrderTools:
         await self.orders.set_quantity(
             context.tenant_id,
             draft.id,
-            _line(context, draft, product, line).id,
+            find_line(context, draft, product, line).id,
             0,
             effect=context.change(partial(order_results.basket, context)),
         )
@@ -180,6 +173,8 @@ class OrderTools:
         recipient: str | None = None,
         recipient_phone: str | None = None,
         time: str | None = None,
+        sender: str | None = None,
+        sender_phone: str | None = None,
     ) -> ToolOutcome | None:
         """Show the recap and ask the customer to confirm it, or ask what its delivery lacks.
 
@@ -197,6 +192,7 @@ class OrderTools:
         )
         note = None if note is None else validate_free_text(context, note)
         destination = with_recipient(context, destination, recipient, recipient_phone)
+        destination = with_sender(context, destination, sender, sender_phone)
         details = with_time(context, destination, note, time, draft.note, draft.ready)
         destination, note = details.delivery, details.note
         if destination != draft.delivery or note is not None:
@@ -323,7 +319,7 @@ class OrderTools:
 
     async def _item(self, context: AgentContext, line: WantedLine | tuple[str, int]) -> OrderItem:
         wanted = line if isinstance(line, WantedLine) else WantedLine(*line)
-        product_id, variant_id = await self._variant(context, wanted.product)
+        product_id, variant_id = await find_variant(context, self.products, wanted.product)
         return OrderItem(
             product_id=product_id,
             variant_id=variant_id,
@@ -331,21 +327,6 @@ class OrderTools:
             options=[OptionRequest(each) for each in wanted.options],
             note=wanted.note and validate_free_text(context, wanted.note),
         )
-
-    async def _variant(self, context: AgentContext, code: str) -> tuple[ProductId, VariantId]:
-        """Resolve a code to a variant. Raises `UnknownHandle`, `NotForSale`, `VariantRequired`."""
-        handle = context.handles.get(code)
-        if handle.variant_id is not None:
-            return handle.product_id, handle.variant_id
-        rows = await self.products.get_many(context.tenant_id, [handle.product_id])
-        variants = [variant for row in for_sale(rows) for variant in row.variants]
-        if not variants:
-            raise NotForSale
-        if len(variants) > 1:
-            _, codes = context.handles.show(handle.product_id, [each.id for each in variants])
-            choices = [{"code": codes[each.id], "name": each.name} for each in variants]
-            raise VariantRequired(variants=choices)
-        return handle.product_id, variants[0].id
 
 
 def _require_customer_may_cancel(order: Order) -> None:
@@ -370,18 +351,3 @@ def _was_only_quoted_again(context: AgentContext, asked: PendingRecap, order: Or
         and replace(order, note=asked.note).recap == asked.question.recap
         and context.now - asked.at <= RECAP_TTL
     )
-
-
-def _line(context: AgentContext, draft: Order, code: str, line_code: str | None) -> OrderLine:
-    """Resolve codes to a line. Raises `UnknownHandle`, `VariantRequired`, and as `choose_line`."""
-    handle = context.handles.get(code)
-    lines = [
-        each
-        for each in draft.lines
-        if each.product_id == handle.product_id and handle.variant_id in (None, each.variant_id)
-    ]
-    names = {each.variant_id: each.name for each in lines}
-    if len(names) > 1 and not line_code:
-        _, codes = context.handles.show(handle.product_id, list(names))
-        raise VariantRequired(variants=[{"code": codes[v], "name": n} for v, n in names.items()])
-    return choose_line(lines, line_code)

@@ -1,5 +1,6 @@
 """The state of a sale that the model sees without a tool call."""
 
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import reduce
@@ -18,7 +19,9 @@ from commerce_agent.application.agent_tools.customer_orders import CustomerOrder
 from commerce_agent.application.agent_tools.variants import Interest
 from commerce_agent.application.queries.product_queries import ProductQueries, for_sale
 from commerce_agent.application.services.price_lists import PriceListService
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import Return
 from commerce_agent.domain.value_objects.conversation_state import ConversationState
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import NO_FACTS
@@ -38,6 +41,7 @@ class SaleOverview:
     customer_orders: CustomerOrders
     products: ProductQueries
     price_lists: PriceListService | None = None
+    uow: UnitOfWorkFactory | None = None
 
     async def __call__(self, context: AgentContext) -> ToolOutcome:
         basket = None
@@ -46,8 +50,9 @@ class SaleOverview:
                 basket = await self.customer_orders.find(context, None, OrderStatus.DRAFT)
         wanted = context.background.order_ids
         placed = await self.customer_orders.placed(context) if wanted else ()
+        orders = [each for each in placed if each.id in wanted]
         parts = [
-            describe_background(context, [each for each in placed if each.id in wanted], basket),
+            describe_background(context, orders, basket, await self._returns(context, orders)),
             await self._products(context, basket),
         ]
         if basket is not None:
@@ -60,6 +65,13 @@ class SaleOverview:
             known=reduce(or_, (each.known for each in parts), NO_FACTS),
             handles=tuple(handle for each in parts for handle in each.handles),
         )
+
+    async def _returns(self, context: AgentContext, orders: Sequence[Order]) -> list[Return]:
+        if self.uow is None or not (orders and context.background.has_returns):
+            return []
+        async with self.uow(context.tenant_id) as uow:
+            found = await uow.returns.of_customer(context.customer_id)
+        return [each for each in found if each.order_id in {order.id for order in orders}]
 
     async def _products(self, context: AgentContext, basket: Order | None) -> ToolOutcome:
         shown = context.handles.product_ids[-_MAX_CANDIDATES:]

@@ -14,6 +14,7 @@ from commerce_agent.application.agent_tools.delivery import DeliveryTools
 from commerce_agent.application.agent_tools.destination import DeliveryResolver
 from commerce_agent.application.agent_tools.helpdesk import HandOverTools, HelpdeskTools
 from commerce_agent.application.agent_tools.knowledge import KnowledgeTools
+from commerce_agent.application.agent_tools.order_requests import OrderRequestTools
 from commerce_agent.application.agent_tools.order_results import CURRENT_ORDERS, CurrentOrders
 from commerce_agent.application.agent_tools.orders import OrderTools
 from commerce_agent.application.agent_tools.payments import PaymentTools
@@ -93,17 +94,19 @@ class ChatbotOrchestrator:
         self._shipping = (
             DeliveryTools(shipping, customer_orders, products, questions) if shipping else None
         )
+        destinations = DeliveryResolver(customers, places, map_links)
+        self._requests = OrderRequestTools(orders.uow, customer_orders, products, destinations)
         self._orders = OrderTools(
             orders=orders,
             customer_orders=customer_orders,
             products=products,
-            destinations=DeliveryResolver(customers, places, map_links),
+            destinations=destinations,
             consent=ProposedConsent(search),
             shipping=self._shipping,
         )
         self._sources = BasketSources(orders, customer_orders)
         self._current_orders = CurrentOrders(customer_orders.orders)
-        self._overview = SaleOverview(customer_orders, products, price_lists)
+        self._overview = SaleOverview(customer_orders, products, price_lists, orders.uow)
         self._helpdesk = HelpdeskTools(labels=labels, tickets=tickets)
         self._hand_over = HandOverTools(conversations)
         self._custom = CustomToolExecutor(tool_caller) if tool_caller else _no_custom_tools
@@ -148,6 +151,8 @@ class ChatbotOrchestrator:
             "cancel_order": self._orders.cancel_order,
             "fill_basket": self._sources.fill_basket,
             "change_order": self._sources.change_order,
+            "request_order_change": self._requests.request_order_change,
+            "request_return": self._requests.request_return,
             "get_order_status": self._orders.get_order_status,
             "get_customer_orders": self._orders.get_customer_orders,
             "initiate_payment": self._payments.initiate_payment,

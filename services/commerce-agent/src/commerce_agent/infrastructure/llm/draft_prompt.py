@@ -48,6 +48,7 @@ List each claim that the facts contradict or do not back, whether stated or impl
 - actions (added, changed, cancelled, told or connecting staff, will notify) that neither "done" \
 nor "orders" shows
 - that an order is placed, paid, fine or on its way
+- that a return, exchange or order change which is only requested is or will be granted or made
 Accept paraphrase, arithmetic, advice from a size chart, opinions, courtesies, questions, offers \
 to help, declining, and not knowing.
 Answer with JSON only: {"unsupported": ["short quote from the draft"]}, or {"unsupported": []}."""

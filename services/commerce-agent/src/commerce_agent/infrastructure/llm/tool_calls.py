@@ -118,9 +118,11 @@ class ToolCalls:
 
     @property
     def schemas(self) -> list[dict[str, Any]]:
-        """The schemas of the tools that the shop can use. They are the same in every call."""
+        """The schemas of the tools on offer. They are the same in every call of a turn."""
         shop = self._turn.shop
-        return schemas_with(self._tools, shop.custom_tools, ShopShape.of(shop))
+        return schemas_with(
+            self._tools, shop.custom_tools, ShopShape.of(shop, self._turn.background)
+        )
 
     async def read_overview(self) -> ToolOutcome:
         """Read the basket and the products shown earlier. Nothing is journaled."""

@@ -38,5 +38,10 @@ class Background:
     vouchers: tuple[PublicVoucher, ...] = ()
     lookups: tuple[Lookup, ...] = ()
     order_ids: frozenset[OrderId] = frozenset()
-    """The customer's open orders, and those that were looked up lately."""
+    """The customer's open orders, those with a request, and those that were looked up lately."""
     may_have_basket: bool = True
+    has_returns: bool = False
+    may_ask_change: bool = False
+    """The customer has an order in the shop that only staff can change."""
+    may_ask_return: bool = False
+    """The customer has a recent order that has left the shop."""

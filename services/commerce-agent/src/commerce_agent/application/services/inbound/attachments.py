@@ -102,7 +102,7 @@ class AttachmentDownloader:
         async with self.uow(claim.tenant_id) as uow:
             if "path" in metadata and await _file_as_proof(uow, message_id, data, metadata):
                 metadata[PAYMENT_PROOF] = True
-            elif "path" in metadata and found.proof_from and found.caption:
+            elif "path" in metadata and found.proof_from:
                 metadata[DIGEST] = sha256(data).hexdigest()  # the model may yet take it for one
             if not await _record_download(uow, message_id, metadata):
                 if "path" in metadata:

@@ -25,6 +25,7 @@ from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofFile, ProofStatus
 from commerce_agent.domain.services.customer_texts.proofs import checking_line
 from commerce_agent.domain.services.intents.payment_words import states_prepayment
@@ -49,6 +50,7 @@ _LATE_PROOF_WINDOW: Final = timedelta(days=1)
 _CLAIM_WINDOW: Final = timedelta(hours=1)
 """A file and the message beside it belong together if both are this recent."""
 _UNCHECKED_AFTER: Final = timedelta(days=1)
+_RETURN_PHOTO_WINDOW: Final = timedelta(days=1)
 _MAX_PROOFS_PER_ORDER: Final = 10
 
 
@@ -63,14 +65,18 @@ async def take_proof(
 ) -> bool:
     """File a photo or PDF if an order waits for one. Returns whether staff will check it.
 
-    While the AI has the chat, the model decides about a file whose caption names no way to pay.
-    The caller commits.
+    While the AI has the chat, the model decides about a file whose caption names no way to pay, and
+    about one that may show goods to return. The caller commits.
     """
     if attachment.proof_from is None or mimetype not in _PROOF_TYPES:
         return False
     caption, chat = attachment.caption.strip(), attachment.conversation_id
     # some phones repeat a document's name as its caption
-    if caption and caption != attachment.filename and not states_prepayment(caption):
+    if caption and caption != attachment.filename:
+        is_doubtful = not states_prepayment(caption)
+    else:
+        is_doubtful = await _may_show_goods(uow, attachment.proof_from, chat, message_id)
+    if is_doubtful:
         conversation = await uow.conversations.find(chat)  # its lock orders this and a hand-over
         waiting = (each.id for each in await uow.messages.recent_from_customer(chat, None))
         if conversation and conversation.owner is Owner.AI and message_id in waiting:
@@ -85,7 +91,7 @@ async def take_proof(
 async def take_unjudged(uow: UnitOfWork, conversation: Conversation) -> None:
     """File the unanswered files that no model could judge, if an order waits for a proof."""
     for each in await uow.messages.recent_from_customer(conversation.id, None):
-        if _is_unfiled(each):
+        if _is_unfiled(each) and each.id not in await _return_photos(uow, conversation.customer_id):
             await _file_stored(
                 uow, each, conversation.customer_id, conversation.id, _text(each), is_claim=False
             )
@@ -113,6 +119,8 @@ async def take_claim(
     """
     recent = await uow.messages.recent_from_customer(conversation_id, _CLAIM_WINDOW)
     earlier = [each for each in _from_previous(recent, said_in) if each.id not in said_in][:1]
+    if earlier and earlier[0].id in await _return_photos(uow, customer_id):
+        earlier = []
     messages = [*earlier, *(await uow.messages.present(said_in)).values()]
     files = [each for each in messages if each.content_type in FILE_TYPES]
     files = [each for each in files if each.id in said_in] or files
@@ -175,6 +183,29 @@ async def close_proofs(
         await uow.tx.enqueue(expiry_task(order))
     elif held:
         await uow.stock.release(order)
+
+
+async def _may_show_goods(
+    uow: UnitOfWork, customer_id: CustomerId, chat: ConversationId, message_id: MessageId
+) -> bool:
+    """Check whether a file without a caption may be meant for a return.
+
+    That is so just after a request, and if a customer who has goods sends it with other words.
+    """
+    unanswered = await uow.messages.recent_from_customer(chat, None)
+    words = [each.body for each in _from_previous(unanswered, [message_id]) if each.body]
+    if any(map(states_prepayment, words)):
+        return False
+    since = await uow.now() - _RETURN_PHOTO_WINDOW
+    returns = await uow.returns.of_customer(customer_id)
+    if any(each.status is ReturnStatus.REQUESTED and each.created_at > since for each in returns):
+        return True
+    return bool(words) and await uow.payment_proofs.has_goods(customer_id)
+
+
+async def _return_photos(uow: UnitOfWork, customer_id: CustomerId) -> set[MessageId]:
+    returns = await uow.returns.of_customer(customer_id)
+    return {photo for each in returns for photo in each.photo_ids}
 
 
 def _from_previous(

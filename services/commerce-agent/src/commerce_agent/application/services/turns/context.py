@@ -23,6 +23,7 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.repositories.conversation_repository import Lease
 from commerce_agent.domain.services.customer_texts.delivery import delivery_terms
+from commerce_agent.domain.services.customer_texts.order_requests import return_terms
 from commerce_agent.domain.services.customer_texts.payment_methods import payment_terms
 from commerce_agent.domain.services.customer_texts.storefront import (
     basket_note,
@@ -270,6 +271,7 @@ def shop_info(
     profile, language = tenant.profile, tenant.language.value
     delivery = delivery_terms(tenant.selling.shipping, tenant.currency, language, tenant.delivery)
     payment = payment_terms(tenant.payment_settings, tenant.currency, language)
+    returns = return_terms(tenant.return_policy, language)
     has_page = tenant.storefront_enabled and public_url
     return ShopInfo(
         name=tenant.name,
@@ -279,7 +281,7 @@ def shop_info(
         about=profile.about,
         address=profile.address,
         hours=tenant.hours_text(at),
-        policies=(*profile.policies, *delivery, *payment),
+        policies=(*profile.policies, *delivery, *payment, *returns),
         links=profile.links,
         storefront_url=public_url + storefront_path(tenant.slug) if has_page else "",
         persona=profile.persona,

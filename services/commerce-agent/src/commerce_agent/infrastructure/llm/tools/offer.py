@@ -1,19 +1,22 @@
 """The tools and arguments that a shop's model is offered.
 
-Every model call pays for their schemas, so the offer leaves out whatever the shop cannot use. A
-tool that is not offered still runs if it is called.
+Every model call pays for their schemas, so the offer leaves out whatever the shop cannot use, and
+requests that none of the customer's orders fits. A tool that is not offered still runs if it is
+called.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final, Self
 
+from commerce_agent.application.ports.turns.background import Background
 from commerce_agent.application.ports.turns.shop_agent import ShopFeatures, ShopInfo
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 
 _COVERED: Final = ("remove_from_order", "get_customer_orders", "get_customer_profile")
 """Covered by ``update_order_item``, ``get_order_status`` and ``update_customer_profile``."""
 _MAX_LABEL_CHOICES: Final = 30
+_NO_BACKGROUND: Final = Background()
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,13 +28,21 @@ class ShopShape:
     has_pick_up: bool
     has_places: bool
     has_couriers: bool
+    may_ask_change: bool = False
+    may_ask_return: bool = False
 
     @classmethod
-    def of(cls, shop: ShopInfo) -> Self:
+    def of(cls, shop: ShopInfo, background: Background = _NO_BACKGROUND) -> Self:
         methods, delivery = shop.payment_settings.methods, shop.delivery
         has_couriers = delivery.account is not None
         return cls(
-            shop.features, methods, shop.shipping.pick_up, delivery.needs_place, has_couriers
+            shop.features,
+            methods,
+            shop.shipping.pick_up,
+            delivery.needs_place,
+            has_couriers,
+            background.may_ask_change,
+            background.may_ask_return,
         )
 
 
@@ -66,6 +77,10 @@ def _unused(shape: ShopShape) -> Iterator[str]:
         yield "quote_total.courier"
     if not features.has_vouchers:
         yield "quote_total.voucher"
+    if not shape.may_ask_change:
+        yield "request_order_change"
+    if not shape.may_ask_return:
+        yield "request_return"
 
 
 def _choices(shape: ShopShape) -> dict[str, list[str]]:

@@ -81,6 +81,8 @@ class QuoteTotal(BasketChange):
     recipient: Annotated[str | None, Field(max_length=100)] = None
     recipient_phone: Annotated[str | None, Field(max_length=40)] = None
     time: Annotated[str | None, Field(max_length=100)] = None
+    sender: Annotated[str | None, Field(max_length=100, description="A dropshipper")] = None
+    sender_phone: Annotated[str | None, Field(max_length=40)] = None
 
 
 class ConfirmOrder(WithReply):

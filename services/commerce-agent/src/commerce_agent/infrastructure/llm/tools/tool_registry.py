@@ -16,6 +16,7 @@ from commerce_agent.infrastructure.llm.tools.delivery_tools import delivery_tool
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import hand_over_tools
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import knowledge_tools
 from commerce_agent.infrastructure.llm.tools.label_tools import label_tools
+from commerce_agent.infrastructure.llm.tools.order_request_tools import order_request_tools
 from commerce_agent.infrastructure.llm.tools.order_tools import order_tools
 from commerce_agent.infrastructure.llm.tools.payment_tools import payment_tools
 
@@ -27,7 +28,8 @@ _CUSTOMER = ("get_customer_profile", "update_customer_profile")
 _TICKETS = ("create_ticket", "get_ticket_status")
 _LABELS = ("label_conversation", "get_available_labels", "remove_label")
 _QUESTIONS = ("search_knowledge", "quote_shipping", "ask_staff")
-_STAFF = (*_QUESTIONS, *_TICKETS, *_LABELS, "stop_messages", "hand_over_to_human")
+_REQUESTS = ("request_order_change", "request_return")
+_STAFF = (*_QUESTIONS, *_REQUESTS, *_TICKETS, *_LABELS, "stop_messages", "hand_over_to_human")
 """Allowed in every state: a complaint or a request to stop can come at any time."""
 
 TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
@@ -87,7 +89,7 @@ TOOLS_BY_STATE: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
         ),
     }
 )
-"""The tools that may run in each state. The offer never changes, so the prompt stays cached."""
+"""The tools that may run in each state. No state changes the offer, so it stays cached."""
 
 _ONCE_ORDERED: Mapping[ConversationState, tuple[str, ...]] = MappingProxyType(
     dict.fromkeys(
@@ -136,6 +138,7 @@ class ToolRegistry:
             *catalogue_tools(executors),
             *knowledge_tools(executors),
             *order_tools(executors),
+            *order_request_tools(executors),
             *payment_tools(executors),
             *delivery_tools(executors),
             *label_tools(executors),

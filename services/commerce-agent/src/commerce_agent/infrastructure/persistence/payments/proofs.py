@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import asdict, fields
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
 
@@ -19,7 +19,11 @@ from commerce_agent.application.queries.page import (
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnpaidCounts
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofNotFound, ProofStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
+from commerce_agent.domain.value_objects.order_status import (
+    PAID_STATUSES,
+    FulfilmentStatus,
+    OrderStatus,
+)
 from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH
 from commerce_agent.infrastructure.persistence.orders.repository import IS_PREPAID, ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -40,6 +44,7 @@ _UNFILED = text(
     """
 )
 _MAX_ORDERS = 20
+_RECENT_PURCHASE = timedelta(days=30)
 _ORDER = (proofs.c.id, proofs.c.order_id)
 
 
@@ -74,6 +79,16 @@ class SqlPaymentProofStore:
     async def has_unfiled(self, customer_id: CustomerId, *, since: datetime) -> bool:
         values = {"tenant": self._tenant_id, "customer": customer_id, "since": since}
         return await self._connection.scalar(_UNFILED, values) is not None
+
+    async def has_goods(self, customer_id: CustomerId) -> bool:
+        left = (FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED)
+        query = (
+            select(orders.c.id)
+            .filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
+            .where(orders.c.fulfilment_status.in_(left), orders.c.status.in_(PAID_STATUSES))
+            .where(orders.c.created_at > func.platform_now() - _RECENT_PURCHASE)
+        )
+        return await self._connection.scalar(query.limit(1)) is not None
 
     async def move(self, source: OrderId, target: OrderId) -> None:
         await self._connection.execute(

@@ -96,11 +96,27 @@ _LOOKUPS = f"""
     ORDER BY earlier.started_at DESC, earlier.id DESC, s.step DESC, s.call LIMIT 8
 """  # noqa: S608 - constants
 _THEIR_ORDERS = "FROM orders o WHERE o.tenant_id = :tenant AND o.customer_id = c.customer_id"
+_RECENT_ORDERS = f"""
+    {_THEIR_ORDERS} AND o.created_at > moment.now
+        - make_interval(days => 60 + coalesce(CAST(shop.return_policy ->> 'days' AS integer), 0))
+"""
+_HAS_RETURN = """
+    EXISTS (SELECT FROM returns r WHERE r.tenant_id = :tenant AND r.order_id = o.id)
+"""
 BACKGROUND_SQL: Final = f"""
     jsonb_build_object(
         'categories', ARRAY({_CATEGORIES}), 'vouchers', ARRAY({_VOUCHERS}),
         'lookups', ARRAY({_LOOKUPS}),
         'has_basket', EXISTS (SELECT {_THEIR_ORDERS} AND o.status = 'draft'),
+        'may_ask_change', EXISTS (
+            SELECT {_RECENT_ORDERS} AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})
+              AND o.fulfilment_status IN ('unfulfilled', 'processing')
+              AND (o.status <> 'confirmed' OR o.paid > 0 OR o.fulfilment_status = 'processing')),
+        'may_ask_return', EXISTS (
+            SELECT {_RECENT_ORDERS} AND o.fulfilment_status IN ('shipped', 'delivered')),
+        'with_returns', ARRAY(SELECT o.id {_RECENT_ORDERS} AND {_HAS_RETURN}),
+        'with_requests', ARRAY(SELECT o.id {_RECENT_ORDERS} AND o.requested IS NOT NULL
+                                 AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})),
         'orders', ARRAY(
             SELECT o.id {_THEIR_ORDERS} AND o.status IN ({sql_list(IN_PROGRESS_STATUSES)})
               AND (o.status = 'confirmed' OR o.confirmed_at > moment.now - interval '14 days')
@@ -121,6 +137,7 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
         for order in (known or {}).get("orders", ())
         if order.get("id") and order.get("number")
     )
+    order_ids = (*row["orders"], *row["with_returns"], *row["with_requests"], *looked_up)
     return Background(
         customer_name=customer_name or "",
         categories=(*categories[:_MAX_CATEGORIES], *("…" for _ in categories[_MAX_CATEGORIES:])),
@@ -131,8 +148,11 @@ def to_background(row: Mapping[str, Any], tenant: Tenant, customer_name: str | N
             for code, terms, end in row["vouchers"]
         ),
         lookups=tuple(_lookups(row["lookups"], tenant)),
-        order_ids=frozenset(OrderId(UUID(each)) for each in (*row["orders"], *looked_up)),
+        order_ids=frozenset(OrderId(UUID(each)) for each in order_ids),
         may_have_basket=row["has_basket"],
+        has_returns=bool(row["with_returns"]),
+        may_ask_change=row["may_ask_change"],
+        may_ask_return=row["may_ask_return"],
     )
 
 

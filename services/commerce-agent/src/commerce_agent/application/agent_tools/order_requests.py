@@ -1,0 +1,258 @@
+"""Agent tools that pass a request about a placed order to staff: a correction or a return.
+
+Neither decides anything. A block acknowledges the request, so that no model has to word it.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from functools import partial
+from typing import Final
+
+from commerce_agent.application.agent_tools.basket_lines import (
+    WantedChange,
+    WantedReturn,
+    find_line,
+    find_variant,
+    lines_of,
+)
+from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
+from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
+from commerce_agent.application.agent_tools.destination import (
+    DeliveryResolver,
+    with_time,
+    written_phone,
+)
+from commerce_agent.application.agent_tools.free_text import validate_free_text
+from commerce_agent.application.agent_tools.order_results import order_fact
+from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.application.services.orders.order_service import CUSTOMER
+from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
+from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import MAX_PHOTOS, Return
+from commerce_agent.domain.services.customer_texts import order_requests as texts
+from commerce_agent.domain.services.order_changes import is_changeable
+from commerce_agent.domain.services.order_corrections import is_correctable
+from commerce_agent.domain.services.returns import returnable
+from commerce_agent.domain.services.text.map_links import find_map_link
+from commerce_agent.domain.services.text.message_text import is_payment_proof
+from commerce_agent.domain.services.text.untrusted import neutralize
+from commerce_agent.domain.value_objects.corrections import MAX_WORDS, CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.ids import MessageId
+from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Block, TurnFacts
+from shared.kernel.errors import Invalid
+
+_PHOTO_WINDOW: Final = timedelta(days=1)
+_WAITING_NOTE: Final = (
+    "Only requested: staff have yet to decide, and the block says so. Promise no approval, change,"
+    " stock or refund."
+)
+
+
+class OrderUnclear(Invalid):
+    code = "which_order"
+    message = "Several orders fit. Ask which one, unless they said it, and give its number."
+
+
+class TimeUnclear(Invalid):
+    code = "time_unclear"
+    message = "Nothing was requested. Ask for the day and the hour, then call again."
+
+
+class NothingToReturn(Invalid):
+    code = "nothing_to_return"
+    message = "Give items for a new request. Without items, it takes an open return and a photo."
+
+
+@dataclass(frozen=True, slots=True)
+class OrderRequestTools:
+    """Executors of ``request_order_change`` and ``request_return``."""
+
+    uow: UnitOfWorkFactory
+    customer_orders: CustomerOrders
+    products: ProductQueries
+    destinations: DeliveryResolver
+
+    async def request_order_change(
+        self,
+        context: AgentContext,
+        *,
+        order: str | None = None,
+        address: str | None = None,
+        recipient: str | None = None,
+        recipient_phone: str | None = None,
+        time: str | None = None,
+        items: Sequence[WantedChange] = (),
+    ) -> None:
+        """Store the wanted values and the customer's words, for staff to approve.
+
+        Raises `NoOrder`, `UnknownOrder`, `OrderUnclear`, `TimeUnclear`, `UnsafeFreeText`, and as
+        `CorrectionRequests.request_correction`.
+        """
+        target = await self._order(context, order, _needs_staff)
+        timed = with_time(context, target.delivery, None, time, target.note, target.ready)
+        if timed.is_time_unclear:
+            raise TimeUnclear
+        request = CorrectionRequest(
+            recipient_name=validate_free_text(context, recipient) if recipient else None,
+            recipient_phone=written_phone(context, recipient_phone) if recipient_phone else None,
+            scheduled_for=timed.delivery.scheduled_for if time and timed.delivery else None,
+            note=timed.note,
+            items=tuple([await self._change(context, target, each) for each in items]),
+            words=neutralize(context.said)[-MAX_WORDS:],
+        )
+        if address:
+            request = await self._with_address(context, target, request, address)
+        names = await self._variant_names(context, target.waiting_request, request)
+
+        def acknowledge(saved: Order) -> ToolOutcome:
+            text = texts.change_requested_text(saved, names, context.language)
+            return _acknowledged(context, saved, f"change {saved.number}", text)
+
+        await CorrectionRequests(self.uow).request_correction(
+            context.tenant_id, target.id, request, effect=context.change(acknowledge)
+        )
+
+    async def request_return(
+        self, context: AgentContext, *, order: str | None = None, items: Sequence[WantedReturn] = ()
+    ) -> None:
+        """Request a return with the chat's recent photos. Without items, add them to an open one.
+
+        Raises `NoOrder`, `UnknownOrder`, `OrderUnclear`, `NothingToReturn`, and as
+        `ReturnService.request`.
+        """
+        async with self.uow(context.tenant_id) as uow:
+            policy = (await uow.tenants.get(context.tenant_id)).return_policy
+            returns = await uow.returns.of_customer(context.customer_id)
+            recent = await uow.messages.recent_from_customer(context.conversation_id, _PHOTO_WINDOW)
+        used = {photo for each in returns for photo in each.photo_ids}
+        photos = [
+            each.id
+            for each in recent
+            if each.content_type == "image"
+            and "problem" not in each.content.get("file", {})
+            and not (each.id in used or is_payment_proof(each.content))
+        ][-MAX_PHOTOS:]
+        if not items:
+            await self._add_photos(context, order, returns, photos)
+            return
+        target = await self._order(context, order, partial(_has_sent, context, items))
+
+        def acknowledge(saved: Return) -> ToolOutcome:
+            text = texts.return_requested_text(saved, target, policy, context.language)
+            return _acknowledged(context, target, f"return {saved.id.hex[-4:]}", text)
+
+        await ReturnService(self.uow).request(
+            context.tenant_id,
+            target.id,
+            [await self._returned(context, target, each) for each in items],
+            actor=CUSTOMER,
+            photo_ids=photos,
+            customer_id=context.customer_id,
+            effect=context.change(acknowledge),
+        )
+
+    async def _add_photos(
+        self,
+        context: AgentContext,
+        number: str | None,
+        returns: Sequence[Return],
+        photos: Sequence[MessageId],
+    ) -> None:
+        by_age = sorted(returns, key=lambda each: each.created_at)
+        latest = {each.order_id: each.id for each in by_age if each.status.is_open}
+        if not (latest and photos):
+            raise NothingToReturn
+        target = await self._order(context, number, lambda each: each.id in latest)
+        if target.id not in latest:
+            raise NothingToReturn
+        block = Block(name="photo", text=texts.photo_added_text(target, context.language))
+        outcome = ToolOutcome(
+            result=as_result({"block": block.mark}), facts=(STAFF_NOTIFIED,), blocks=(block,)
+        )
+        await ReturnService(self.uow).add_photos(
+            context.tenant_id, latest[target.id], photos, effect=context.change(lambda _: outcome)
+        )
+
+    async def _order(
+        self, context: AgentContext, number: str | None, fits: Callable[[Order], bool]
+    ) -> Order:
+        """Return the named order, or else the only one of the latest that fits."""
+        placed = await self.customer_orders.placed(context)
+        for each in placed:
+            context.handles.show_order(each.id, str(each.number))
+        if number is not None:
+            return await self.customer_orders.find(context, number)
+        fitting = [each for each in placed if fits(each)]
+        if len(fitting) > 1:
+            raise OrderUnclear(orders=[each.number for each in fitting])
+        if not fitting:
+            raise NoOrder("None of their latest orders fits. See get_order_status, or hand over.")
+        return fitting[0]
+
+    async def _with_address(
+        self, context: AgentContext, order: Order, request: CorrectionRequest, address: str
+    ) -> CorrectionRequest:
+        """Set the address. An earlier pin of the chat is left out: it may be another parcel's."""
+        place = await self.destinations.find(context, order.delivery, method=None, address=address)
+        assert place is not None
+        has_new_pin = any(e.content_type == "location" for e in context.heard)
+        is_own_pin = order.delivery is not None and place.location == order.delivery.location
+        keeps_pin = is_own_pin or has_new_pin or find_map_link(context.said) is not None
+        return replace(
+            request, address=place.address, location=place.location if keeps_pin else None
+        )
+
+    async def _change(self, context: AgentContext, order: Order, item: WantedChange) -> ItemChange:
+        change, code = ItemChange(quantity=item.quantity), item.replace_with
+        if code or item.quantity == 0 or lines_of(context, order, item.product):
+            change = replace(change, line_id=find_line(context, order, item.product, item.line).id)
+        else:
+            code = item.product
+        if not code:
+            return change
+        product_id, variant_id = await find_variant(context, self.products, code)
+        return replace(change, product_id=product_id, variant_id=variant_id)
+
+    async def _returned(
+        self, context: AgentContext, order: Order, item: WantedReturn
+    ) -> ReturnItem:
+        code = item.replace_with
+        wanted = await find_variant(context, self.products, code) if code else (None, None)
+        return ReturnItem(
+            line_id=find_line(context, order, item.product, item.line).id,
+            quantity=item.quantity,
+            reason=item.reason,
+            note=item.note,
+            wanted_product_id=wanted[0],
+            wanted_variant_id=wanted[1],
+        )
+
+    async def _variant_names(
+        self, context: AgentContext, *requests: CorrectionRequest | None
+    ) -> texts.VariantNames:
+        ids = {item.product_id for each in requests if each for item in each.items}
+        rows = await self.products.get_many(context.tenant_id, list(filter(None, ids)))
+        return {v.id: f"{row.name} {v.name}".strip() for row in rows for v in row.variants}
+
+
+def _needs_staff(order: Order) -> bool:
+    """Check for an order that can be corrected, and that the customer cannot simply reopen."""
+    return is_correctable(order) and (order.paid > 0 or not is_changeable(order))
+
+
+def _has_sent(context: AgentContext, items: Sequence[WantedReturn], order: Order) -> bool:
+    return bool(returnable(order, ())) and all(lines_of(context, order, e.product) for e in items)
+
+
+def _acknowledged(context: AgentContext, order: Order, name: str, text: str) -> ToolOutcome:
+    block = Block(name=name, text=text)
+    return ToolOutcome(
+        result=as_result({"order": order.number, "note": _WAITING_NOTE, "block": block.mark}),
+        facts=(STAFF_NOTIFIED,),
+        known=TurnFacts(orders=(order_fact(order),)),
+        handles=context.handles.take_new(),
+        blocks=(block,),
+    )

@@ -1,0 +1,106 @@
+"""Texts that acknowledge a customer's request for a correction or a return. None promises it."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Final, TypeAlias
+
+from commerce_agent.domain.entities.order import Order
+from commerce_agent.domain.entities.order_return import Return
+from commerce_agent.domain.services.customer_texts.delivery import detail_lines
+from commerce_agent.domain.value_objects.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.ids import VariantId
+from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
+
+VariantNames: TypeAlias = Mapping[VariantId, str]
+
+_TEXTS: Final = {
+    "id": {
+        "change": "📝 Permintaan ubah pesanan *{number}* sudah diteruskan ke tim kami.",
+        "address": "Alamat: {text}",
+        "note": "Catatan: {text}",
+        "removed": "dihapus",
+        "unchanged": "Pesanan belum berubah. Keputusannya kami kabari di sini, termasuk kalau "
+        "ada selisih biaya.",
+        "return": "📝 Permintaan retur pesanan *{number}* sudah diteruskan ke tim kami.",
+        "undecided": "Permintaan ini belum disetujui, jadi barangnya jangan dikirim dulu. "
+        "Keputusannya kami kabari di sini.",
+        "no_photo": "Mohon kirim foto barangnya di sini.",
+        "photo": "📷 Fotonya sudah ditambahkan ke retur pesanan *{number}*.",
+        "policy": "Ketentuan retur: {text}",
+        "days": "Retur bisa diajukan dalam {days} hari setelah barang diterima.",
+    },
+    "en": {
+        "change": "📝 Your request to change order *{number}* is with our team.",
+        "address": "Address: {text}",
+        "note": "Note: {text}",
+        "removed": "removed",
+        "unchanged": "The order is unchanged so far. We will tell you the decision and any "
+        "difference in price here.",
+        "return": "📝 Your return request for order *{number}* is with our team.",
+        "undecided": "It is not approved yet, so please send nothing back for now. We will tell "
+        "you the decision here.",
+        "no_photo": "Please send a photo of the item here.",
+        "photo": "📷 The photo is added to your return for order *{number}*.",
+        "policy": "Return policy: {text}",
+        "days": "A return can be requested within {days} days of delivery.",
+    },
+}
+
+
+def return_terms(policy: ReturnPolicy, language: str) -> Iterator[str]:
+    """Yield the shop's return policy, if it has one."""
+    words = _words(language)
+    if policy.text:
+        yield words["policy"].format(text=policy.text)
+    if policy.days:
+        yield words["days"].format(days=policy.days)
+
+
+def change_requested_text(order: Order, names: VariantNames, language: str) -> str:
+    """List all that the order's waiting request asks for."""
+    words, request = _words(language), order.waiting_request or CorrectionRequest()
+    lines = [words["change"].format(number=order.number)]
+    for item in request.items:
+        line = order.line(item.line_id) if item.line_id else None
+        units = (line.quantity if line else 1) if item.quantity is None else item.quantity
+        name = names.get(item.variant_id, "…") if item.variant_id else line and line.name
+        before = f"{line.quantity} × {line.name} → " if line else "+ "
+        lines.append(before + (f"{units} × {name}" if units else words["removed"]))
+    for key, text in (("address", request.address), ("note", request.note)):
+        lines += [words[key].format(text=text)] if text else []
+    if order.delivery is not None:
+        wanted = replace(
+            order.delivery,
+            recipient_name=request.recipient_name or "",
+            recipient_phone=request.recipient_phone or "",
+            scheduled_for=request.scheduled_for,
+            sender_name="",
+            sender_phone="",
+        )
+        lines += detail_lines(wanted, language)
+    return "\n".join((*lines, "", words["unchanged"]))
+
+
+def return_requested_text(
+    requested: Return, order: Order, policy: ReturnPolicy, language: str
+) -> str:
+    """List the items, state the shop's policy, and ask for a photo if there is none."""
+    words = _words(language)
+    items = (
+        f"{each.quantity} × {each.name}" + (f" → {each.wanted.name}" if each.wanted else "")
+        for each in requested.lines
+    )
+    paragraphs = (
+        (words["return"].format(number=order.number), *items),
+        return_terms(policy, language),
+        (words["undecided"], *(() if requested.photo_ids else (words["no_photo"],))),
+    )
+    return "\n\n".join(filter(None, map("\n".join, paragraphs)))
+
+
+def photo_added_text(order: Order, language: str) -> str:
+    return _words(language)["photo"].format(number=order.number)
+
+
+def _words(language: str) -> dict[str, str]:
+    return _TEXTS.get(language, _TEXTS["id"])

@@ -1,0 +1,80 @@
+"""The tools that ask staff for a correction or a return. Their docstrings are prompt text."""
+
+from collections.abc import Mapping, Sequence
+from typing import Annotated, Any, Self
+
+from langchain_core.tools import BaseTool, tool
+from pydantic import Field, model_validator
+
+from commerce_agent.application.agent_tools.basket_lines import WantedChange, WantedReturn
+from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
+from commerce_agent.domain.entities.order_return import MAX_NOTE, ReturnReason
+from commerce_agent.infrastructure.llm.tools.arguments import (
+    Handle,
+    OrderNumber,
+    ToolArguments,
+    WithReply,
+)
+from commerce_agent.infrastructure.llm.tools.order_tools import LineCode, Quantity
+
+
+class OrderedItem(ToolArguments):
+    product: Handle
+    replace_with: Handle | None = None
+    line: LineCode = None
+
+
+class ChangedItem(OrderedItem):
+    quantity: Annotated[int | None, Field(ge=0, le=100_000)] = None
+
+    @model_validator(mode="after")
+    def _changes_something(self) -> Self:
+        if self.quantity is None and self.replace_with is None:
+            raise ValueError("give quantity or replace_with")
+        return self
+
+
+class ReturnedItem(OrderedItem):
+    quantity: Quantity
+    reason: Annotated[ReturnReason, Field(strict=False)]
+    note: Annotated[str, Field(max_length=MAX_NOTE, description="Why, in their words")] = ""
+
+
+class RequestOrderChange(WithReply):
+    order: OrderNumber | None = None
+    address: Annotated[str | None, Field(max_length=500)] = None
+    recipient: Annotated[str | None, Field(max_length=100)] = None
+    recipient_phone: Annotated[str | None, Field(max_length=40)] = None
+    time: Annotated[str | None, Field(max_length=100)] = None
+    items: Annotated[list[ChangedItem], Field(max_length=50)] = []
+
+
+class RequestReturn(WithReply):
+    order: OrderNumber | None = None
+    items: Annotated[list[ReturnedItem], Field(max_length=50)] = []
+
+
+def order_request_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:
+    """Build the request tools, bound to their executors."""
+
+    @tool(args_schema=RequestOrderChange)
+    async def request_order_change(
+        context: AgentContext, items: Sequence[ChangedItem] = (), **details: Any
+    ) -> ToolOutcome | None:
+        """Ask staff to change a paid or prepared order. Give only the new values, in their words.
+        get_order_status has the items' codes. quantity is the new total; 0 removes. To withdraw a
+        request, hand over."""
+        changes = [WantedChange(**dict(each)) for each in items]
+        return await executors["request_order_change"](context, items=changes, **details)
+
+    @tool(args_schema=RequestReturn)
+    async def request_return(
+        context: AgentContext, items: Sequence[ReturnedItem] = (), order: str | None = None
+    ) -> ToolOutcome | None:
+        """Ask staff to take shipped items back, once you know which, why and, for an exchange,
+        replace_with. get_order_status has the items' codes. Do not wait for a photo: recent ones
+        are attached, and a call without items adds a later one. To withdraw it, hand over."""
+        returned = [WantedReturn(**dict(each)) for each in items]
+        return await executors["request_return"](context, items=returned, order=order)
+
+    return [request_order_change, request_return]

@@ -1,0 +1,136 @@
+"""A customer asks in the chat to change a paid order, or names a dropshipper as the sender."""
+
+import pytest
+
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from tests.support.commerce.clothes_shop import DRESS
+from tests.support.commerce.receipts import fresh, transfer
+from tests.support.fakes.scripted_model import asks, says
+
+pytestmark = pytest.mark.slow
+
+M = "LRS-NAV-M"
+OK = says("Baik, Kak.")
+SEARCH = asks(("search_products", {"query": DRESS}))
+ADDRESS = "Jl. Dago 12, Bandung"
+
+
+def request(**args):
+    return asks(("request_order_change", args))
+
+
+def quote(**args):
+    return asks(("quote_total", args))
+
+
+async def paid(shop_chat, staff):
+    order = await staff.placed({M: 1})
+    await transfer(staff.shop, order, order.total.amount)
+    await shop_chat.settle()
+    return order
+
+
+async def test_wishes_add_up_to_one_request_and_change_nothing(shop_chat, staff):
+    order = await paid(shop_chat, staff)
+    await shop_chat.chat_env.deliver(shop_chat.chat_env.hooks.location())  # of some other parcel
+    shop_chat.model.script(OK)
+    await shop_chat.settle()
+    await shop_chat.say("mau ubah", asks(("change_order", {})), OK)
+    assert "request_order_change" in shop_chat.error["message"]
+
+    items = [{"product": "p1b", "replace_with": "p1c"}, {"product": "p1a", "quantity": 2}]
+    await shop_chat.say("ganti navy L, tambah 2 navy S", SEARCH, request(items=items), OK)
+    details = {"address": ADDRESS, "recipient": "Rina", "recipient_phone": "081298765432"}
+    answer = await shop_chat.say(
+        f"kirim ke Rina 081298765432, {ADDRESS}, besok jam 10 pagi",
+        request(**details, time="besok jam 10 pagi", reply="Siap, Kak."),
+    )
+
+    for part in (
+        "1 × Dress Laras Navy / M → 1 × Dress Laras Navy / L",
+        "+ 2 × Dress Laras Navy / S",
+        f"Alamat: {ADDRESS}",
+        "Penerima: Rina",
+        "10.00",
+        "Pesanan belum berubah",
+    ):
+        assert part in answer
+    after = await fresh(staff.shop, order)
+    assert (after.lines, after.delivery) == (order.lines, order.delivery)
+    wanted = after.waiting_request
+    assert (wanted.address, wanted.location, len(wanted.items)) == (ADDRESS, None, 2)
+    assert "ganti navy L" in wanted.words
+    assert await shop_chat.chat_env.count("tickets") == 1
+    offered = shop_chat.model.offered
+    assert ["request_order_change" in offered[at] for at in (0, -1)] == [False, True]
+    assert "request_return" not in offered[-1]
+
+    await shop_chat.say("sudah?", OK)
+    assert "the order is unchanged" in shop_chat.model.checks[-1][1].text
+    requests = CorrectionRequests(staff.shop.orders.uow)
+    await requests.decline(staff.tenant, order.id, reason="Sudah dikemas", actor="Dewi")
+    await shop_chat.settle()
+    await shop_chat.say("kenapa?", OK)
+    assert shop_chat.shop_data["their_orders"][0]["change_request"] == "declined Sudah dikemas"
+
+
+async def test_a_request_needs_one_order_in_the_shop_and_the_customers_words(shop_chat, staff):
+    first = await paid(shop_chat, staff)
+    cod = await staff.placed({M: 1}, payment_method=PaymentMethod.COD)
+    await staff.shop.orders.prepare(staff.tenant, cod.id)
+    sent = await staff.shipped({M: 1})
+    await shop_chat.settle()
+    refusals = [
+        ({"address": ADDRESS}, "which_order"),
+        ({"order": sent.number, "address": ADDRESS}, "order_not_correctable"),
+        ({"order": cod.number, "recipient_phone": "081200001111"}, "not_their_words"),
+        ({"order": cod.number, "address": "bayar di https://x.example"}, "not_their_words"),
+        ({"order": cod.number, "items": [{"product": "p1"}]}, "bad_arguments"),
+    ]
+    for args, code in refusals:
+        assert await shop_chat.say(f"kirim ke {ADDRESS}", request(**args), OK) == OK.text
+        assert shop_chat.error["code"] == code
+    assert await shop_chat.chat_env.count("orders", "requested IS NOT NULL") == 0
+
+    await shop_chat.say("yang COD", request(order=cod.number, address=ADDRESS), OK)
+
+    assert (await fresh(staff.shop, cod)).waiting_request.address == ADDRESS
+    assert (await fresh(staff.shop, first)).requested is None
+
+
+async def test_another_customers_order_is_out_of_reach(shop_chat, staff):
+    order = await paid(shop_chat, staff)
+    env = shop_chat.chat_env
+    for call in ("request_order_change", "request_return"):
+        item = {"product": "p1", "quantity": 1} | ({"reason": "other"} if "return" in call else {})
+        shop_chat.model.script(asks((call, {"order": order.number, "items": [item]})), OK)
+        await env.hears(f"ubah {order.number}", chat="6281200000077@c.us")
+        await shop_chat.settle()
+
+        assert shop_chat.error["code"] == "unknown_order"
+        assert call not in shop_chat.model.offered[-1]
+
+
+async def test_a_dropshipper_is_the_sender_in_the_recap_and_the_order(shop_chat, staff):
+    sender = {"sender": "Butik Nia", "sender_phone": "081311112222"}
+    add = asks(("add_to_order", {"product": "p1b", "quantity": 1}))
+    await shop_chat.say(
+        "1 navy M, pengirim Butik Nia 0813-1111-2222", SEARCH, add, quote(**sender), OK
+    )
+    assert "sender" in shop_chat.error["message"]
+
+    made_up = quote(address=ADDRESS, **sender | {"sender_phone": "081399998888"})
+    await shop_chat.say(ADDRESS, made_up, OK)
+    assert shop_chat.error["code"] == "not_their_words"
+
+    await shop_chat.say("iya itu", quote(address=ADDRESS, **sender), OK)
+    assert "Pengirim" not in await shop_chat.say("pakai nama toko saja", quote(sender=""), OK)
+    await shop_chat.say("eh, tetap Butik Nia", quote(**sender), OK)
+    recap = await shop_chat.say("penerima Rina, COD", quote(recipient="Rina", payment="cod"), OK)
+    await shop_chat.say("ya")
+
+    assert "Pengirim: Butik Nia" in recap
+    placed = await staff.db.fetchval("SELECT id FROM orders WHERE status = 'confirmed'")
+    delivery = (await staff.shop.orders.get(staff.tenant, placed)).delivery
+    assert (delivery.sender_name, delivery.sender_phone[-10:]) == ("Butik Nia", "1311112222")
