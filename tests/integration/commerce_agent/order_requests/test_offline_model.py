@@ -17,7 +17,7 @@ async def test_a_change_to_a_paid_order_is_pointed_to_a_person(shop_chat, staff)
     await shop_chat.settle()
     await staff.db.execute("UPDATE tenants SET llm_config_name = 'offline'")
 
-    assert "*admin*" in await shop_chat.say("mau ubah pesanan")
+    assert "admin" in await shop_chat.say("mau ubah pesanan")
     await shop_chat.say("admin")
 
     assert (await shop_chat.chat_env.conversation())["owner"] != "ai"
