@@ -93,6 +93,10 @@ BODIES: dict[str, Any] = {
         "items": [{"product_id": str(new_id()), "variant_id": str(new_id())}],
         "delivery": {"method": "pick_up"},
     },
+    "/returns": {
+        "order_id": str(new_id()),
+        "items": [{"line_id": str(new_id()), "reason": "other"}],
+    },
     "/merge": {"customer_id": str(new_id())},
     "/broadcasts/preview": {"channel_id": str(new_id())},
     "/broadcasts": {"name": "X", "channel_id": str(new_id()), "text": "X"},

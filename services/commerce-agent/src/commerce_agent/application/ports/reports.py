@@ -79,6 +79,12 @@ class Metric(StrEnum):
     """Minor units, by currency."""
     RATINGS = "ratings"
     """By score."""
+    RETURNED_PRODUCTS = "returned_products"
+    """Units, by product id."""
+    RETURNED_VARIANTS = "returned_variants"
+    """Units, by ``<product id> <variant id> <reason>``."""
+    RETURN_REASONS = "return_reasons"
+    """Units, by reason."""
 
 
 class DayTotal(NamedTuple):

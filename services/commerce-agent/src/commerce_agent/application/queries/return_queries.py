@@ -6,7 +6,13 @@ from typing import Protocol
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId, TicketId
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    MessageId,
+    OrderId,
+    ReturnId,
+    TicketId,
+)
 from shared.kernel.ids import TenantId
 
 
@@ -40,6 +46,12 @@ class ReturnQueries(Protocol):
         cursor: str | None = None,
     ) -> Page[ReturnOverview]:
         """List returns, newest first. ``order_id`` is their order or their replacement."""
+        ...
+
+    async def photo_paths(
+        self, tenant_id: TenantId, return_id: ReturnId
+    ) -> Mapping[MessageId, str]:
+        """Return the files of a return's photos, without those not fetched yet or deleted."""
         ...
 
     async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:

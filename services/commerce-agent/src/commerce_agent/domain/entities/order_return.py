@@ -70,6 +70,10 @@ class ReturnStatus(StrEnum):
     def is_open(self) -> bool:
         return self in _NEXT
 
+    @property
+    def waits_for_staff(self) -> bool:
+        return self in (ReturnStatus.REQUESTED, ReturnStatus.RECEIVED)
+
     def can_become(self, target: "ReturnStatus") -> bool:
         return target in _NEXT.get(self, ())
 

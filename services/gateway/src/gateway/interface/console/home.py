@@ -9,6 +9,7 @@ from commerce_agent.application.queries.conversation_queries import MAX_COUNT
 from commerce_agent.application.queries.packing_queries import PackingGroup
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.orders.pages import returns_waiting
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shop_status import is_disconnected
 from gateway.interface.console.view import CurrentView, View
@@ -35,6 +36,7 @@ class Attention:
     cash_orders: int
     overdue: int = 0
     to_pack: int = 0
+    returns: int = 0
 
 
 @router.get("")
@@ -72,6 +74,7 @@ async def _attention(view: View) -> Attention:
         cash_orders=sum(unpaid.cash.values()),
         payments=len(payments.data) if view.caller.has_right(Right.REFUND) else 0,
         overdue=(await container.receivables.list(tenant, overdue_only=True, limit=1)).count,
+        returns=await returns_waiting(view),
         tickets=await helpdesk.ticket_queries.to_do(tenant),
     )
 

@@ -27,6 +27,7 @@ SECTIONS: Final = (
     Link("orders", N_("Orders"), Scope.ORDERS_READ),
     Link("products", N_("Products"), Scope.PRODUCTS_READ),
     Link("payments", N_("Payments"), Scope.ORDERS_READ),
+    Link("returns", N_("Returns"), Scope.ORDERS_READ),
     Link("customers", N_("Customers"), Scope.CUSTOMERS_READ),
     Link("vouchers", N_("Vouchers"), Scope.PRODUCTS_READ),
     Link("broadcasts", N_("Broadcasts"), Scope.BROADCASTS_READ),
@@ -70,6 +71,12 @@ SETTINGS: Final = {
             N_("Zones and couriers"),
             Scope.TENANT_WRITE,
             N_("Delivery area, courier rates and times"),
+        ),
+        Link(
+            "settings/returns",
+            N_("Return policy"),
+            Scope.TENANT_WRITE,
+            N_("Your terms for returns and exchanges"),
         ),
         Link(
             "settings/payment-methods",

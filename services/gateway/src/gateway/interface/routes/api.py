@@ -28,6 +28,7 @@ from gateway.interface.console.follow_ups import chat as chat_follow_ups
 from gateway.interface.console.follow_ups import settings as follow_up_settings
 from gateway.interface.console.orders import routers as order_routers
 from gateway.interface.console.pricing import order_adjustments, refund_items, tax
+from gateway.interface.console.returns import routers as return_routers
 from gateway.interface.console.settings import (
     alerts,
     api_keys,
@@ -144,6 +145,7 @@ def include_routes(app: FastAPI) -> None:
         tracking_numbers.router,
         order_adjustments.router,
         refund_items.router,
+        *return_routers,
         vouchers.router,
         price_lists.router,
         tax.router,

@@ -19,6 +19,7 @@ from gateway.interface.controllers.crm import (
     quick_reply_controller,
     reply_check_controller,
     report_controller,
+    return_controller,
     setup_controller,
     stock_controller,
     storefront_controller,
@@ -73,6 +74,7 @@ CRM_ROUTERS = tuple(
         adjustment_controller,
         shipping_label_controller,
         tracking_controller,
+        return_controller,
         packing_controller,  # before the route that would match "ready" as an id
         voucher_controller,
         price_list_controller,

@@ -83,6 +83,7 @@ class AdjustmentsResponse(ResponseBody):
     lapsed_code: str = Field(
         default="", description="A voucher that a recap dropped because it was no longer valid."
     )
+    exchange_of: str = Field(default="", description="A replacement's original order, by number.")
 
 
 class ShareResponse(ResponseBody):
@@ -102,6 +103,7 @@ class RefundResponse(ResponseBody):
     amount: int = Field(description="In minor units.")
     shares: list[ShareResponse]
     at: datetime
+    is_exchange: bool = Field(default=False, description="The money paid a replacement instead.")
 
 
 class RefundsResponse(ResponseBody):

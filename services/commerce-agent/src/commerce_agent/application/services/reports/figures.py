@@ -11,7 +11,7 @@ from commerce_agent.domain.entities.write_off import WriteOffKind
 from commerce_agent.domain.services.pricing import ChargeKind
 from commerce_agent.domain.services.text.money_format import in_major_units
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
-from commerce_agent.domain.value_objects.ids import ProductId
+from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.period import Period
 from shared.kernel.money import Money
 
@@ -277,6 +277,29 @@ class AxisValueRow:
     value: str
     units: int
     sales: Amount
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnedProductRow:
+    product_id: ProductId
+    name: str
+    units: int
+    units_sold: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnedVariantRow:
+    variant_id: VariantId
+    name: str
+    variant: str
+    reason: str
+    units: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReturnReasonRow:
+    reason: str
+    units: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,7 +1,7 @@
 """A shop's reports for a period. ``docs/reports.md`` defines every figure."""
 
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import date
 from decimal import Decimal
@@ -17,7 +17,7 @@ from commerce_agent.application.ports.imports.sheets import (
     Value,
 )
 from commerce_agent.application.ports.reports import Metric, ReportTotals
-from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.product_queries import ProductQueries, ProductRow
 from commerce_agent.application.queries.tenant_queries import TenantQueries, TenantRow
 from commerce_agent.application.services.reports.figures import (
     MONEY_METRICS,
@@ -36,6 +36,9 @@ from commerce_agent.application.services.reports.figures import (
     RatingRow,
     RecoveryRow,
     ResponseTimeRow,
+    ReturnedProductRow,
+    ReturnedVariantRow,
+    ReturnReasonRow,
     SalesRow,
     Series,
     Sums,
@@ -127,7 +130,6 @@ class Reports:
     async def top_products(self) -> Ranking[TopProductRow]:
         units = await self._largest(Metric.PRODUCT_UNITS)
         sales = await self._largest(Metric.PRODUCT_SALES, keys=list(units))
-        ids = [ProductId(UUID(key)) for key in units]
         rows = tuple(
             TopProductRow(
                 product_id=product.id,
@@ -135,7 +137,7 @@ class Reports:
                 units=units[str(product.id)],
                 sales=Amount(sales.get(str(product.id), 0), self.shop.currency),
             )
-            for product in await self.products.get_many(self.shop.id, ids)
+            for product in await self._products(units)
         )
         return Ranking(period=self.period, rows=rows)
 
@@ -145,6 +147,44 @@ class Reports:
             AxisValueRow(axis=axis, value=value, units=n, sales=Amount(sales, self.shop.currency))
             for axis, value, n, sales in totals
         )
+        return Ranking(period=self.period, rows=rows)
+
+    async def returned_products(self) -> Ranking[ReturnedProductRow]:
+        units = await self._largest(Metric.RETURNED_PRODUCTS)
+        sold = await self._largest(Metric.PRODUCT_UNITS, keys=list(units))
+        rows = tuple(
+            ReturnedProductRow(
+                product_id=each.id,
+                name=each.name,
+                units=units[str(each.id)],
+                units_sold=sold.get(str(each.id), 0),
+            )
+            for each in await self._products(units)
+        )
+        return Ranking(period=self.period, rows=rows)
+
+    async def returned_variants(self) -> Ranking[ReturnedVariantRow]:
+        counts = await self._largest(Metric.RETURNED_VARIANTS)
+        products = await self._products({key.split()[0] for key in counts})
+        variants = {str(v.id): (product, v) for product in products for v in product.variants}
+        rows = []
+        for key, units in counts.items():
+            _, variant_id, reason = key.split()
+            product, variant = variants[variant_id]
+            rows.append(
+                ReturnedVariantRow(
+                    variant_id=variant.id,
+                    name=product.name,
+                    variant=variant.name,
+                    reason=reason,
+                    units=units,
+                )
+            )
+        return Ranking(period=self.period, rows=tuple(rows))
+
+    async def return_reasons(self) -> Ranking[ReturnReasonRow]:
+        counts = await self._largest(Metric.RETURN_REASONS)
+        rows = tuple(ReturnReasonRow(reason=key, units=n) for key, n in counts.items())
         return Ranking(period=self.period, rows=rows)
 
     async def gross_profit(self) -> Series[GrossProfitRow]:
@@ -160,6 +200,9 @@ class Reports:
         counts = await self._largest(Metric.MISSED_SEARCHES)
         rows = tuple(MissedSearchRow(query=key, searches=n) for key, n in counts.items())
         return Ranking(period=self.period, rows=rows)
+
+    async def _products(self, keys: Iterable[str]) -> Sequence[ProductRow]:
+        return await self.products.get_many(self.shop.id, [ProductId(UUID(key)) for key in keys])
 
     async def _amounts(self, metric: Metric, keys: Sequence[str]) -> dict[str, Amount]:
         found = await self._largest(metric, keys=keys)

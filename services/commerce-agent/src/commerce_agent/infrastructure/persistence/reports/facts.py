@@ -10,6 +10,7 @@ from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
+from commerce_agent.infrastructure.persistence.returns.queries import RETURN_FIGURES
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import ACTIVITY
 
@@ -112,11 +113,11 @@ _CHATS = f"""
 """  # noqa: S608 - constants
 
 FACTS: Final = f"""
-    {ORDER_FIGURES}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, facts AS (
+    {ORDER_FIGURES}, {_ACTIVITY}, {_CHATS}, {FOLLOW_UP_FIGURES}, {RETURN_FIGURES}, facts AS (
         SELECT id, day, jsonb_agg(jsonb_build_array(metric, key, value)) AS figures FROM (
             SELECT id, CAST(at AT TIME ZONE :zone AS date) AS day, metric, key, sum(value) AS value
             FROM (TABLE order_figures UNION ALL TABLE chat_figures
-                  UNION ALL TABLE follow_up_figures) figures
+                  UNION ALL TABLE follow_up_figures UNION ALL TABLE return_figures) figures
             WHERE value <> 0 AND (metric, key) <> ('missed_searches', '') GROUP BY 1, 2, 3, 4
         ) summed GROUP BY id, day
     )

@@ -2,10 +2,10 @@
 
 from collections.abc import Collection, Mapping
 from datetime import datetime
-from typing import Any
+from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import Select, func, literal, select, tuple_
+from sqlalchemy import Select, func, literal, select, text, tuple_
 
 from commerce_agent.application.queries.page import (
     Page,
@@ -16,7 +16,13 @@ from commerce_agent.application.queries.page import (
 )
 from commerce_agent.application.queries.return_queries import ReturnOverview
 from commerce_agent.domain.entities.order_return import ReturnNotFound, ReturnStatus
-from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, ReturnId, TicketId
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    MessageId,
+    OrderId,
+    ReturnId,
+    TicketId,
+)
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.repository import to_return
 from commerce_agent.infrastructure.persistence.returns.tables import returns
@@ -46,6 +52,28 @@ _OVERVIEWS = (
     .join_from(orders, customers)
     .order_by(returns.c.created_at.desc(), returns.c.id.desc())
 )
+_PHOTO_PATHS = text("""
+    SELECT m.id, m.content #>> '{file,path}'
+    FROM returns r JOIN messages m ON m.tenant_id = :tenant AND m.id = ANY(r.photo_ids)
+    WHERE r.tenant_id = :tenant AND r.id = :id AND m.revoked_at IS NULL ORDER BY m.received_at
+""")
+
+RETURN_FIGURES: Final = """
+    return_figures AS (
+        SELECT changed.id, r.received_at AS at, f.metric, f.key, l.quantity AS value
+        FROM changed, LATERAL (
+            SELECT received_at, lines FROM returns
+            WHERE tenant_id = :tenant AND order_id = changed.id AND received_at IS NOT NULL
+              AND NOT (SELECT is_test FROM orders WHERE tenant_id = :tenant AND id = changed.id)
+            OFFSET 0
+        ) r, jsonb_to_recordset(r.lines)
+            l (product_id text, variant_id text, reason text, quantity int8),
+        LATERAL (VALUES ('returned_products', l.product_id),
+                        ('returned_variants', concat_ws(' ', l.product_id, l.variant_id, l.reason)),
+                        ('return_reasons', l.reason)) f (metric, key)
+    )
+"""
+"""The report figures of the ``changed`` orders' returns, on the day of each parcel's arrival."""
 
 
 class SqlReturnQueries:
@@ -88,6 +116,13 @@ class SqlReturnQueries:
             limit,
             lambda each: encode_cursor(at=each.order_return.created_at, id=each.order_return.id),
         )
+
+    async def photo_paths(
+        self, tenant_id: TenantId, return_id: ReturnId
+    ) -> Mapping[MessageId, str]:
+        async with Transaction(self._database, tenant_id) as tx:
+            rows = await tx.connection.execute(_PHOTO_PATHS, {"tenant": tenant_id, "id": return_id})
+        return {photo_id: path for photo_id, path in rows if path}
 
     async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:
         query = select(returns.c.status, func.count()).filter_by(tenant_id=tenant_id)

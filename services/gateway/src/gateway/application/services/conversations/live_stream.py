@@ -31,6 +31,7 @@ _SCOPES: Final = {
     "customer": Scope.CUSTOMERS_READ,
     "order": Scope.ORDERS_READ,
     "payment": Scope.ORDERS_READ,
+    "return": Scope.ORDERS_READ,
     "product": Scope.PRODUCTS_READ,
     "channel": Scope.CHANNELS_READ,
     "job": Scope.JOBS_READ,

@@ -10,12 +10,14 @@ from starlette.responses import Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverview
+from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.payments.corrections import can_reverse
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.deposits import is_rest_overdue
 from commerce_agent.domain.services.order_changes import is_changeable
+from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
@@ -84,6 +86,7 @@ async def order_list(view: CurrentView, which: Filter, cursor: str | None = None
         orders=await overviews.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor),
         counts=await overviews.count(view.tenant_id, _COUNTED),
         unpaid=await view.container.payment_checks.counts(view.tenant_id),
+        returns_waiting=await returns_waiting(view),
         may_export=view.caller.has_right(Right.EXPORT),
     )
 
@@ -111,6 +114,10 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     settings = await view.container.payment_settings.get(view.tenant_id)
     theirs = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
     unpaid = (await overviews.list(view.tenant_id, theirs, limit=2)).data if is_payable else ()
+    returns = await view.container.return_queries.list(
+        view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE
+    )
+    own_returns = [e.order_return for e in returns.data if e.order_return.order_id == order_id]
     return await view.page(
         "console/orders/detail.html",
         overview=overview,
@@ -127,6 +134,8 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,
         **await booking_panel(view, order),
+        returns=returns.data,
+        is_returnable=bool(returnable(order, own_returns)),
         proofs=await view.container.payment_checks.of_order(view.tenant_id, order_id),
     )
 
@@ -153,6 +162,12 @@ async def receipts_of(view: View, order_id: OrderId) -> Sequence[Payment]:
     """Return an order's payments, newest first, with those of other orders that paid it."""
     payments = view.container.payment_queries
     return (await payments.list(view.tenant_id, order_id=order_id, limit=_MAX_PAYMENTS)).data
+
+
+async def returns_waiting(view: View) -> int:
+    """Count the returns whose next step is the shop's."""
+    counts = await view.container.return_queries.counts(view.tenant_id)
+    return sum(count for status, count in counts.items() if status.waits_for_staff)
 
 
 async def _unapplied_money(view: View, order: Order) -> list[Payment]:

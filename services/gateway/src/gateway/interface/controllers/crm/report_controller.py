@@ -98,6 +98,24 @@ REPORTS: Final = {
         "List the values of each axis, such as size or colour, by units sold.",
         is_series=False,
     ),
+    "returned-products": ReportKind(
+        Reports.returned_products,
+        figures.ReturnedProductRow,
+        "List products by units returned.",
+        is_series=False,
+    ),
+    "returned-variants": ReportKind(
+        Reports.returned_variants,
+        figures.ReturnedVariantRow,
+        "List variants, such as sizes, by units returned for each reason.",
+        is_series=False,
+    ),
+    "return-reasons": ReportKind(
+        Reports.return_reasons,
+        figures.ReturnReasonRow,
+        "List the reasons for returns by units.",
+        is_series=False,
+    ),
     "gross-profit": ReportKind(
         Reports.gross_profit,
         figures.GrossProfitRow,

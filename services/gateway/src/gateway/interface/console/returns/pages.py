@@ -1,0 +1,63 @@
+"""The list of returns, and a return's page."""
+
+from typing import Final, Literal
+
+from fastapi import Response
+
+from commerce_agent.domain.entities.order_return import ReturnStatus
+from commerce_agent.domain.value_objects.ids import MessageId, ReturnId
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.orders.pages import without_hidden_chat
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView
+from gateway.interface.controllers.crm.return_controller import photo_file
+
+router = console_router("/console/returns", Scope.ORDERS_READ)
+
+_PAGE_SIZE: Final = 25
+_TABS: Final = {
+    "waiting": [each for each in ReturnStatus if each.waits_for_staff],
+    "expected": [ReturnStatus.APPROVED],
+    "ended": [each for each in ReturnStatus if not each.is_open],
+}
+
+
+@router.get("")
+async def return_list(
+    view: CurrentView,
+    tab: Literal["waiting", "expected", "ended"] = "waiting",
+    cursor: str | None = None,
+) -> Response:
+    queries = view.container.return_queries
+    counts = await queries.counts(view.tenant_id)
+    page = await queries.list(view.tenant_id, statuses=_TABS[tab], limit=_PAGE_SIZE, cursor=cursor)
+    return await view.page(
+        "console/returns/list.html",
+        tab=tab,
+        waiting=sum(counts[each] for each in _TABS["waiting"]),
+        expected=counts[ReturnStatus.APPROVED],
+        returns=page,
+    )
+
+
+@router.get("/{return_id:uuid}")
+async def return_page(view: CurrentView, return_id: ReturnId) -> Response:
+    container, tenant = view.container, view.tenant_id
+    found = (await container.return_queries.get(tenant, return_id)).order_return
+    original = await container.order_overviews.get(tenant, found.order_id)
+    replacement = found.replacement_id
+    return await view.page(
+        "console/returns/return.html",
+        order_return=found,
+        overview=await without_hidden_chat(view, original),
+        replacement=replacement and await container.order_queries.get(tenant, replacement),
+        amounts=await container.returns.quote(tenant, return_id),
+        photos=await container.return_queries.photo_paths(tenant, return_id),
+        policy=await container.returns.policy(tenant),
+        may_refund=view.caller.has_right(Right.REFUND),
+    )
+
+
+@router.get("/{return_id:uuid}/photos/{photo_id:uuid}")
+async def photo(view: CurrentView, return_id: ReturnId, photo_id: MessageId) -> Response:
+    return await photo_file(view.container, view.tenant_id, return_id, photo_id)

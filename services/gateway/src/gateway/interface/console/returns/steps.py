@@ -1,0 +1,215 @@
+"""Console actions on a return: start it, decide it, receive its parcel, and replace or refund."""
+
+from collections.abc import Iterable
+from typing import Annotated, Any, Literal
+
+from fastapi import Form, Response
+from pydantic import Field
+
+from commerce_agent.application.queries.product_queries import ProductRow, for_sale
+from commerce_agent.application.services.payments.refunds import split_refund
+from commerce_agent.application.services.returns.return_service import ReturnItem
+from commerce_agent.domain.entities.order import MAX_LINES
+from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
+from commerce_agent.domain.services.returns import credit_shares
+from commerce_agent.domain.value_objects.ids import (
+    LineId,
+    OrderId,
+    ProductId,
+    ReturnId,
+    VariantId,
+)
+from commerce_agent.domain.value_objects.text import BadText
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.orders.pages import receipts_of
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.translations import _
+from shared.kernel.ids import new_id
+
+router = console_router("/console/returns", Scope.ORDERS_WRITE)
+
+
+class LinesForm(FormModel):
+    """A form whose lists have one entry for each ``line``."""
+
+    line: list[LineId] = Field(default=[], max_length=MAX_LINES)
+    units: list[Annotated[int, Field(ge=0)]] = []
+    wanted: list[VariantId | Literal[""]] = []
+
+
+class RequestForm(LinesForm):
+    key: ReturnId
+    """Made with the form, so that sending it twice makes one return."""
+    order: OrderId
+    reason: list[ReturnReason | Literal[""]] = []
+    note: str = ""
+
+    def items(self) -> list[ReturnItem]:
+        items = []
+        for line, units, reason, wanted in zip(
+            self.line, self.units, self.reason, self.wanted, strict=False
+        ):
+            if units and reason:
+                item = ReturnItem(
+                    line_id=line,
+                    quantity=units,
+                    reason=reason,
+                    note=self.note,
+                    wanted_variant_id=wanted or None,
+                )
+                items.append(item)
+            elif units or reason or wanted:
+                raise FieldError("", _("Each item that comes back needs a quantity and a reason."))
+        return items
+
+
+class DecisionForm(LinesForm):
+    shipping_fee: str = ""
+    answer: str = ""
+    version: int | None = None
+
+    def terms(self, currency: str) -> dict[str, Any]:
+        chosen = zip(self.line, self.wanted, strict=False)
+        return {
+            "wanted": {line: variant or None for line, variant in chosen},
+            "shipping_fee": parse_money("shipping_fee", self.shipping_fee or "0", currency).amount,
+        }
+
+
+Decision = Annotated[DecisionForm, Form()]
+
+
+@router.get("/new")
+async def request_dialog(view: CurrentView, order: OrderId) -> Response:
+    placed = await view.container.order_queries.get(view.tenant_id, order)
+    return view.fragment(
+        "console/returns/new.html",
+        key=new_id(),
+        reasons=list(ReturnReason),
+        order=placed,
+        left=await view.container.returns.returnable(view.tenant_id, order),
+        products=await _on_sale(view, (each.product_id for each in placed.lines)),
+    )
+
+
+@router.post("/new")
+async def request(view: CurrentView, form: Annotated[RequestForm, Form()]) -> Response:
+    with errors_on("note", BadText):
+        made = await view.container.returns.request(
+            view.tenant_id, form.order, form.items(), actor=view.caller.name, return_id=form.key
+        )
+    return done(_("The request is recorded."), go_to=f"{router.prefix}/{made.id}")
+
+
+@router.get("/{return_id:uuid}/approve")
+async def approve_dialog(view: CurrentView, return_id: ReturnId) -> Response:
+    values = await _load(view, return_id)
+    lines = values["order_return"].lines
+    return view.fragment(
+        "console/returns/approve.html",
+        amounts=await view.container.returns.quote(view.tenant_id, return_id),
+        products=await _on_sale(
+            view, (each.product_id for line in lines for each in (line, line.wanted) if each)
+        ),
+        **values,
+    )
+
+
+@router.post("/{return_id:uuid}/quote")
+async def quote(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+    terms = form.terms(view.shop.currency)
+    amounts = await view.container.returns.quote(view.tenant_id, return_id, **terms)
+    values = await _load(view, return_id)
+    return view.fragment("console/returns/_amounts.html", amounts=amounts, **values)
+
+
+@router.post("/{return_id:uuid}/approve")
+async def approve(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+    with errors_on("answer", BadText):
+        await view.container.returns.approve(
+            view.tenant_id,
+            return_id,
+            actor=view.caller.name,
+            answer=form.answer,
+            expected_version=form.version,
+            **form.terms(view.shop.currency),
+        )
+    return done(_("The return is approved."))
+
+
+@router.post("/{return_id:uuid}/refuse")
+async def refuse(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+    with errors_on("answer", BadText):
+        await view.container.returns.refuse(
+            view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
+        )
+    return done(_("The return is refused."))
+
+
+@router.post("/{return_id:uuid}/cancel")
+async def cancel(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+    with errors_on("answer", BadText):
+        await view.container.returns.cancel(
+            view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
+        )
+    return done(_("The return is cancelled."))
+
+
+@router.post("/{return_id:uuid}/receive")
+async def receive(
+    view: CurrentView, return_id: ReturnId, form: Annotated[LinesForm, Form()]
+) -> Response:
+    written_off = dict(zip(form.line, form.units, strict=False))
+    await view.container.returns.receive(
+        view.tenant_id, return_id, actor=view.caller.name, written_off=written_off
+    )
+    return done(_("The parcel is received."))
+
+
+@router.post("/{return_id:uuid}/replace")
+async def replace(view: CurrentView, return_id: ReturnId) -> Response:
+    await view.container.returns.replace(view.tenant_id, return_id, actor=view.caller.name)
+    return done(_("The replacement order is placed."))
+
+
+@router.get("/{return_id:uuid}/refund")
+async def refund_dialog(view: CurrentView, return_id: ReturnId) -> Response:
+    view.caller.require_right(Right.REFUND)
+    values = await _load(view, return_id)
+    order, found = values["order"], values["order_return"]
+    found.require_next(ReturnStatus.COMPLETED)
+    shares = credit_shares(order, found.lines)
+    paying = [each for each in await receipts_of(view, order.id) if order.id in each.applied]
+    parts = split_refund(order, paying, sum(each.amount for each in shares))
+    return view.fragment("console/returns/refund.html", shares=shares, parts=parts, **values)
+
+
+@router.post("/{return_id:uuid}/refund")
+async def refund(
+    view: CurrentView, return_id: ReturnId, by_hand: Annotated[bool, Form()] = False
+) -> Response:
+    view.caller.require_right(Right.REFUND)
+    await view.container.returns.refund(
+        view.tenant_id, return_id, actor=view.caller.name, by_hand=by_hand
+    )
+    return done(_("The return is completed."))
+
+
+@router.get("/{return_id:uuid}/{step}")
+async def step_dialog(
+    view: CurrentView, return_id: ReturnId, step: Literal["refuse", "cancel", "receive"]
+) -> Response:
+    return view.fragment(f"console/returns/{step}.html", **await _load(view, return_id))
+
+
+async def _load(view: View, return_id: ReturnId) -> dict[str, Any]:
+    found = (await view.container.return_queries.get(view.tenant_id, return_id)).order_return
+    order = await view.container.order_queries.get(view.tenant_id, found.order_id)
+    return {"order_return": found, "order": order}
+
+
+async def _on_sale(view: View, product_ids: Iterable[ProductId]) -> dict[ProductId, ProductRow]:
+    products = await view.container.product_queries.get_many(view.tenant_id, list(set(product_ids)))
+    return {each.id: each for each in for_sale(products)}

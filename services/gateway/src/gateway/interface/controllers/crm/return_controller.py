@@ -1,0 +1,253 @@
+"""Routes for returns and exchanges, from the request to the refund or the replacement."""
+
+from dataclasses import asdict
+from typing import Annotated
+
+from fastapi import APIRouter, Depends, Request, Response
+
+from commerce_agent.application.queries.return_queries import ReturnQueries
+from commerce_agent.application.services.returns.return_service import ReturnService
+from commerce_agent.domain.entities.order_return import Return, ReturnStatus
+from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId, ReturnId
+from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
+from gateway.application.services.conversations.attachments import NoSuchFile
+from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
+from gateway.domain.entities.api_key import Right, Scope
+from gateway.interface.errors import errors
+from gateway.interface.http.api_route import ApiRoute
+from gateway.interface.http.files import file_response
+from gateway.interface.schemas.common import (
+    Cursor,
+    Limit,
+    PageOf,
+    expected_version,
+    page_of,
+    set_etag,
+)
+from gateway.interface.schemas.returns import (
+    ReturnableResponse,
+    ReturnAmountsResponse,
+    ReturnApproval,
+    ReturnArrival,
+    ReturnCreate,
+    ReturnEnding,
+    ReturnPolicyBody,
+    ReturnRefund,
+    ReturnResponse,
+    ReturnTerms,
+)
+from gateway.wiring.container import Container
+from shared.kernel.ids import TenantId
+from shared.media.kinds import file_type
+from shared.media.shop import ShopMedia
+
+router = APIRouter(
+    prefix="/v1/crm/tenants/{tenant_id}/returns", tags=["returns"], route_class=ApiRoute
+)
+
+Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
+Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
+Returns = Service[ReturnService]
+Queries = Service[ReturnQueries]
+
+
+@router.get("")
+async def list_returns(
+    tenant: Reader,
+    queries: Queries,
+    status: ReturnStatus | None = None,
+    order_id: OrderId | None = None,
+    customer_id: CustomerId | None = None,
+    limit: Limit = 50,
+    cursor: Cursor = None,
+) -> PageOf[ReturnResponse]:
+    """List returns, newest first. `order_id` is their order or their replacement."""
+    page = await queries.list(
+        tenant,
+        statuses=[status] if status else [],
+        order_id=order_id,
+        customer_id=customer_id,
+        limit=limit,
+        cursor=cursor,
+    )
+    return page_of(page, ReturnResponse.of)
+
+
+@router.post("", status_code=201, responses=errors(409))
+async def request_return(
+    body: ReturnCreate, tenant: Writer, caller: CurrentCaller, returns: Returns, queries: Queries
+) -> ReturnResponse:
+    """Record a request to return or exchange items, and open its ticket.
+
+    Returns 409 `not_returnable` for units that were not shipped, or were refunded or returned
+    since. Send an `Idempotency-Key`, or a retry asks for further units.
+    """
+    items = [each.item() for each in body.items]
+    made = await returns.request(tenant, body.order_id, items, actor=caller.name)
+    return await _described(queries, made)
+
+
+@router.get("/policy")
+async def get_return_policy(tenant: Reader, returns: Returns) -> ReturnPolicyBody:
+    """Get the shop's return policy."""
+    return ReturnPolicyBody(**asdict(await returns.policy(tenant)))
+
+
+@router.put("/policy")
+async def set_return_policy(
+    body: ReturnPolicyBody,
+    tenant: Annotated[TenantId, Depends(PathTenant(Scope.TENANT_WRITE))],
+    returns: Returns,
+) -> ReturnPolicyBody:
+    """Replace the shop's return policy."""
+    saved = await returns.save_policy(tenant, ReturnPolicy(text=body.text, days=body.days))
+    return ReturnPolicyBody(**asdict(saved))
+
+
+@router.get("/returnable")
+async def list_returnable_units(
+    order_id: OrderId, tenant: Reader, returns: Returns
+) -> PageOf[ReturnableResponse]:
+    """List the units of an order's lines that can still be returned."""
+    left = await returns.returnable(tenant, order_id)
+    return PageOf(data=[ReturnableResponse(line_id=key, quantity=n) for key, n in left.items()])
+
+
+@router.get("/{return_id}")
+async def get_return(
+    return_id: ReturnId, tenant: Reader, queries: Queries, response: Response
+) -> ReturnResponse:
+    """Get a return."""
+    overview = await queries.get(tenant, return_id)
+    set_etag(response, overview.order_return.version)
+    return ReturnResponse.of(overview)
+
+
+@router.get(
+    "/{return_id}/photos/{photo_id}",
+    response_class=Response,
+    responses={200: {"content": {"*/*": {}}}},
+)
+async def get_return_photo(
+    return_id: ReturnId, photo_id: MessageId, tenant: Reader, request: Request
+) -> Response:
+    """Download a photo. Returns 404 `no_such_file` until it has been fetched from WhatsApp."""
+    return await photo_file(get_container(request), tenant, return_id, photo_id)
+
+
+@router.post("/{return_id}/quote")
+async def quote_return(
+    return_id: ReturnId, body: ReturnTerms, tenant: Reader, returns: Returns
+) -> ReturnAmountsResponse:
+    """Calculate the amounts that approving would fix. An approved return keeps its own terms."""
+    amounts = await returns.quote(tenant, return_id, **body.model_dump())
+    return ReturnAmountsResponse.model_validate(amounts)
+
+
+@router.post("/{return_id}/approve", responses=errors(409, 412))
+async def approve_return(
+    return_id: ReturnId,
+    body: ReturnApproval,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Returns,
+    queries: Queries,
+    expected: Annotated[int | None, Depends(expected_version)],
+) -> ReturnResponse:
+    """Approve a request: reserve the wanted variants and ask the customer for the parcel.
+
+    Returns 409 `out_of_stock` or `not_for_sale` if a wanted variant cannot be had. Like every step,
+    it returns 409 `illegal_return_transition` when it is repeated.
+    """
+    approved = await returns.approve(
+        tenant, return_id, actor=caller.name, expected_version=expected, **body.model_dump()
+    )
+    return await _described(queries, approved)
+
+
+@router.post("/{return_id}/refuse", responses=errors(409))
+async def refuse_return(
+    return_id: ReturnId,
+    body: ReturnEnding,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Returns,
+    queries: Queries,
+) -> ReturnResponse:
+    """Refuse a request, and tell the customer."""
+    refused = await returns.refuse(tenant, return_id, actor=caller.name, answer=body.answer)
+    return await _described(queries, refused)
+
+
+@router.post("/{return_id}/cancel", responses=errors(409))
+async def cancel_return(
+    return_id: ReturnId,
+    body: ReturnEnding,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Returns,
+    queries: Queries,
+) -> ReturnResponse:
+    """Cancel a return whose parcel has not arrived, and release the stock that it reserved."""
+    cancelled = await returns.cancel(tenant, return_id, actor=caller.name, answer=body.answer)
+    return await _described(queries, cancelled)
+
+
+@router.post("/{return_id}/receive", responses=errors(409))
+async def receive_return(
+    return_id: ReturnId,
+    body: ReturnArrival,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Returns,
+    queries: Queries,
+) -> ReturnResponse:
+    """Record the parcel's arrival, and restock the units that are not written off."""
+    received = await returns.receive(tenant, return_id, actor=caller.name, **body.model_dump())
+    return await _described(queries, received)
+
+
+@router.post("/{return_id}/replace", responses=errors(409))
+async def replace_return(
+    return_id: ReturnId, tenant: Writer, caller: CurrentCaller, returns: Returns, queries: Queries
+) -> ReturnResponse:
+    """Place the replacement of a received exchange, as an order that its credit pays.
+
+    A surplus becomes unapplied money. Returns 409 `return_unpaid` if the original is not paid.
+    """
+    return await _described(queries, await returns.replace(tenant, return_id, actor=caller.name))
+
+
+@router.post("/{return_id}/refund", responses=errors(409))
+async def refund_return(
+    return_id: ReturnId,
+    body: ReturnRefund,
+    tenant: Writer,
+    caller: CurrentCaller,
+    returns: Returns,
+    queries: Queries,
+) -> ReturnResponse:
+    """Refund what was paid for a received return's units, also in place of an exchange.
+
+    A provider is asked in the background. Returns 409 `return_unpaid` if the order is not paid, and
+    403 `right_missing` to an agent if the shop does not let agents refund.
+    """
+    caller.require_right(Right.REFUND)
+    refunded = await returns.refund(tenant, return_id, actor=caller.name, by_hand=body.by_hand)
+    return await _described(queries, refunded)
+
+
+async def photo_file(
+    container: Container, tenant_id: TenantId, return_id: ReturnId, photo_id: MessageId
+) -> Response:
+    """Serve a return's photo. Raises `NoSuchFile`."""
+    path = (await container.return_queries.photo_paths(tenant_id, return_id)).get(photo_id)
+    data = await ShopMedia(container.media, tenant_id).find(path) if path else None
+    mimetype = file_type(data) if data else None
+    if data is None or mimetype is None:
+        raise NoSuchFile
+    return file_response(data, mimetype, None, wanted=None)
+
+
+async def _described(queries: ReturnQueries, order_return: Return) -> ReturnResponse:
+    return ReturnResponse.of(await queries.get(order_return.tenant_id, order_return.id))

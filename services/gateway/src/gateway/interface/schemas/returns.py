@@ -1,0 +1,147 @@
+"""Request and response bodies of returns."""
+
+from datetime import datetime
+from typing import Annotated, Self
+
+from pydantic import Field
+
+from commerce_agent.application.queries.return_queries import ReturnOverview
+from commerce_agent.application.services.returns.return_service import ReturnItem
+from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY
+from commerce_agent.domain.entities.order_return import (
+    MAX_NOTE,
+    ReturnReason,
+    ReturnStatus,
+)
+from commerce_agent.domain.services.pricing import MAX_FEE
+from commerce_agent.domain.value_objects.ids import (
+    CustomerId,
+    LineId,
+    MessageId,
+    OrderId,
+    ProductId,
+    ReturnId,
+    TicketId,
+    VariantId,
+)
+from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
+
+Answer = Annotated[str, Field(max_length=MAX_NOTE, description="Sent to the customer.")]
+
+
+class ReturnItemBody(RequestBody):
+    line_id: LineId
+    quantity: int = Field(default=1, strict=True, ge=1, le=MAX_QUANTITY)
+    reason: ReturnReason
+    note: str = Field(default="", max_length=MAX_NOTE, description="The customer's words.")
+    wanted_variant_id: VariantId | None = Field(default=None, description="Null for a refund.")
+    wanted_product_id: ProductId | None = Field(
+        default=None, description="The wanted variant's product, if it is not the line's own."
+    )
+
+    def item(self) -> ReturnItem:
+        return ReturnItem(**self.model_dump())
+
+
+class ReturnCreate(RequestBody):
+    order_id: OrderId
+    items: list[ReturnItemBody] = Field(min_length=1, max_length=MAX_LINES)
+
+
+class ReturnTerms(RequestBody):
+    wanted: dict[LineId, VariantId | None] = Field(
+        default={}, description="By line: another variant than the requested one; null refunds it."
+    )
+    shipping_fee: int = Field(
+        default=0, strict=True, ge=0, le=MAX_FEE, description="Of the replacement, in minor units."
+    )
+
+
+class ReturnApproval(ReturnTerms):
+    answer: Answer = ""
+
+
+class ReturnEnding(RequestBody):
+    answer: Answer = ""
+
+
+class ReturnArrival(RequestBody):
+    written_off: dict[LineId, Annotated[int, Field(strict=True)]] = Field(
+        default={}, description="By line: the units that cannot be sold again."
+    )
+
+
+class ReturnRefund(RequestBody):
+    by_hand: bool = Field(default=False, description="You have sent the money yourself.")
+
+
+class ReturnPolicyBody(RequestBody):
+    text: str = Field(default="", description="The terms that the agent tells customers.")
+    days: int | None = Field(
+        default=None, strict=True, description="A later request is marked `is_late`."
+    )
+
+
+class ReturnableResponse(ResponseBody):
+    line_id: LineId
+    quantity: int
+
+
+class WantedItemResponse(ResponseBody):
+    product_id: ProductId
+    variant_id: VariantId
+    sku: str
+    name: str
+    unit_price: int = Field(description="In minor units, before discounts.")
+
+
+class ReturnLineResponse(ResponseBody):
+    line_id: LineId
+    product_id: ProductId
+    variant_id: VariantId
+    name: str
+    quantity: int
+    reason: ReturnReason
+    note: str
+    wanted: WantedItemResponse | None
+    restocked: int = Field(description="Set on arrival. The other units were written off.")
+
+
+class ReturnAmountsResponse(ResponseBody):
+    """Amounts in minor units of the order's currency."""
+
+    credit: int = Field(description="The amount that the customer paid for the returned units.")
+    price: int = Field(description="The replacement's total, with `shipping_fee`.")
+    shipping_fee: int
+    due: int = Field(description="The customer pays this.")
+    surplus: int = Field(description="The customer gets this back.")
+
+
+class ReturnResponse(ResponseBody):
+    id: ReturnId
+    status: ReturnStatus
+    order_id: OrderId
+    order_number: str
+    customer_id: CustomerId
+    ticket_id: TicketId
+    currency: str
+    is_test: bool
+    is_late: bool
+    lines: list[ReturnLineResponse]
+    photo_ids: list[MessageId]
+    answer: str
+    amounts: ReturnAmountsResponse | None = Field(description="Null until it is approved.")
+    replacement_id: OrderId | None
+    replacement_number: str | None
+    requested_by: str
+    created_at: datetime
+    received_at: datetime | None
+    version: int
+
+    @classmethod
+    def of(cls, overview: ReturnOverview) -> Self:
+        joined = {name: getattr(overview, name) for name in _JOINED}
+        return cls(**joined, **read_fields(overview.order_return, cls, but=joined))
+
+
+_JOINED = ("order_number", "customer_id", "currency", "is_test", "replacement_number")

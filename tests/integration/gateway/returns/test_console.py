@@ -1,0 +1,139 @@
+"""Returns in the console."""
+
+import re
+
+from shared.kernel.ids import new_id
+from tests.support import rows
+from tests.support.gateway.console import (
+    HOSTILE,
+    INDONESIAN,
+    console_member,
+    field_errors,
+    opened_dialogs,
+    text_of,
+)
+
+
+def page_of(order_return):
+    return f"/console/returns/{order_return['id']}"
+
+
+async def test_staff_start_a_return_on_the_orders_page_once(http, dresses, agent):
+    order = await dresses.shipped(M=1, L=1)
+    page = f"/console/orders/{order['id']}"
+    assert "XL (stok 3)" in await opened_dialogs(http, page, agent)
+    form = {"key": str(new_id()), "order": order["id"], "note": HOSTILE, "wanted": ["", ""]}
+    form |= {"line": [dresses.variant("M"), dresses.variant("L")], "reason": ["", "too_large"]}
+
+    for units in (["1", "1"], ["0", "0"]):
+        refused = await http.post(
+            "/console/returns/new", data=form | {"units": units}, headers=agent
+        )
+        assert "needs a quantity and a reason" in refused.text
+    for _ in range(2):
+        made = await http.post(
+            "/console/returns/new", data=form | {"units": ["0", "1"]}, headers=agent
+        )
+
+    [asked] = (await dresses.must("GET", "/returns"))["data"]
+    assert made.headers["hx-redirect"] == page_of(asked)
+    assert "Kebesaran" in await opened_dialogs(http, page_of(asked), agent)
+    for linking in (page, "/console/returns", f"/console/tickets/{asked['ticket_id']}"):
+        assert page_of(asked) in await text_of(http, linking, agent)
+    assert "Returns to handle" in await text_of(http, "/console/home", agent)
+
+
+async def test_a_sold_out_size_is_refused_and_another_can_be_approved(http, dresses, owner):
+    asked = await dresses.request(await dresses.shipped(M=1), "M", "L")
+    await dresses.paid(L=3)
+    url = page_of(asked)
+    assert re.search(r"selected>L \(sold out\)", await text_of(http, f"{url}/approve", owner))
+    form = {"line": dresses.variant("M"), "wanted": dresses.variant("L"), "version": 1}
+
+    sold_out = await http.post(f"{url}/approve", data=form, headers=owner)
+    assert (sold_out.status_code, sold_out.json()["code"]) == (409, "out_of_stock")
+    form |= {"wanted": dresses.variant("XL"), "shipping_fee": "gratis"}
+    assert "shipping_fee" in field_errors(
+        await http.post(f"{url}/approve", data=form, headers=owner)
+    )
+    form |= {"shipping_fee": "9rb"}
+    assert "Rp19.000" in (await http.post(f"{url}/quote", data=form, headers=owner)).text
+    await http.post(f"{url}/approve", data=form, headers=owner)
+
+    assert await dresses.stock("XL") == (3, 1)
+    assert url not in await text_of(http, "/console/returns", owner)
+    assert url in await text_of(http, "/console/returns?tab=expected", owner)
+    await http.post(f"{url}/cancel", data={"answer": "Tidak jadi."}, headers=owner)
+    assert "Tidak jadi." in await text_of(http, url, owner)
+    assert await dresses.stock("XL") == (3, 0)
+
+
+async def test_a_faulty_dress_is_written_off_and_only_the_owner_refunds_it(
+    http, dresses, owner, agent
+):
+    asked = await dresses.request(await dresses.shipped(M=1), "M", "L", reason="defective")
+    url, line = page_of(asked), {"line": dresses.variant("M")}
+    await http.post(f"{url}/approve", data=line | {"wanted": ""}, headers=agent)
+    assert 'name="units" type="number" value="1"' in await opened_dialogs(http, url, agent)
+    await http.post(f"{url}/receive", data=line | {"units": 1}, headers=agent)
+    assert [await dresses.stock(size) for size in "ML"] == [(2, 0), (3, 0)]
+
+    assert "Only an owner or admin can refund" in await text_of(http, url, agent)
+    assert (await http.post(f"{url}/refund", headers=agent)).status_code == 403
+    dialog = await text_of(http, f"{url}/refund", owner)
+    assert "Rp189.000" in dialog
+    assert "No money moves by itself" in dialog
+    taps = [await http.post(f"{url}/refund", headers=owner) for _ in range(2)]
+
+    assert [each.status_code for each in taps] == [204, 409]
+    assert "Rp189.000 is refunded." in await text_of(http, url, agent)
+    assert "Rusak atau cacat" in await text_of(http, "/console/reports", owner | INDONESIAN)
+
+
+async def test_a_cheaper_exchange_shows_the_money_to_give_back(http, dresses, agent):
+    order = await dresses.shipped(M=1)
+    url = page_of(await dresses.received(order, "M", "S"))
+
+    await http.post(f"{url}/replace", headers=agent)
+
+    assert "You hold Rp10.000 that pays no order" in await text_of(http, url, agent)
+    original = await text_of(http, f"/console/orders/{order['id']}", agent)
+    assert "Exchanged ·" in original
+    assert "Return or exchange items" not in original
+
+
+async def test_a_restricted_member_gets_no_link_to_a_hidden_chat(http, dresses, gateway_db, shop):
+    chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
+    dresses.customer = str(chat.customer_id)
+    url = page_of(await dresses.request(await dresses.shipped(M=1), "M"))
+
+    for sees, has_link in (("all", True), ("own", False)):
+        _, member = await console_member(gateway_db, shop, "agent", sees=sees)
+        assert (f"/console/inbox/{chat.id}" in await text_of(http, url, member)) is has_link
+
+
+async def test_a_photo_without_a_file_is_named_and_other_messages_are_not_served(
+    http, dresses, gateway_db, shop, owner
+):
+    chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
+    photo = await rows.an_inbound(gateway_db, chat)
+    asked = await dresses.request(await dresses.shipped(M=1), "M")
+    await gateway_db.execute(
+        "UPDATE returns SET photo_ids = $2 WHERE id = $1", asked["id"], [photo]
+    )
+
+    assert "A photo is still being fetched" in await text_of(http, page_of(asked), owner)
+    for message in (photo, new_id()):
+        response = await http.get(f"{page_of(asked)}/photos/{message}", headers=owner)
+        assert response.status_code == 404
+
+
+async def test_only_owners_and_admins_set_the_policy(http, dresses, owner, agent):
+    page, policy = "/console/settings/returns", {"text": HOSTILE, "days": "7"}
+    assert (await http.post(page, data=policy, headers=agent)).status_code == 403
+    assert "days" in field_errors(await http.post(page, data={"days": "400"}, headers=owner))
+
+    await http.post(page, data=policy, headers=owner)
+    assert 'value="7"' in await opened_dialogs(http, page, owner)
+    await http.post(page, data=policy | {"days": ""}, headers=owner)
+    assert await dresses.must("GET", "/returns/policy") == {"text": HOSTILE, "days": None}
