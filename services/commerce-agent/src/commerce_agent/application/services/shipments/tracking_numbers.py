@@ -65,7 +65,7 @@ class TrackingRow:
 def pasted_rows(text: str) -> list[TrackingRow]:
     """Split each line that is not empty into an order's number and the rest."""
     lines = (re.fullmatch(r"\W*([^\s,;:|]+)[\s,;:|]*(.*)", each) for each in text.splitlines())
-    return [TrackingRow(row, *found.groups()) for row, found in enumerate(lines, 1) if found]
+    return [TrackingRow(row, found[1], found[2]) for row, found in enumerate(lines, 1) if found]
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,7 +16,6 @@ from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
-from gateway.interface.console.orders.actions import order_dialog
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
@@ -35,7 +34,8 @@ class ListForm(FormModel):
 
 @router.get("/orders/{order_id:uuid}/tracking-number")
 async def tracking_number_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    return await order_dialog(view, "tracking_number", order_id)
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    return view.fragment("console/orders/dialogs/tracking_number.html", order=order)
 
 
 @router.post("/orders/{order_id:uuid}/tracking-number")
