@@ -23,6 +23,7 @@ from tests.integration.ai_platform.audit.plants import payment_methods as paymen
 from tests.integration.ai_platform.audit.plants import payments as payments
 from tests.integration.ai_platform.audit.plants import returns as returns
 from tests.integration.ai_platform.audit.plants import sends as sends
+from tests.integration.ai_platform.audit.plants import shipments as shipments
 from tests.integration.ai_platform.audit.plants import tenancy as tenancy
 from tests.integration.ai_platform.audit.plants import turns as turns
 from tests.integration.ai_platform.audit.plants.planting import PLANTS, Plant

@@ -64,6 +64,7 @@ from gateway.interface.controllers import (
     wa_controller,
     webhook_delivery_controller,
 )
+from gateway.interface.controllers.crm.shipments import booking_controller
 from gateway.interface.controllers.whatsapp_cloud import setup as cloud_setup
 from gateway.interface.mcp.endpoint import mcp_route
 from gateway.interface.routes.crm_routes import CRM_ROUTERS
@@ -85,6 +86,7 @@ def include_routes(app: FastAPI) -> None:
         stream_controller.router,
         wa_controller.router,
         cloud_setup.router,
+        booking_controller.webhook,
         webhook_delivery_controller.router,
         llm_config_controller.router,
         llm_preset_controller.router,

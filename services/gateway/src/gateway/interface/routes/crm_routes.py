@@ -47,6 +47,7 @@ from gateway.interface.controllers.crm.payments import (
 )
 from gateway.interface.controllers.crm.pricing import adjustment_controller, tax_controller
 from gateway.interface.controllers.crm.shipments import (
+    booking_controller,
     packing_controller,
     shipping_label_controller,
     tracking_controller,
@@ -103,6 +104,7 @@ CRM_ROUTERS = tuple(
         broadcast_controller,
         ticket_controller,
         ticket_board_controller,
+        booking_controller,  # after the routes that it would match as an id
         payment_account_controller,
         member_controller,
         team_controller,

@@ -6,7 +6,7 @@ from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.shipment import Shipment, ShipmentProblem
-from commerce_agent.domain.entities.ticket import TicketDraft, TicketLinks
+from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLinks
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 
@@ -16,11 +16,11 @@ OPENED_BY: Final = "shipping"
 async def report(
     uow: UnitOfWork, order: Order, shipment: Shipment, problem: ShipmentProblem, detail: str = ""
 ) -> None:
-    """Show a problem on the shipment, and open its ticket once for each request of staff.
+    """Show a problem on the shipment, and open its ticket, or reopen it if it had passed.
 
     An account that cannot be reached concerns every parcel, so it gets one ticket a day.
     """
-    at = await uow.now()
+    at, is_new = await uow.now(), shipment.problem is None
     shipment.set_problem(problem, detail, at=at)
     links = TicketLinks(customer_id=order.customer_id, order_id=order.id)
     key = f"shipment {shipment.id} {shipment.requested_at.timestamp()} {problem}"
@@ -35,12 +35,18 @@ async def report(
         links=links,
         source_key=key,
     )
-    await open_ticket(uow, draft, opened_by=OPENED_BY)
+    ticket = await open_ticket(uow, draft, opened_by=OPENED_BY)
+    if is_new and ticket.status is TicketStatus.RESOLVED:
+        await _move(uow, ticket, TicketStatus.OPEN)
 
 
 async def resolve(uow: UnitOfWork, order: Order, *problems: ShipmentProblem) -> None:
     """Resolve the order's tickets about these problems."""
     for ticket in await uow.tickets.unsolved_of_order(order.id):
         if ticket.opened_by == OPENED_BY and (ticket.source_key or "").endswith(problems):
-            sla = (await uow.tenants.get(order.tenant_id)).sla
-            ticket.move(TicketStatus.RESOLVED, actor=OPENED_BY, sla=sla, at=await uow.now())
+            await _move(uow, ticket, TicketStatus.RESOLVED)
+
+
+async def _move(uow: UnitOfWork, ticket: Ticket, status: TicketStatus) -> None:
+    sla = (await uow.tenants.get(ticket.tenant_id)).sla
+    ticket.move(status, actor=OPENED_BY, sla=sla, at=await uow.now())

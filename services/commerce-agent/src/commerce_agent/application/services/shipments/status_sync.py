@@ -39,6 +39,8 @@ _MAX_SILENCE: Final = timedelta(days=1)
 _MAX_TRANSIT: Final = timedelta(days=14)
 _MAX_WAIT: Final = timedelta(days=3)
 """Time for the courier to take a parcel over. It allows for a weekend."""
+_PASSING: Final = (Problem.HELD_UP, Problem.UNREACHABLE)
+"""Problems that end when the provider no longer reports them."""
 _PROGRESS: Final = {
     BookingStatus.IN_TRANSIT: (Status.IN_TRANSIT, None),
     BookingStatus.DELIVERED: (Status.DELIVERED, None),
@@ -61,7 +63,7 @@ class ShipmentSync:
         """Raises `ClaimLost`."""
         async with self.uow(claim.tenant_id) as uow:
             order, shipment = await lock_shipment(uow, _id(claim))
-            tenant, was_sent = await uow.tenants.get(claim.tenant_id), shipment.may_exist
+            tenant = await uow.tenants.get(claim.tenant_id)
             if not shipment.provider_id:
                 await _prepare_booking(uow, order, shipment)
             has_work = shipment.provider_id or shipment.check_at
@@ -84,6 +86,7 @@ class ShipmentSync:
                 elif shipment.provider_id:
                     await _record_silence(uow, order, shipment, answer)
                 else:
+                    was_sent = shipment.status is Status.UNKNOWN  # before, or by a second worker
                     shipment.may_exist = was_sent or isinstance(answer, BookingOutcomeUnknown)
                     await _record_failure(uow, order, shipment, answer)
             await _finish(uow, claim, shipment)
@@ -158,6 +161,7 @@ async def _record_silence(
 ) -> None:
     """Record that the provider gave no status of a booking."""
     at = await uow.now()
+    await _compare_with_order(uow, order, shipment, at)
     deadline = (shipment.answered_at or shipment.requested_at) + _MAX_SILENCE
     if shipment.is_cancelling:
         deadline = shipment.requested_at + _RETRY_TIME
@@ -166,7 +170,6 @@ async def _record_silence(
         if shipment.is_cancelling:
             await report(uow, order, shipment, Problem.NOT_CANCELLED, _words(error))
         await report(uow, order, shipment, Problem.UNREACHABLE, _words(error))
-    await _compare_with_order(uow, order, shipment, at)
 
 
 async def _apply(
@@ -189,20 +192,19 @@ async def _apply(
         return
     shipment.set_waybill(booking.waybill, order, at=at)
     status, problem = _PROGRESS.get(booking.status, (Status.BOOKED, None))
-    shipment.move(status, at=at)
-    if shipment.problem is Problem.UNREACHABLE:
+    limit = _MAX_WAIT if shipment.status is status is Status.BOOKED else _MAX_TRANSIT
+    if problem is None and status in OPEN_STATUSES and at > shipment.created_at + limit:
+        problem = Problem.HELD_UP
+    if shipment.problem in _PASSING and shipment.problem is not problem:
         shipment.set_problem(None, "", at=at)
+        await resolve(uow, order, Problem.HELD_UP)
+    shipment.move(status, at=at)
     if refusal is not None:
         shipment.is_cancelling = False
         await report(uow, order, shipment, Problem.NOT_CANCELLED, _words(refusal))
-    limit = _MAX_WAIT if shipment.status is Status.BOOKED else _MAX_TRANSIT
-    if shipment.status in OPEN_STATUSES and at > shipment.created_at + limit:
-        problem = problem or shipment.problem or Problem.HELD_UP
-    if problem is not None:
+    # A hold must not hide a refused cancellation, which would then be tried again and again.
+    if problem and not (problem is Problem.HELD_UP and shipment.problem):
         await report(uow, order, shipment, problem, booking.note)
-    elif shipment.problem is Problem.HELD_UP or shipment.status is Status.DELIVERED:
-        shipment.set_problem(None, "", at=at)
-        await resolve(uow, order, Problem.HELD_UP)
     await _compare_with_order(uow, order, shipment, at)
     if shipment.status is not Status.BOOKED:
         await _move_order(uow, order, shipment, at)
@@ -215,7 +217,7 @@ async def _compare_with_order(
     is_in_shop = not order.fulfilment_status.is_dispatched
     # The cash of a delivered order may be recorded before the courier's status is read.
     is_over = shipment.status not in OPEN_STATUSES and not is_in_shop
-    is_known = shipment.problem not in (None, Problem.HELD_UP, Problem.UNREACHABLE)
+    is_known = shipment.problem not in (None, *_PASSING)
     if not (shipment.fits(order) or shipment.is_cancelling or is_over or is_known):
         if is_in_shop and shipment.can_cancel:
             shipment.cancel(at=at)
