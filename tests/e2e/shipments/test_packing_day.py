@@ -37,8 +37,8 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
 
         await tap(page.get_by_role("link", name="Orders"))
         await tap(page.get_by_role("link", name="Packing"))
-        await page.wait_for_load_state()
         await tap(page.get_by_label("Select all"))
+        await expect(page.locator("#ticked")).to_have_text("20 selected", timeout=TIMEOUT_MS)
         await tap(page.get_by_role("button", name="Book couriers"))
         await tap(page.get_by_role("button", name="Book 20 now"))
         await expect(rows.filter(has_text="DEMO")).to_have_count(20, timeout=TIMEOUT_MS)

@@ -28,5 +28,8 @@ region.addEventListener("input", (event) => {
   show();
 });
 region.addEventListener("region:refreshed", show);
-addEventListener("pageshow", show);
+
+// On a slow connection a box can be ticked before this script runs.
+const early = document.getElementById("select-all")?.checked ? ":not([data-held])" : ":checked";
+for (const box of boxes(early)) ticked.add(box.value);
 show();
