@@ -144,6 +144,14 @@ async def test_chat_files_go_unless_something_needs_them(database, story):
 
     old = await received("old")
     await received("proof", file={"payment_proof": True})
+    board, ticket = new_id(), new_id()
+    await story.insert("ticket_boards", id=board, name="B", columns=[])
+    await story.insert(
+        "tickets", id=ticket, board_id=board, number=1, rank=1, subject="T", opened_by="ai"
+    )
+    links = {"id": new_id(), "order_id": story.order, "ticket_id": ticket, "requested_by": "ai"}
+    await story.insert("returns", lines=[], **links)
+    await story.db.execute("UPDATE returns SET photo_ids = ARRAY[$1::uuid]", await received("torn"))
     await received("voice", content={"transcript": {"pending": True}})
     await received("unanswered", answered_how=None, seq=2)
     await received("sent-again")

@@ -2,6 +2,7 @@
 
 import pytest
 
+from commerce_agent.application.ports.payments.gateway import TransactionState
 from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.domain.entities.order import OrderNotFound
 from commerce_agent.domain.entities.order_return import (
@@ -41,6 +42,22 @@ async def test_a_return_restocks_what_can_be_sold_and_refunds_at_the_provider(bo
     assert await boutique.stock("M") == (3, 0)
     assert await boutique.returns.returnable(shop.tenant_id, order.id) == {order.lines[0].id: 1}
     assert await unsolved(shop) == []
+
+
+async def test_an_exchange_just_ends_if_the_provider_refunded_everything(boutique, shop):
+    order = await paid_by_link(boutique, shop, {"M": 1})
+    received = await boutique.received(order, boutique.item("M", "L"))
+    [link] = await shop.db.fetch("SELECT id, reference FROM payments")
+    shop.provider.say(link["reference"], TransactionState.REFUNDED)
+    await shop.checks.check(shop.tenant_id, link["id"])
+
+    with pytest.raises(BadReturn):
+        await boutique.do("replace", received)
+    done = await boutique.do("refund", received)
+
+    assert done.amounts.credit == 0
+    assert (await shop.money())["refunded"] == -order.total.amount
+    assert (await boutique.stock("M"), await boutique.stock("L")) == ((5, 0), (5, 0))
 
 
 async def test_only_shipped_units_of_ones_own_order_come_back_and_only_once(boutique, shop):

@@ -17,13 +17,8 @@ async def a_return(story: Story, status: str, quantity: int) -> UUID:
 @plant("return-stock-wrong")
 async def a_cancelled_exchange_still_holds(story: Story) -> set[str]:
     cancelled = await a_return(story, "cancelled", 1)
-    await story.movement("reserved", reserved=1, order_id=story.order)
+    await story.movement("reserved", reserved=1, order_id=story.order, return_id=cancelled)
     await story.db.execute("UPDATE variants SET reserved = reserved + 1")
-    await story.db.execute(
-        "UPDATE stock_movements SET return_id = $1"
-        " WHERE id = (SELECT id FROM stock_movements ORDER BY id DESC LIMIT 1)",
-        cancelled,
-    )
     return {f"return:{cancelled}", f"variant:{story.variant}"}
 
 

@@ -209,9 +209,12 @@ def _repeat_suffix(occasion: NotificationKind, order: Order, payments: Sequence[
 def _amount(
     claim: Claim, occasion: NotificationKind, order: Order, payments: Sequence[Payment]
 ) -> Money:
-    """Return the money that the notification is about, or else the total less what is waived."""
+    """Return the money that the notification is about, or else what its order had to pay."""
     if not claim.payload:
-        return Money(order.total.amount - order.written_off_as(WriteOffKind.WAIVED), order.currency)
+        is_exchange = occasion in _PAID and order.adjustments.exchange_of
+        credit = order.adjustments.carried if is_exchange else 0
+        unpaid = order.written_off_as(WriteOffKind.WAIVED) + credit
+        return Money(order.total.amount - unpaid, order.currency)
     amount = claim.payload["amount"]
     if occasion is NotificationKind.UNMATCHED:  # a part may have been applied since
         amount = min(amount, sum(each.balance.unapplied for each in payments))
@@ -241,7 +244,8 @@ def _is_still_true(
     if occasion is NotificationKind.EXPIRED:
         return order.status is OrderStatus.EXPIRED
     if occasion is NotificationKind.PAID and order.adjustments.exchange_of:
-        is_paid_by_credit = order.adjustments.carried >= order.total.amount
+        due = order.total.amount - order.written_off_as(WriteOffKind.WAIVED)
+        is_paid_by_credit = order.adjustments.carried >= due
         return not (is_paid_by_credit or order.status.holds_stock)
     if occasion is NotificationKind.PAID and order.asked_in and not order.total.amount:
         return bool(payments or order.replaces)  # else its confirmation has said everything

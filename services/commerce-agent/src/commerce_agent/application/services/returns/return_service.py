@@ -127,7 +127,9 @@ class ReturnService:
             NotReturnable, BadReturn, BadText, NotForSale, OptionRequired: nothing is changed.
         """
         async with self.uow(tenant_id, effect) as uow:
-            conversation = None if effect else await uow.conversations.find_by_order(order_id)
+            chat = effect.key.conversation_id if effect else None
+            if chat is None and (latest := await uow.conversations.find_by_order(order_id)):
+                chat = latest.id
             order, at = await uow.orders.get(order_id), await uow.now()
             if customer_id not in (None, order.customer_id):
                 raise OrderNotFound
@@ -138,7 +140,6 @@ class ReturnService:
             lines = await _lines(uow, order, items, [each for each in returns if each is not found])
             if found is None:
                 return_id = return_id or ReturnId(new_id())
-                chat = effect.key.conversation_id if effect else conversation and conversation.id
                 policy = (await uow.tenants.get(tenant_id)).return_policy
                 found = Return(
                     id=return_id,
@@ -265,12 +266,14 @@ class ReturnService:
         """Place the replacement of a received exchange. It pays no money out.
 
         Raises:
-            BadReturn: no line wants a replacement.
+            BadReturn: no line wants a replacement, or the order has been refunded.
             ReturnUnpaid, RefundInProgress: the order's money cannot move yet.
         """
         async with self._step(tenant_id, return_id, actor) as step:
             uow, order, found = step.uow, step.order, step.order_return
             found.require_next(ReturnStatus.COMPLETED)
+            if order.status is OrderStatus.REFUNDED:
+                raise BadReturn("The order's money has gone back. End the return with Refund.")
             if not order.status.is_paid:
                 raise ReturnUnpaid(status=order.status.value)
             fee = found.amounts.shipping_fee if found.amounts else 0

@@ -12,6 +12,7 @@ from sqlalchemy import CompoundSelect, func, select, union
 
 from commerce_agent.domain.value_objects.period import Period
 from commerce_agent.infrastructure.persistence.payments.tables import ledger_entries, payments
+from commerce_agent.infrastructure.persistence.reports.return_facts import EXCHANGES, RETURN_FIGURES
 from commerce_agent.infrastructure.persistence.reports.tables import sale_entries
 from shared.kernel.ids import TenantId
 
@@ -113,9 +114,10 @@ _BILLS = """
         FROM jsonb_to_recordset(o.write_offs) w (kind text, amount int8, at timestamptz)
         UNION ALL
         SELECT r.at, 'refunded_tax', '', s.tax
-        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb),
+        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
+                                                         is_exchange boolean),
             jsonb_to_recordset(r.shares) s (tax int8)
-        WHERE r.at >= o.paid_at
+        WHERE r.is_exchange IS NULL AND r.at >= o.paid_at
     ) f (at, metric, key, value) WHERE f.at <= coalesce(o.reversed_at, 'infinity')
 """
 """The parts of bills. Only a voucher's discount has a label. A refund returns tax only while the
@@ -136,10 +138,12 @@ _PROFIT = """
         SELECT o.paid_at, l.net, l.quantity
         UNION ALL
         SELECT r.at, -s.net, -coalesce(s.restocked, 0)
-        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb),
+        FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
+                                                         is_exchange boolean),
             jsonb_to_recordset(r.shares) s (item text, net int8, restocked int)
         WHERE s.item = (l.position + 1)::text
-          AND r.at BETWEEN o.paid_at AND coalesce(o.reversed_at, 'infinity')
+          AND (r.at >= o.paid_at OR r.is_exchange)
+          AND r.at <= coalesce(o.reversed_at, 'infinity')
         UNION ALL
         -- an earlier release did not record the parts of a refund
         SELECT o.ended_at, -l.net, -l.quantity
@@ -154,14 +158,17 @@ _PROFIT = """
 _METHOD_ORDERS = """
     SELECT id, at, 'method_orders', method, counts - lag(counts, 1, 0) OVER w FROM (
         SELECT id, at, method, (sum(amount) OVER w > 0 AND sum(sign) OVER w > 0)::int AS counts
-        FROM (SELECT id, at, method, amount, 0 AS sign FROM applied
+        FROM (SELECT id, at, method, amount, 0 AS sign FROM applied a
+              WHERE metric <> 'taken_off'
+                 OR NOT EXISTS (SELECT FROM exchanges x WHERE x.id = a.id AND x.at <= a.at)
               UNION ALL
               SELECT id, at, method, 0, sign
               FROM bills JOIN (SELECT DISTINCT id, method FROM applied) used USING (id)) steps
         WINDOW w AS (PARTITION BY id, method ORDER BY at)
     ) states WINDOW w AS (PARTITION BY id, method ORDER BY at)
 """
-"""An order counts for a method while it is paid in full and holds money of that method."""
+"""An order counts for a method while it is paid in full and holds money of that method, or has
+passed it to a replacement."""
 
 _KEPT_DEPOSITS = """
     SELECT m.id, greatest(m.at, c.at), 'kept_deposits', m.currency, m.amount FROM moves m, LATERAL (
@@ -175,11 +182,11 @@ ORDER_FIGURES: Final = f"""
     sold AS MATERIALIZED (
         SELECT o.* FROM changed, LATERAL (
             SELECT id, currency, total, confirmed_at, subtotal, charges, included_charges, refunds,
-                   write_offs
+                   write_offs, adjustments -> 'exchange_of' IS NULL AS is_sale
             FROM orders WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
-    ), {_MOVES}, {_SALES}, applied AS (
+    ), {_MOVES}, {_SALES}, {EXCHANGES}, applied AS (
         SELECT * FROM moves WHERE metric NOT IN ('refunds', 'unapplied')
-    ), order_figures AS (
+    ), all_figures AS (
         SELECT id, confirmed_at AS at, 'orders_placed' AS metric, '' AS key, 1::bigint AS value
         FROM sold WHERE confirmed_at IS NOT NULL
         UNION ALL
@@ -200,6 +207,11 @@ ORDER_FIGURES: Final = f"""
         UNION ALL {_BILLS}
         UNION ALL {_METHOD_ORDERS}
         UNION ALL {_KEPT_DEPOSITS}
+        UNION ALL {RETURN_FIGURES}
+    ), order_figures AS (
+        SELECT * FROM all_figures
+        WHERE metric NOT IN ('orders_placed', 'orders_paid', 'method_orders')
+           OR id IN (SELECT id FROM sold WHERE is_sale)
     )
 """  # noqa: S608 - constants
 """Common table expressions that follow ``changed (id)`` and end in ``order_figures``."""

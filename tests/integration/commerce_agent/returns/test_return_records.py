@@ -1,0 +1,132 @@
+"""What a return leaves behind: messages, reports, and the limits on deleting its subjects."""
+
+from collections import Counter
+from datetime import timedelta
+
+import pytest
+
+from commerce_agent.application.ports.reports import Metric
+from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.reports.figures import ChargesRow, SalesRow
+from commerce_agent.domain.entities.customer import CustomerBusy
+from commerce_agent.domain.value_objects.payments import PaymentMethod
+from commerce_agent.domain.value_objects.period import Period
+from commerce_agent.domain.value_objects.pricing import Discount, Percent, StaffDiscount, TaxRule
+from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
+from shared.kernel.clock import utc_now
+from tests.support import rows
+from tests.support.commerce.receipts import transfer
+
+
+@pytest.fixture
+async def said(shop):
+    """Give the customer a chat. Returns a function that reads what was sent since its last call."""
+    channel, seen = await rows.a_channel(shop.db, shop.tenant_id), []
+    await rows.a_conversation(shop.db, shop.tenant_id, channel, shop.customer_id)
+
+    async def read():
+        for claim in await shop.due():
+            if claim.kind == "order.notice":
+                await shop.handlers[claim.kind](claim)
+        known = len(seen)
+        seen[:] = [
+            row["body"] for row in await shop.db.fetch("SELECT body FROM sends ORDER BY seq")
+        ]
+        return seen[known:]
+
+    return read
+
+
+async def test_the_customer_hears_of_each_step_once_and_of_no_payment(boutique, said):
+    order = await boutique.shipped({"M": 1})
+    await said()
+
+    _, replacement = await boutique.exchanged(
+        order, boutique.item("M", "L"), answer="Kirim ke Jl. Braga 1"
+    )
+
+    swap = "1 × Dress Laras M → Dress Laras L\nTidak ada biaya tambahan."
+    assert await said() == [
+        f"✅ Retur untuk pesanan *{order.number}* disetujui. Silakan kembalikan barang ini:\n"
+        f"{swap}\n\nKirim ke Jl. Braga 1",
+        f"📦 Barang retur pesanan *{order.number}* sudah kami terima.",
+        f"🔁 Pengganti untuk pesanan *{order.number}* sudah dibuat: pesanan"
+        f" *{replacement.number}*.\n{swap}",
+    ]
+
+
+async def test_the_customer_is_asked_and_thanked_only_for_the_difference(boutique, shop, said):
+    order = await boutique.shipped({"M": 1}, payment_method=PaymentMethod.BANK_TRANSFER)
+    await said()
+    _, replacement = await boutique.exchanged(order, boutique.item("M", "XXL"), shipping_fee=9_000)
+
+    asked = (await said())[-1]
+    await transfer(shop, replacement, 19_000)
+    [thanked] = await said()
+
+    assert "Kekurangan yang perlu dibayar: *Rp19.000*" in asked
+    assert "BCA" in asked
+    assert "208.000" not in asked
+    assert "Pembayaran *Rp19.000*" in thanked
+
+
+async def figures(shop):
+    totals, today = SqlReportTotals(shop.database), utc_now().date()
+    assert await totals.refresh(shop.tenant_id, seconds=60)
+    days, sums = Period(today - timedelta(days=2), today + timedelta(days=2)), Counter()
+    for _, metric, key, value in await totals.by_day(shop.tenant_id, list(Metric), days):
+        sums[metric, key] += value
+    return sums
+
+
+@pytest.mark.parametrize("included", [False, True])
+async def test_an_even_swap_changes_only_the_size_in_the_reports(boutique, shop, included):
+    async with shop.orders.uow(shop.tenant_id) as uow:
+        rule = TaxRule(rate=Percent(1000), included=included)
+        (await uow.tenants.get(shop.tenant_id)).set_tax(rule, at=utc_now())
+        await uow.commit()
+    await shop.db.execute("UPDATE variants SET cost = 100000")
+    off = StaffDiscount(discount=Discount(amount_off=48_000), reason="promo", actor="Dewi")
+    order = await boutique.shipped({"M": 2}, discount=off)
+    before = await figures(shop)
+
+    await boutique.exchanged(order, boutique.item("M", "L"))
+
+    after, day = await figures(shop), utc_now().date()
+    after.subtract(before)
+    change, credit = {k: v for k, v in after.items() if v}, after[Metric.SALES, "IDR"]
+    small, large = (str(boutique.ids[sku][1]) for sku in "ML")
+    assert credit == (165_000 if included else 181_500)
+    assert change == {
+        (Metric.SALES, "IDR"): credit,
+        (Metric.TAKEN_OFF, "IDR"): credit,
+        (Metric.VARIANT_UNITS, small): -1,
+        (Metric.VARIANT_UNITS, large): 1,
+        (Metric.VARIANT_SALES, small): -189_000,
+        (Metric.VARIANT_SALES, large): 189_000,
+    }
+    assert SalesRow.of(day, after, "IDR").revenue.amount == 0
+    assert ChargesRow.of(day, after, "IDR").net_tax.amount == 0
+
+
+async def test_an_open_return_keeps_its_customer_and_the_product_that_it_wants(boutique, shop):
+    order = await boutique.shipped({"M": 1})
+    await shop.orders.deliver(shop.tenant_id, order.id)
+    asked = await boutique.request(order, boutique.item("M", "KAOS"))
+    customers = CustomerService(shop.orders.uow, utc_now)
+
+    async def deleted():
+        async with shop.orders.uow(shop.tenant_id) as uow:
+            shirt = await uow.products.get(boutique.ids["KAOS"][0])
+            return bool(await uow.products.delete_unused([shirt], at=utc_now()))
+
+    assert not await deleted()
+    with pytest.raises(CustomerBusy):
+        await customers.forget(shop.tenant_id, shop.customer_id)
+    await boutique.do("cancel", asked, answer="Sari tidak jadi")
+    await customers.forget(shop.tenant_id, shop.customer_id)
+
+    assert await deleted()
+    kept = await shop.db.fetchval("SELECT lines::text || answer FROM returns")
+    assert "kekecilan" not in kept
+    assert "Sari" not in kept
