@@ -113,6 +113,7 @@ EVENT_FIELDS = {
     "order.written_off": "kind",
     "payment.ended": "status",
     "payment.recorded": "method",
+    "return.moved": "status",
     "shipment.changed": "status problem",
     "ticket.edited": "field",
     "ticket.moved": "before after",

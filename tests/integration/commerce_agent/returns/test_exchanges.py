@@ -4,6 +4,7 @@ import pytest
 
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.payments.refunds import RefundRequest
+from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from commerce_agent.domain.entities.order_return import (
     IllegalReturnTransition,
     NotReturnable,
@@ -71,6 +72,8 @@ async def test_a_dearer_replacement_waits_for_the_rest_and_does_not_expire(bouti
 
     assert (await fresh(shop, replacement)).amount_due.amount == 19_000
     assert await boutique.stock("XXL") == (5, 1)
+    with pytest.raises(OrderNotChangeable):
+        await shop.orders.changes.start(shop.tenant_id, replacement.id)
     await transfer(shop, replacement, 19_000)
     assert await boutique.stock("XXL") == (4, 0)
 
