@@ -93,9 +93,15 @@ async def test_a_request_needs_one_order_in_the_shop_and_the_customers_words(sho
         assert shop_chat.error["code"] == code
     assert await shop_chat.chat_env.count("orders", "requested IS NOT NULL") == 0
 
-    await shop_chat.say("yang COD", request(order=cod.number, address=ADDRESS), OK)
+    items = [{"product": "p1b", "quantity": 0}, {"product": "p1c", "quantity": 1}]
+    wish = request(order=cod.number, address=ADDRESS, items=items)
+    answer = await shop_chat.say(
+        "yang COD, https://maps.google.com/?q=-6.88,107.61", SEARCH, wish, OK
+    )
 
-    assert (await fresh(staff.shop, cod)).waiting_request.address == ADDRESS
+    assert "Navy / M → dihapus" in answer
+    wanted = (await fresh(staff.shop, cod)).waiting_request
+    assert (wanted.address, wanted.location.latitude) == (ADDRESS, -6.88)
     assert (await fresh(staff.shop, first)).requested is None
 
 

@@ -161,8 +161,8 @@ class OrderRequestTools:
         returns: Sequence[Return],
         photos: Sequence[MessageId],
     ) -> None:
-        by_age = sorted(returns, key=lambda each: each.created_at)
-        latest = {each.order_id: each.id for each in by_age if each.status.is_open}
+        with_room = (e for e in returns if e.status.is_open and len(e.photo_ids) < MAX_PHOTOS)
+        latest = {e.order_id: e.id for e in sorted(with_room, key=lambda e: e.created_at)}
         if not (latest and photos):
             raise NothingToReturn
         target = await self._order(context, number, lambda each: each.id in latest)
