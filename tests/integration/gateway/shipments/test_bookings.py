@@ -451,3 +451,15 @@ async def test_a_booking_that_waited_in_a_backup_is_not_sent_after_a_restore(sto
 
     assert store.biteship.booked(outcome["shipment"]["id"]) == []
     assert await store.tickets() == ["outcome_unknown"]
+
+
+async def test_the_sandbox_books_and_cancels_without_biteship(store):
+    await store.must("PUT", "/courier-account", COURIER_ACCOUNT | {"provider": "sandbox"})
+
+    shipment = await store.book(await store.paid())
+    await store.must("POST", f"/shipments/{shipment['id']}/cancel")
+    await store.work()
+
+    assert shipment["waybill"].startswith("DEMO")
+    assert (await store.shipment(shipment))["status"] == "cancelled"
+    assert store.biteship.booked(shipment["id"]) == []

@@ -12,7 +12,7 @@ async def _a_shipment(story: Story, order, status: str, **columns) -> set[str]:
 
 async def _a_cancelled_order(story: Story, *, is_test: bool = False):
     order = new_id()
-    draft = {"customer_id": story.customer, "currency": "IDR", "is_test": is_test}
+    draft = {"customer_id": story.conversation.customer_id, "currency": "IDR", "is_test": is_test}
     await story.insert("orders", id=order, **draft)
     await story.db.execute("UPDATE orders SET status = 'cancelled' WHERE id = $1", order)
     return order

@@ -23,7 +23,8 @@ _BUSY: Final = text(
         OR EXISTS (SELECT FROM returns r JOIN orders o ON o.tenant_id = :tenant AND o.id = order_id
                    WHERE r.tenant_id = :tenant AND o.customer_id = :customer
                      AND r.status IN ('requested', 'approved', 'received'))
-        OR EXISTS (SELECT FROM shipments s JOIN orders o ON o.id = s.order_id
+        OR EXISTS (SELECT FROM shipments s
+                   JOIN orders o ON o.tenant_id = :tenant AND o.id = s.order_id
                    WHERE s.tenant_id = :tenant AND o.customer_id = :customer
                    AND s.check_at IS NOT NULL)
         OR EXISTS (SELECT FROM sends WHERE tenant_id = :tenant
