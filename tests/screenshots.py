@@ -20,7 +20,8 @@ from tests.support.console import DESKTOP, PHONE, page_problems, sign_in, visit_
 from tests.support.servers.up import ROOT, Up
 
 _NEEDS_HISTORY = re.compile(
-    r"/console/(home|inbox|orders|payments|customers|tickets|reports|broadcasts|follow-ups)\b"
+    r"/console/(home|inbox|orders|payments|customers|tickets|reports|broadcasts|follow-ups"
+    r"|shipments)\b"
 )
 """The pages that show the coffee shop, which alone has chats and orders."""
 

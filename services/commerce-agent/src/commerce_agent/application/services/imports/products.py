@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from decimal import Decimal
 from typing import Final
 
 import orjson
@@ -22,8 +21,8 @@ from commerce_agent.domain.services.imports.cells import (
     Cell,
     html_to_text,
     make_sku,
-    read_code,
     read_json_object,
+    read_long_code,
 )
 from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, tidy_line
 from shared.kernel.errors import Detail
@@ -312,10 +311,7 @@ def _json(value: Mapping[str, object]) -> str:
 
 def _sku(cell: Cell) -> str:
     _refuse_date(cell)
-    if isinstance(cell, Decimal) and cell >= 10**15:
-        raise BadCell("Excel keeps only 15 digits of a number: format the column as text")
-    # '0123 and ="0123" are how exports keep Excel from dropping zeros
-    return re.sub(r"^'|^=\"(.*)\"$", r"\1", read_code(cell))
+    return read_long_code(cell)
 
 
 def _refuse_date(cell: Cell) -> None:

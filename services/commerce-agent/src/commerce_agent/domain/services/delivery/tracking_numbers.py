@@ -2,10 +2,9 @@
 
 import re
 import unicodedata
-from decimal import Decimal
 
 from commerce_agent.domain.services.delivery.couriers import split_tracking
-from commerce_agent.domain.services.imports.cells import EXCEL_PRECISION, BadCell, Cell, read_code
+from commerce_agent.domain.services.imports.cells import BadCell, Cell, read_long_code
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict
 
@@ -23,11 +22,8 @@ def sole_waybill(tracking: str) -> str:
 
 def read_tracking(cell: Cell) -> str:
     """Read one tracking number, which may follow its courier's name. Raises `BadCell`."""
-    if isinstance(cell, Decimal) and cell.adjusted() >= EXCEL_PRECISION.prec:
-        raise BadCell("Excel keeps only 15 digits of a number: format the column as text")
-    text = tidy_line(unicodedata.normalize("NFKC", read_code(cell)))
-    words = (each.strip("='\"") for each in re.split(r"[\s;|]+", text.strip(" ,")))
-    tracking = " ".join(filter(None, map(read_code, words)))
+    text = tidy_line(unicodedata.normalize("NFKC", read_long_code(cell)))
+    tracking = " ".join(map(read_long_code, re.findall(r"[^\s;|]+", text.strip(" ,"))))
     if not sole_waybill(tracking):
         raise BadCell("give one tracking number without spaces, such as JNE 0123456789")
     return tracking

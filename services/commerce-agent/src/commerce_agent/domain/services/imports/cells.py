@@ -86,6 +86,14 @@ def read_code(cell: Cell) -> str:
     return text
 
 
+def read_long_code(cell: Cell) -> str:
+    """Read a code that may have leading zeros or more than 15 digits. Raises `BadCell`."""
+    if isinstance(cell, Decimal) and cell >= 10**15:
+        raise BadCell("Excel keeps only 15 digits of a number: format the column as text")
+    # '0123 and ="0123" are how exports keep Excel from dropping zeros
+    return re.sub(r"^'|^=\"(.*)\"$", r"\1", read_code(cell))
+
+
 def read_money(
     cell: Cell, currency: str, decimal_sign: str = "", *, rounded: bool = False
 ) -> Money:
