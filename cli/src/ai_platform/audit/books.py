@@ -50,10 +50,14 @@ RULES = (
                 WHERE s.kind = 'completed' GROUP BY 1, 2, 3 HAVING max(a.created_at) > s.at
             )
             SELECT s.tenant_id, ARRAY['order:' || o.id] AS ids,
-                   'counts as sold at ' || s.at || ', with ' || s.money || ' of ' || o.total
+                   'counts as sold at ' || s.at || ', with ' || s.money || ' of ' || b.total
                    AS detail
             FROM sales s JOIN orders o ON o.tenant_id = s.tenant_id AND o.id = s.order_id
-            WHERE o.total > s.money + (
+            CROSS JOIN LATERAL (
+                SELECT coalesce((array_agg(total ORDER BY sold_at))[1], o.total) AS total
+                FROM jsonb_to_recordset(o.earlier_bills) AS e (sold_at timestamptz, total bigint)
+                WHERE sold_at >= s.at) AS b
+            WHERE b.total > s.money + (
                 SELECT coalesce(sum(w.amount), 0)
                 FROM jsonb_to_recordset(o.write_offs) AS w (amount bigint, at timestamptz)
                 WHERE w.at <= s.at)

@@ -150,6 +150,11 @@ def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
         yield _payment_notification_task(NotificationKind.UNMATCHED, event)
 
 
+def correction_task(order_id: UUID, surplus: Money) -> Task:
+    """Build the task that sends a corrected order's summary, with what was paid too much."""
+    return _money_task(NotificationKind.CORRECTED, order_id, str(new_id()), surplus)
+
+
 def reversal_task(order_id: UUID, payment_id: UUID, amount: Money) -> Task:
     """Build the task that tells a customer that staff took back a recorded payment."""
     return _money_task(NotificationKind.PAYMENT_REVERSED, order_id, str(payment_id), amount)

@@ -34,6 +34,7 @@ from commerce_agent.domain.entities.write_off import WriteOff, WriteOffKind
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,
+    OrderCorrected,
     OrderCorrectionDeclined,
     OrderCorrectionRequested,
     OrderCreditGranted,
@@ -129,7 +130,7 @@ class Order(Aggregate):
     """One customer's purchase, in one currency.
 
     Lines, delivery and charges can change only in a draft, and each change invalidates the recap.
-    After confirmation only the statuses and the money change. An order that `runs_unpaid` stays
+    After confirmation they change only through `correct`. An order that `runs_unpaid` stays
     ``confirmed`` while its fulfilment advances; its last payment then moves ``status`` to where the
     goods are.
     """
@@ -339,11 +340,14 @@ class Order(Aggregate):
         return sum(each.amount for each in self.write_offs if each.kind is kind)
 
     @property
+    def settled(self) -> int:
+        """The part of the total that needs no more money: paid, written off or refunded."""
+        return self.paid + self.written_off.amount + sum(each.amount for each in self.refunds.done)
+
+    @property
     def outstanding(self) -> Money:
-        """The amount that would pay the order in full. Refunded items need no payment."""
-        refunded = sum(each.amount for each in self.refunds.done)
-        settled = self.paid + self.written_off.amount + refunded
-        return Money(max(self.total.amount - settled, 0), self.currency)
+        """The amount that would pay the order in full."""
+        return Money(max(self.total.amount - self.settled, 0), self.currency)
 
     @property
     def amount_due(self) -> Money:
@@ -803,6 +807,46 @@ class Order(Aggregate):
                 currency=self.currency,
             )
         )
+
+    def correct(
+        self, to: "Order", *, changed: tuple[str, ...], actor: str, at: datetime, term: timedelta
+    ) -> int:
+        """Take the content of a corrected copy, and return the money that is now too much.
+
+        A paid order that became dearer waits for the rest; this is outside the `OrderStatus`
+        transitions. One that became cheaper first loses what was waived. The caller moves the
+        stock, withdraws the surplus, and pays an order that has nothing outstanding.
+        """
+        assert self.delivery is not None and to.delivery is not None
+        previous = self.total
+        if self.is_on_credit and self.due_at == self.delivery.scheduled_for:
+            self.due_at = to.delivery.scheduled_for or self.due_at
+        self.lines, self.delivery, self.note, self.ready = to.lines, to.delivery, to.note, to.ready
+        self.charges, self.included_charges = to.charges, to.included_charges
+        self.adjustments, self.refunds, self.corrected_at = to.adjustments, to.refunds, at
+        if self.deposit >= self.total.amount:
+            self.deposit = 0
+        if self.status.is_paid and self.total.amount > previous.amount:
+            self.status, self.collect_later = OrderStatus.CONFIRMED, False
+            self.due_at = self.rest_asked_at = None
+        if self.is_on_credit:
+            self._start_credit(at, term)
+        surplus = max(self.settled - self.total.amount, 0)
+        if waived := min(surplus, self.written_off_as(WriteOffKind.WAIVED)):
+            entry = WriteOff(kind=WriteOffKind.WAIVED, amount=-waived, reason="", actor=actor, at=at)
+            self.write_offs += (entry,)
+        self._record(
+            OrderCorrected(
+                **self._event_fields(at),
+                number=self.number or "",
+                amount=self.total.amount,
+                previous_amount=previous.amount,
+                currency=self.currency,
+                changed=changed,
+                actor=actor,
+            )
+        )
+        return surplus - waived
 
     def request_correction(self, request: CorrectionRequest, *, at: datetime) -> None:
         """Note the customer's request. It takes the place and the time of one that is waiting."""

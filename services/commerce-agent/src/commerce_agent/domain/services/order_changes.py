@@ -1,7 +1,7 @@
 """Rules for changing a placed order.
 
-A placed order is never edited. A change is a new draft that names the order in ``replaces``, gets
-its own recap and consent, and cancels the original when it is confirmed.
+A change is a new draft that names the order in ``replaces``, gets its own recap and consent, and
+cancels the original when it is confirmed. Only staff edit an order in place: see `order_corrections`.
 """
 
 from dataclasses import replace

@@ -9,6 +9,8 @@ from dataclasses import replace
 
 from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
 from commerce_agent.domain.entities.order_line import OrderLine
+from commerce_agent.domain.entities.write_off import WriteOffKind
+from commerce_agent.domain.services.pricing import ChargeKind, sum_of
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery
 from commerce_agent.domain.value_objects.ids import LineId, VariantId
@@ -41,6 +43,46 @@ def require_correctable(order: Order) -> None:
         raise OrderNotCorrectable(detail, reason=reason)
 
 
+def require_repriceable(order: Order, after: Order) -> None:
+    """Raise `OrderNotCorrectable` unless the order's money can follow its new bill."""
+    if after.total == order.total:
+        return
+    if order.proof_at is not None:
+        raise OrderNotCorrectable(
+            "A payment proof is waiting. Approve or reject it first.", reason="proof"
+        )
+    if order.status.is_paid and not order.paid:
+        raise OrderNotCorrectable(
+            "Nothing was paid for this order, so its total cannot change.", reason="free"
+        )
+    if after.total.amount <= order.settled - order.paid - order.written_off_as(WriteOffKind.WAIVED):
+        raise OrderNotCorrectable(
+            "Nothing would be left to pay for. Cancel or refund the order.", reason="free"
+        )
+
+
+def changed_parts(order: Order, after: Order) -> tuple[str, ...]:
+    """Name what differs in a corrected copy, as the event ``order.corrected`` does."""
+    old, new = _parts(order), _parts(after)
+    return tuple(name for name in old if old[name] != new[name])
+
+
+def _parts(order: Order) -> dict[str, object]:
+    delivery = order.delivery
+    assert delivery is not None
+    return {
+        "recipient": (delivery.recipient_name, delivery.recipient_phone),
+        "address": (delivery.address, delivery.location),
+        "time": delivery.scheduled_for,
+        "items": order.lines,
+        "shipping": (
+            sum_of(order.charges, ChargeKind.SHIPPING),
+            delivery.quote.code if delivery.quote else "",
+        ),
+        "note": order.note,
+    }
+
+
 def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
     """Return the order's delivery with the requested values. A new address drops the old pin.
 
@@ -51,6 +93,8 @@ def corrected_delivery(order: Order, request: CorrectionRequest) -> Delivery:
         raise BadDelivery("This order is picked up, so it has no address.", field="address")
     names = ("recipient_name", "recipient_phone", "address", "location", "scheduled_for")
     given = {name: value for name in names if (value := getattr(request, name)) is not None}
+    if request.drops_time:
+        given.setdefault("scheduled_for", None)
     delivery = replace(order.delivery, **given)
     if delivery.address != order.delivery.address:
         return replace(delivery, location=request.location)

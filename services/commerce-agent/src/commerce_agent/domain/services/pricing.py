@@ -5,7 +5,7 @@ total = subtotal - discounts + shipping - shipping discount + service + added ta
 """
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from commerce_agent.domain.entities.order_line import OrderLine
@@ -124,6 +124,12 @@ class PriceTerms:
 
 
 NO_TERMS = PriceTerms()
+_REPRICED = (
+    ChargeKind.DISCOUNT,
+    ChargeKind.SHIPPING,
+    ChargeKind.SHIPPING_DISCOUNT,
+    ChargeKind.ROUNDING,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -186,6 +192,49 @@ def price(
     )
 
 
+def price_again(
+    agreed: Bill,
+    lines: Sequence[OrderLine],
+    shipping: Charge,
+    adjustments: Adjustments,
+    terms: PriceTerms,
+) -> Bill:
+    """Calculate a placed order's bill for corrected lines and shipping.
+
+    No discount grows. Flat fees and the unique amount stay, and so do the tax rates that it had.
+    """
+    currency = agreed.subtotal.currency
+    subtotal = sum((each.amount for each in lines), Money(0, currency))
+    was_off = [each for each in agreed.charges if each.kind is ChargeKind.DISCOUNT]
+    off = _at_most(discounts(lines, adjustments), agreed.charges)
+    was_taxed = agreed.included or tuple(filter(_is_rated, agreed.charges))
+    goods, was_goods = total(subtotal, off), total(agreed.subtotal, was_off)
+    is_included = bool(agreed.included) if was_taxed else terms.tax.included
+    if _taxes(was_goods, terms.tax) == was_taxed and is_included == terms.tax.included:
+        taxes = _taxes(goods, terms.tax)
+    else:  # the shop has changed its rates since
+        taxes = tuple(_scaled(each, goods.amount, was_goods.amount) for each in was_taxed)
+    kept = [each for each in agreed.charges if each.kind not in _REPRICED and not _is_rated(each)]
+    found = [
+        *off,
+        shipping,
+        *_at_most(_shipping_discount(shipping.amount, lines, adjustments), agreed.charges),
+        *(each for each in kept if each.kind is ChargeKind.SERVICE),
+        *(() if is_included else taxes),
+        *(each for each in kept if each.kind is not ChargeKind.SERVICE),
+    ]
+    unrounded, rounding = total(subtotal, found).amount, sum_of(agreed.charges, ChargeKind.ROUNDING)
+    if unrounded + rounding != agreed.total.amount:
+        rounding = _rounding(max(unrounded, 0), terms.round_to)
+    found.append(Charge(ChargeKind.ROUNDING, Money(rounding, currency)))
+    is_same = set(_non_zero(*found)) == set(agreed.charges)
+    return Bill(
+        subtotal=subtotal,
+        charges=agreed.charges if is_same else _non_zero(*found),
+        included=taxes if is_included else (),
+    )
+
+
 def discounts(lines: Sequence[OrderLine], adjustments: Adjustments) -> tuple[Charge, ...]:
     """Calculate the discounts on the goods: first the voucher, then staff's on what is left."""
     if not lines:
@@ -241,6 +290,23 @@ def total_before_payment(subtotal: Money, charged: Sequence[Charge]) -> Money:
 def _rounding(amount: int, step: int) -> int:
     rounded = divide_half_up(amount, step) * step if step else 0
     return rounded - amount if rounded else 0
+
+
+def _at_most(off: Iterable[Charge], agreed: Sequence[Charge]) -> list[Charge]:
+    """Limit each discount to what it took off the agreed bill."""
+    most = {(each.kind, each.label): each.amount.amount for each in agreed}
+    amounts = ((e, max(e.amount.amount, most.get((e.kind, e.label), 0))) for e in off)
+    return [replace(each, amount=replace(each.amount, amount=amount)) for each, amount in amounts]
+
+
+def _is_rated(charge: Charge) -> bool:
+    """Tell the tax and the percentage service charge from the flat one, which has no label."""
+    return charge.kind in (ChargeKind.TAX, ChargeKind.SERVICE) and bool(charge.label)
+
+
+def _scaled(charge: Charge, new: int, old: int) -> Charge:
+    amount = divide_half_up(charge.amount.amount * new, old)
+    return replace(charge, amount=replace(charge.amount, amount=amount))
 
 
 def _non_zero(*found: Charge) -> tuple[Charge, ...]:

@@ -130,6 +130,27 @@ def record_exchange(order: Order, items: RefundItems, *, at: datetime) -> int:
     return _sum(shares)
 
 
+def carry_refunds(order: Order, corrected: Order) -> Refunds:
+    """Split each of an order's refunds again, over the bill of its corrected copy.
+
+    A refund keeps its amount and its units. What those units no longer cost is spread over the rest.
+    """
+    done: list[Refund] = []
+    for refund, moved in zip(order.refunds.done, corrected.refunds.done, strict=True):
+        left = _unrefunded(replace(corrected, refunds=Refunds(done=tuple(done))))
+        counted = {each.item: each for each in moved.shares if each.quantity}
+        worth = by_items(left, {item: each.quantity for item, each in counted.items()})
+        part = min(refund.amount, _sum(worth))
+        after = _without(left, by_amount(worth, part))
+        after = _without(after, by_amount(after, refund.amount - part))
+        shares = []
+        for taken in _without(left, after):
+            had = counted.get(taken.item, Share(item=taken.item))
+            shares.append(replace(taken, quantity=had.quantity, restocked=had.restocked))
+        done.append(Refund(tuple(e for e in shares if e != Share(item=e.item)), refund.at))
+    return Refunds(done=tuple(done))
+
+
 def _note(order: Order, shares: Sequence[Share], restock: bool | None) -> None:
     asked = {each.item: each.quantity for each in shares if each.quantity}
     order.refunds = replace(order.refunds, asked=asked, owed=tuple(shares), restock=restock)

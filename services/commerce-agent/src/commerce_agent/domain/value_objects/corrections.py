@@ -34,6 +34,8 @@ class CorrectionRequest:
     address: str | None = None
     location: Location | None = None
     scheduled_for: datetime | None = None
+    drops_time: bool | None = None
+    """Without ``scheduled_for``, the order is wanted as soon as possible."""
     items: tuple[ItemChange, ...] = ()
     note: str | None = None
     """The order's note."""

@@ -47,6 +47,7 @@ from commerce_agent.domain.events.order_events import (
     OrderConfirmed,
     OrderDelivered,
     OrderExpired,
+    OrderCorrected,
     OrderPaid,
     OrderRefunded,
     OrderReopened,
@@ -172,7 +173,7 @@ _FLUSH_ORDER = (
 """The stores that hold aggregates or events, in the order in which they are flushed."""
 _ORDER_STATUS_EVENTS = (
     OrderConfirmed, OrderPaid, OrderShipped, OrderDelivered, OrderCancelled, OrderExpired,
-    OrderReopened,
+    OrderReopened, OrderCorrected,
 )  # fmt: skip
 """Events after which the state of the customer's conversations may be out of date."""
 
@@ -398,7 +399,7 @@ class SqlUnitOfWork:
             [
                 event.customer_id
                 for event in events
-                if isinstance(event, OrderPaid | OrderRefunded | OrderReversed | OrderReopened)
+                if isinstance(event, OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected)
             ]
             + [
                 (await self.orders.get(event.order_id)).customer_id

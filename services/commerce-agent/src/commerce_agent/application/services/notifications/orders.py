@@ -71,6 +71,7 @@ async def find_fallback(
 
 AUTHOR: Final = "platform"
 _PAID: Final = (NotificationKind.PAID, NotificationKind.HANDED_OVER)
+_ASKS_TO_PAY: Final = (NotificationKind.CHANGED, NotificationKind.CORRECTED, NotificationKind.REST_DUE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,7 +139,11 @@ class OrderNotifier:
         if occasion in _PAID and sum(order.id in each.applied for each in receipts) > 1:
             parts = standing_note("parts", order.total, language)
             values["money_note"] = values["money_note"] or parts
-        values["reason"] = ""
+        if occasion is NotificationKind.CORRECTED:
+            surplus = _amount(claim, occasion, order, receipts)
+            values["money_note"] = standing_note("surplus", surplus, language) if surplus.amount else ""
+        is_declined = occasion is NotificationKind.CORRECTION_DECLINED
+        values["reason"] = order.requested.reason if order.requested and is_declined else ""
         if occasion is NotificationKind.PROOF_REJECTED:
             values["reason"] = await _rejection_reason(uow, order, receipts)
             if values["reason"] is None:
@@ -160,8 +165,7 @@ class OrderNotifier:
             fallback=await find_fallback(uow, conversation, occasion, language, values),
             image=instructions.image if instructions and instructions.text in text else None,
         )
-        asks_to_pay = occasion in (NotificationKind.CHANGED, NotificationKind.REST_DUE)
-        if asks_to_pay and order.needs_link and instructions is None:
+        if occasion in _ASKS_TO_PAY and order.needs_link and instructions is None:
             await uow.tx.enqueue(instructions_task(order.id))  # it has no live link
 
 
@@ -199,11 +203,12 @@ async def _rejection_reason(
 
 
 def _repeat_suffix(occasion: NotificationKind, order: Order, payments: Sequence[Payment]) -> str:
-    """Tell a notification from an earlier one of its kind: of a reversed payment, or a number."""
+    """Tell a notification from an earlier one of its kind: of another payment, or a number."""
     if occasion is NotificationKind.TRACKING_SET:
         return f" {order.version}"
     reversals = sum(1 for each in payments if each.reversed_by)
-    return f" {reversals}" if reversals and occasion in _PAID else ""
+    suffix = " ".join(str(each) for each in (reversals, order.corrected_at) if each)
+    return f" {suffix}" if suffix and occasion in _PAID else ""
 
 
 def _amount(
@@ -216,7 +221,7 @@ def _amount(
         unpaid = order.written_off_as(WriteOffKind.WAIVED) + credit
         return Money(order.total.amount - unpaid, order.currency)
     amount = claim.payload["amount"]
-    if occasion is NotificationKind.UNMATCHED:  # a part may have been applied since
+    if occasion in (NotificationKind.UNMATCHED, NotificationKind.CORRECTED):  # it may be gone since
         amount = min(amount, sum(each.balance.unapplied for each in payments))
     return Money(amount, claim.payload["currency"])
 
@@ -239,7 +244,9 @@ def _is_still_true(
         return is_owed and not is_being_confirmed(order, payments)
     if occasion is NotificationKind.PAYMENT_REVERSED:
         return not order.status.is_paid
-    if occasion is NotificationKind.CHANGED:
+    if occasion is NotificationKind.CORRECTION_DECLINED:
+        return bool(order.requested and order.requested.reason)
+    if occasion in (NotificationKind.CHANGED, NotificationKind.CORRECTED):
         return order.status is OrderStatus.CONFIRMED or order.status.is_paid
     if occasion is NotificationKind.EXPIRED:
         return order.status is OrderStatus.EXPIRED

@@ -1,4 +1,7 @@
-"""Copies costs to the lines of a placed order. `Order` has no cost, so it cannot leak one."""
+"""Keeps what the reports need of a placed order. `Order` has no cost, so it cannot leak one."""
+
+from collections.abc import Mapping
+from uuid import UUID
 
 from sqlalchemy import text
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -9,13 +12,61 @@ from commerce_agent.domain.services.refund_shares import paid_shares
 _RECORD = text(
     """
     UPDATE order_lines l SET net = (CAST(:nets AS bigint[]))[l.position + 1],
-        cost = (SELECT cost FROM variants WHERE tenant_id = :tenant AND id = l.variant_id)
+        cost = coalesce((CAST(:costs AS bigint[]))[l.position + 1],
+                        (SELECT cost FROM variants WHERE tenant_id = :tenant AND id = l.variant_id))
     WHERE l.tenant_id = :tenant AND l.order_id = :order
+    """
+)
+_CLOSE_BILL = text(
+    """
+    WITH lines AS (
+        SELECT position, product_id, variant_id, quantity, unit_price, cost, net
+        FROM order_lines WHERE tenant_id = :tenant AND order_id = :order
+    ), sale AS (
+        SELECT max(at) AS at FROM sale_entries
+        WHERE tenant_id = :tenant AND order_id = :order AND kind = 'completed'
+    ), kept AS (
+        UPDATE orders o SET earlier_bills = earlier_bills || jsonb_build_object(
+            'sold_at', sale.at, 'total', total, 'subtotal', subtotal, 'charges', charges,
+            'included_charges', included_charges, 'refunds', refunds,
+            'lines', (SELECT jsonb_agg(lines) FROM lines))
+        FROM sale WHERE o.tenant_id = :tenant AND o.id = :order
+          AND sale.at > coalesce(CAST(earlier_bills -> -1 ->> 'sold_at' AS timestamptz), 'epoch')
+    ), sold_again AS (
+        INSERT INTO sale_entries (tenant_id, order_id, kind, at)
+        SELECT :tenant, :order, kind, greatest(sale.at, :at) + step * interval '1 microsecond'
+        FROM sale, (VALUES ('reversed', 1), ('completed', 2)) entries (kind, step) WHERE :stays_sold
+    ), noted AS (
+        INSERT INTO report_changes (tenant_id, subject_id, since) VALUES (:tenant, :order, 'epoch')
+    )
+    SELECT variant_id, cost FROM lines
     """
 )
 
 
-async def record_costs(connection: AsyncConnection, order: Order) -> None:
-    """Store each line's present unit cost and what it sells for, net of discounts and tax."""
+async def record_costs(
+    connection: AsyncConnection, order: Order, known: Mapping[UUID, int | None] | None = None
+) -> None:
+    """Store what each line sells for, net of discounts and tax, and its variant's unit cost.
+
+    That is the ``known`` cost, or else the present one.
+    """
     nets = [share.net for share in paid_shares(order)[: len(order.lines)]]
-    await connection.execute(_RECORD, {"tenant": order.tenant_id, "order": order.id, "nets": nets})
+    costs = [(known or {}).get(each.variant_id) for each in order.lines]
+    values = {"tenant": order.tenant_id, "order": order.id, "nets": nets, "costs": costs}
+    await connection.execute(_RECORD, values)
+
+
+async def close_bill(
+    connection: AsyncConnection, order: Order, *, stays_sold: bool
+) -> dict[UUID, int | None]:
+    """Keep a sold order's bill before a correction overwrites it, and return its variants' costs.
+
+    An order that ``stays_sold`` has its sale taken back and entered again, so that the difference
+    counts on the day of the correction.
+    """
+    key = {"tenant": order.tenant_id, "order": order.id}
+    rows = await connection.execute(
+        _CLOSE_BILL, key | {"at": order.corrected_at, "stays_sold": stays_sold}
+    )
+    return {row.variant_id: row.cost for row in rows}

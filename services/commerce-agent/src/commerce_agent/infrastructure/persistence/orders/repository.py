@@ -56,7 +56,7 @@ from commerce_agent.infrastructure.persistence.orders.correction_rows import (
     requested_row,
     to_requested,
 )
-from commerce_agent.infrastructure.persistence.orders.costs import record_costs
+from commerce_agent.infrastructure.persistence.orders.costs import close_bill, record_costs
 from commerce_agent.infrastructure.persistence.orders.pricing_rows import (
     adjustments_row,
     charge_rows,
@@ -237,6 +237,10 @@ class SqlOrderRepository:
             if order.confirmed_at is not None:
                 await record_costs(self._connection, order)
         for order, changes, before in self._identity_map.changed():
+            costs = None
+            if "corrected_at" in changes and changes.keys() & {"lines", "charges"}:
+                stays_sold = order.status.is_paid and OrderStatus(before["status"]).is_paid
+                costs = await close_bill(self._connection, order, stays_sold=stays_sold)
             own = {name: value for name, value in changes.items() if name != "lines"}
             await write_changes(
                 self._connection,
@@ -247,8 +251,8 @@ class SqlOrderRepository:
             )
             if "lines" in changes:
                 await self._write_lines(order, changes["lines"], before=before["lines"])
-            if "confirmed_at" in changes and before["confirmed_at"] is None:
-                await record_costs(self._connection, order)
+            if costs or ("confirmed_at" in changes and before["confirmed_at"] is None):
+                await record_costs(self._connection, order, costs)
         return self._identity_map.settle()
 
     async def _first(self, which: Any) -> Order | None:
@@ -259,7 +263,7 @@ class SqlOrderRepository:
     async def _write_lines(
         self, order: Order, lines: Sequence[OrderLine], *, before: Sequence[OrderLine]
     ) -> None:
-        """Replace all lines. A basket is small, and lines change only while it is a draft."""
+        """Replace all lines. An order has few."""
         if before:
             await self._connection.execute(
                 delete(order_lines).where(

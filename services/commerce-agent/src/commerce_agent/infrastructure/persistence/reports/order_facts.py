@@ -68,13 +68,24 @@ order on which its payment was entered."""
 
 _SALES = """
     sales AS MATERIALIZED (
-        SELECT o.*, s.at AS paid_at, s.ended_at,
+        SELECT o.id, o.currency, o.write_offs, b.lines, coalesce(b.total, o.total) AS total,
+               coalesce(b.subtotal, o.subtotal) AS subtotal,
+               coalesce(b.charges, o.charges) AS charges,
+               coalesce(b.included_charges, o.included_charges) AS included_charges,
+               coalesce(b.refunds, o.refunds) AS refunds, s.at AS paid_at, s.ended_at,
+               CASE WHEN s.at > CAST(o.earlier_bills -> 0 ->> 'sold_at' AS timestamptz)
+                    THEN 'epoch' ELSE s.at END AS refunds_from,
                CASE s.ending WHEN 'reversed' THEN s.ended_at END AS reversed_at
         FROM sold o, LATERAL (
             SELECT kind, at, lead(at) OVER w AS ended_at, lead(kind) OVER w AS ending
             FROM sale_entries WHERE tenant_id = :tenant AND order_id = o.id
               AND kind NOT IN ('voided', 'cancelled')
             WINDOW w AS (ORDER BY at, kind)) s
+        LEFT JOIN LATERAL (
+            SELECT * FROM jsonb_to_recordset(o.earlier_bills) b (
+                sold_at timestamptz, total int8, subtotal int8, charges jsonb,
+                included_charges jsonb, refunds jsonb, lines jsonb)
+            WHERE sold_at >= s.at ORDER BY sold_at LIMIT 1) b ON true
         WHERE s.kind = 'completed'
     ), bills AS (
         SELECT s.*, t.* FROM sales s, LATERAL (VALUES (paid_at, 1), (reversed_at, -1)) t (at, sign)
@@ -85,7 +96,19 @@ _SALES = """
     )
 """
 """Each time that an order was paid in full. A reversal takes back its bill and its goods; a full
-refund only the goods, because refunds are a line of their own."""
+refund only the goods, because refunds are a line of their own. A correction is a reversal and a new
+sale, which counts the earlier refunds again. Each sale has the bill of its time."""
+
+_LINES = """
+    SELECT position, product_id, variant_id, quantity, unit_price, cost, net FROM order_lines
+    WHERE tenant_id = :tenant AND order_id = o.id AND o.lines IS NULL
+    UNION ALL
+    SELECT * FROM jsonb_to_recordset(o.lines) l (
+        position int, product_id uuid, variant_id uuid, quantity int, unit_price int8, cost int8,
+        net int8)
+    OFFSET 0
+"""
+"""The lines of the sale ``o``."""
 
 _BILLS = """
     SELECT o.id, o.at, f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
@@ -117,13 +140,13 @@ _BILLS = """
         FROM jsonb_to_recordset(o.refunds -> 'done') r (at timestamptz, shares jsonb,
                                                          is_exchange boolean),
             jsonb_to_recordset(r.shares) s (tax int8)
-        WHERE r.is_exchange IS NULL AND r.at >= o.paid_at
+        WHERE r.is_exchange IS NULL AND r.at >= o.refunds_from
     ) f (at, metric, key, value) WHERE f.at <= coalesce(o.reversed_at, 'infinity')
 """
 """The parts of bills. Only a voucher's discount has a label. A refund returns tax only while the
 bill counts, so that of a deposit returns none."""
 
-_PROFIT = """
+_PROFIT = f"""
     SELECT o.id, greatest(o.at, step.at), f.metric, f.key, o.sign * f.value FROM bills o, LATERAL (
         SELECT o.subtotal + coalesce(sum(amount), 0) AS net FROM (
             SELECT amount FROM jsonb_to_recordset(o.charges) c (kind text, amount int8)
@@ -133,7 +156,7 @@ _PROFIT = """
     ) items, LATERAL (
         SELECT position, quantity, cost, coalesce(
             net, round(items.net * quantity * unit_price / greatest(o.subtotal, 1))::int8) AS net
-        FROM order_lines WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0
+        FROM ({_LINES}) lines
     ) l, LATERAL (
         SELECT o.paid_at, l.net, l.quantity
         UNION ALL
@@ -142,7 +165,7 @@ _PROFIT = """
                                                          is_exchange boolean),
             jsonb_to_recordset(r.shares) s (item text, net int8, restocked int)
         WHERE s.item = (l.position + 1)::text
-          AND (r.at >= o.paid_at OR r.is_exchange)
+          AND (r.at >= o.refunds_from OR r.is_exchange)
           AND r.at <= coalesce(o.reversed_at, 'infinity')
         UNION ALL
         -- an earlier release did not record the parts of a refund
@@ -152,7 +175,7 @@ _PROFIT = """
         VALUES ('profit', CASE WHEN l.cost IS NULL THEN 'uncosted' ELSE 'sales' END, step.net),
                ('profit', 'cost', coalesce(l.cost, 0) * step.units)
     ) f (metric, key, value)
-"""
+"""  # noqa: S608 - constants
 """The parts of gross profit. A refund takes back its sales, and the cost of restocked units."""
 
 _METHOD_ORDERS = """
@@ -182,7 +205,7 @@ ORDER_FIGURES: Final = f"""
     sold AS MATERIALIZED (
         SELECT o.* FROM changed, LATERAL (
             SELECT id, currency, total, confirmed_at, subtotal, charges, included_charges, refunds,
-                   write_offs, adjustments -> 'exchange_of' IS NULL AS is_sale
+                   write_offs, earlier_bills, adjustments -> 'exchange_of' IS NULL AS is_sale
             FROM orders WHERE tenant_id = :tenant AND id = changed.id AND NOT is_test OFFSET 0) o
     ), {_MOVES}, {_SALES}, {EXCHANGES}, applied AS (
         SELECT * FROM moves WHERE metric NOT IN ('refunds', 'unapplied')
@@ -196,8 +219,7 @@ ORDER_FIGURES: Final = f"""
         SELECT id, at, 'method_sales', method, amount FROM applied
         UNION ALL
         SELECT o.id, o.at, f.metric, f.key::text, o.sign * f.value FROM goods o,
-            LATERAL (SELECT product_id, variant_id, quantity, unit_price FROM order_lines
-                     WHERE tenant_id = :tenant AND order_id = o.id OFFSET 0) l,
+            LATERAL ({_LINES}) l,
             LATERAL (VALUES ('product_units', l.product_id, l.quantity),
                             ('product_sales', l.product_id, l.quantity * l.unit_price),
                             ('variant_units', l.variant_id, l.quantity),

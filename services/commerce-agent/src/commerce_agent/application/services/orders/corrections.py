@@ -1,0 +1,222 @@
+"""Correcting a placed order in place, with the effects on its stock and its money."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from commerce_agent.application.services.delivery import DeliveryService, ShippingQuoteNeeded
+from commerce_agent.application.services.orders.correction_pricing import (
+    NO_CHOICE,
+    ShippingChoice,
+    corrected_order,
+    quote_from,
+    unpriced_parcel,
+)
+from commerce_agent.application.services.orders.correction_requests import resolve_request_ticket
+from commerce_agent.application.services.payments.applications import complete_sale
+from commerce_agent.application.services.payments.escalations import (
+    escalate_unapplied,
+    resolve_overdue,
+)
+from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.tasks import check_task, correction_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.order import Order, RecapOutdated
+from commerce_agent.domain.entities.order_errors import NoRequestWaiting
+from commerce_agent.domain.services.delivery.couriers import ShippingOffer
+from commerce_agent.domain.services.line_prices import units_by_product
+from commerce_agent.domain.services.optimistic_lock import expect_version
+from commerce_agent.domain.services.order_corrections import (
+    NothingToCorrect,
+    OrderNotCorrectable,
+    changed_parts,
+    require_correctable,
+)
+from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.value_objects.corrections import CorrectionRequest
+from commerce_agent.domain.value_objects.delivery import ShippingQuote
+from commerce_agent.domain.value_objects.ids import OrderId
+from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.domain.value_objects.pricing import Refunds
+from shared.kernel.ids import TenantId
+from shared.kernel.money import Money
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Correction:
+    """A correction as staff make it."""
+
+    request: CorrectionRequest | None = None
+    """``None`` takes the customer's waiting request as it is."""
+    answers_request: bool = False
+    """The customer's waiting request counts as approved, although staff made their own."""
+    shipping: ShippingChoice = NO_CHOICE
+    actor: str
+    expected_total: int | None = None
+    expected_version: int | None = None
+    notify: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CorrectedOrder:
+    order: Order
+    before: Order
+    changed: tuple[str, ...]
+    """As `changed_parts` names them."""
+    surplus: Money
+    """The money that became unapplied."""
+    offer: ShippingOffer | None = None
+    """The couriers' rates, if they were asked."""
+
+
+@dataclass(frozen=True, slots=True)
+class CorrectionService:
+    uow: UnitOfWorkFactory
+    shipping: DeliveryService
+
+    async def correct(
+        self, tenant_id: TenantId, order_id: OrderId, wanted: Correction, *, is_trial: bool = False
+    ) -> CorrectedOrder:
+        """Correct the order and send the customer its summary. Changing nothing does nothing.
+
+        A trial does every check, and stores nothing.
+
+        Raises:
+            OrderNotFound, OrderNotCorrectable, NoRequestWaiting, NothingToCorrect, OutOfStock.
+            VersionConflict, RecapOutdated: the order or its new total is not the expected one.
+            And as `corrected_order` and `DeliveryService.offer` do.
+        """
+        try:
+            return await self._correct(tenant_id, order_id, wanted, None, is_trial)
+        except ShippingQuoteNeeded:  # couriers are asked outside the transaction
+            async with self.uow(tenant_id) as uow:
+                order = await uow.orders.get(order_id)
+                parcel = await unpriced_parcel(uow, order, _request_for(order, wanted))
+        offer = await self.shipping.offer_for(parcel)
+        offer, quote = quote_from(offer, order, wanted.shipping)
+        corrected = await self._correct(tenant_id, order_id, wanted, quote, is_trial)
+        return replace(corrected, offer=offer)
+
+    async def _correct(
+        self,
+        tenant_id: TenantId,
+        order_id: OrderId,
+        wanted: Correction,
+        quote: ShippingQuote | None,
+        is_trial: bool,
+    ) -> CorrectedOrder:
+        async with self.uow(tenant_id) as uow:
+            order, at = await uow.orders.get(order_id), await uow.now()
+            expect_version(order.version, wanted.expected_version)
+            before, request = replace(order), _request_for(order, wanted)
+            after = await corrected_order(uow, order, request, wanted.shipping, quote, at=at)
+            changed, surplus = changed_parts(order, after), 0
+            if wanted.expected_total not in (None, after.total.amount):
+                raise RecapOutdated("A price or fee has changed. Check the new total.")
+            if changed:
+                await _require_free(uow, order, after, changed)
+                surplus = await _apply(uow, order, after, changed, actor=wanted.actor, at=at)
+            is_answer = wanted.request is None or wanted.answers_request
+            if is_answer:
+                order.approve_request()
+                await resolve_request_ticket(uow, order, actor=wanted.actor, at=at)
+            money = Money(surplus, order.currency)
+            if wanted.notify and (changed or is_answer):
+                await uow.tx.enqueue(correction_task(order.id, money))
+            if not is_trial:
+                await uow.commit()
+        return CorrectedOrder(order=order, before=before, changed=changed, surplus=money)
+
+
+def _request_for(order: Order, wanted: Correction) -> CorrectionRequest:
+    require_correctable(order)
+    if wanted.request is not None:
+        return wanted.request
+    if order.waiting_request is None:
+        raise NoRequestWaiting
+    if replace(order.waiting_request, words="") == CorrectionRequest():
+        raise NothingToCorrect("The request has only the customer's words. Enter the change.")
+    return order.waiting_request
+
+
+async def _require_free(
+    uow: UnitOfWork, order: Order, after: Order, changed: Sequence[str]
+) -> None:
+    """Raise `OrderNotCorrectable` if a booking or money under way relies on what would change."""
+    has_new_total = after.total != order.total
+    has_other_goods = units_by_product(after.lines) != units_by_product(order.lines)
+    is_other_parcel = has_other_goods or {"recipient", "address", "shipping"} & set(changed)
+    if (has_new_total or is_other_parcel) and await uow.shipments.live_of(order.id):
+        raise OrderNotCorrectable(
+            "A courier is booked for this order. Cancel the booking first.", reason="booked"
+        )
+    if (after.lines, after.charges) == (order.lines, order.charges):
+        return
+    for receipt in await uow.payments.receipts_of(order.id):
+        is_unsettled = receipt.refund_due or receipt.status is PaymentStatus.DISPUTED
+        if is_unsettled and order.id in receipt.applied:
+            raise OrderNotCorrectable(
+                "A refund or a dispute is under way. Wait until it ends.", reason="money_moving"
+            )
+    if has_new_total and order.has_unique_amount and order.expires_at is not None:
+        amount = range(after.due_now.amount, after.due_now.amount + 1)
+        if await uow.orders.transfer_totals(amount, for_order=order):
+            raise OrderNotCorrectable(
+                "Another order waits for a transfer of the new total. Use Change the order.",
+                reason="amount_taken",
+            )
+
+
+async def _apply(
+    uow: UnitOfWork, order: Order, after: Order, changed: Sequence[str], *, actor: str, at: datetime
+) -> int:
+    """Make the order like ``after``, and return the money that it no longer needs."""
+    before, tenant = replace(order), await uow.tenants.get(order.tenant_id)
+    await uow.stock.lock(order, after)
+    term = tenant.payment_settings.deposits.term
+    surplus = order.correct(after, changed=tuple(changed), actor=actor, at=at, term=term)
+    await _move_stock(uow, before, order)
+    await _unapply(uow, order, surplus, actor=actor, at=at)
+    if order.total != before.total:
+        for link in await uow.payments.of_order(order.id):
+            if link.status.is_open:  # it asks for the old amount
+                link.close(at=at)
+                await uow.tx.enqueue(check_task(link.id))
+    if order.due_at != before.due_at:
+        await resolve_overdue(uow, before, at=at)
+    if order.is_part_paid and not order.outstanding.amount:
+        await complete_sale(uow, order, at=at)
+    elif order.expires_at and order.reservation_start(at) > before.reservation_start(at):
+        order.hold_until(order.reservation_start(at) + hold_for(tenant, order, at), at=at)
+    await follow_rest(uow, order, at=at)
+    return surplus
+
+
+async def _move_stock(uow: UnitOfWork, before: Order, after: Order) -> None:
+    """Give back and take again the variants whose units changed, or all if they are unsold now."""
+    moved = {
+        each.variant_id
+        for each in (*before.lines, *after.lines)
+        if before.units_of(each.variant_id) != after.units_of(each.variant_id)
+        or before.holds_stock != after.holds_stock
+    }
+
+    def part(order: Order) -> Order:
+        lines = (each for each in order.refunds.remaining(order.lines) if each.variant_id in moved)
+        return replace(order, lines=tuple(lines), refunds=Refunds())
+
+    await (uow.stock.release if before.holds_stock else uow.stock.put_back)(part(before))
+    await uow.stock.reserve(part(after))
+    if not after.holds_stock:
+        await uow.stock.consume(part(after))
+
+
+async def _unapply(uow: UnitOfWork, order: Order, amount: int, *, actor: str, at: datetime) -> None:
+    """Take an amount off the order's receipts, the newest first, each with its ticket."""
+    receipts = await uow.payments.receipts_of(order.id)
+    for receipt in sorted(receipts, key=lambda each: each.created_at, reverse=True):
+        if part := min(amount, receipt.applied.get(order.id, 0)):
+            receipt.unapply(order.id, part, actor=actor, at=at)
+            order.withdraw(part)
+            await escalate_unapplied(uow, order, receipt)
+            amount -= part
