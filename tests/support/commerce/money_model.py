@@ -20,6 +20,8 @@ class Sale:
     stage: str = "unfulfilled"
     deposit: int = 0
     written_off: int = 0
+    waived: int = 0
+    """The part of ``written_off`` that no bank or courier kept."""
     refunded: int = 0
     """What was returned while it was paid in full, which does not become due again."""
     refunded_units: Counter = field(default_factory=Counter)
@@ -124,10 +126,23 @@ class Model:
     def reopen(self, sale):
         if sale.state not in ("paid", "confirmed"):
             return
-        sale.state, sale.written_off = "confirmed", 0
+        sale.state, sale.written_off, sale.waived = "confirmed", 0, 0
         sale.collect_later |= sale.stage == "delivered" and not sale.is_cash
         if not self.runs_unpaid(sale):
             sale.stage = "unfulfilled"
+
+    def correct(self, sale, remaining, total):
+        """Follow a correction. A surplus ends a waiver, then leaves the newest receipts."""
+        sale.units, sale.total = remaining + sale.refunded_units, total
+        if sale.state == "paid" and self.due(sale) > 0:
+            sale.state, sale.collect_later = "confirmed", False
+        if self.due(sale) <= 0:
+            sale.state, waived = "paid", min(sale.waived, -self.due(sale))
+            sale.waived, sale.written_off = sale.waived - waived, sale.written_off - waived
+            for receipt in sorted(self.receipts, key=lambda each: each.id, reverse=True):
+                receipt.applied[sale] -= min(receipt.applied[sale], -self.due(sale))
+        if sale.deposit >= total:
+            sale.deposit = 0
 
     def pay_out(self, receipt, amount, sale=None):
         receipt.returned += amount

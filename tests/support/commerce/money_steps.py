@@ -12,10 +12,12 @@ import pytest
 
 from commerce_agent.application.services.catalogue import ProductService
 from commerce_agent.application.services.customers.customer_service import CustomerService
+from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.variant import VariantDraft
+from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.delivery import PICK_UP
 from commerce_agent.domain.value_objects.deposits import DepositRule, DepositSettings
 from commerce_agent.domain.value_objects.payments import CodRule, ManualMethod, PaymentMethod
@@ -217,6 +219,7 @@ class Steps:
     async def waive(self):
         sale = self.sale("confirmed", where=self.model.paid)
         await self.manual.waive(self.tenant, sale.id, reason="regular", actor="Dewi")
+        sale.waived += self.model.due(sale)
         sale.written_off, sale.state = sale.written_off + self.model.due(sale), "paid"
 
     @step(4)
@@ -318,6 +321,30 @@ class Steps:
         for receipt in sorted(self.model.receipts, key=lambda each: each.id):
             if carried := min(receipt.applied.pop(old, 0), self.model.due(new)):
                 self.model.apply(receipt, new, carried)
+
+    @step(7)
+    async def correct_items(self):
+        """The product prices the change, and the model bounds the price."""
+        sale = self.sale("paid", "confirmed", where=lambda s: not s.has_left)
+        wanted = self.note(Counter({sku: self.rng.randint(0, 3) for sku in PRICES}))
+        more = 1.1 * sum((wanted[sku] - sale.remaining[sku]) * PRICES[sku] for sku in PRICES)
+        if not wanted.total() or sale.total + more < sale.refunded + sale.written_off + 1_000:
+            raise NotNow
+        items = tuple(
+            ItemChange(
+                line_id=each.id if sale.units[each.sku] else None,
+                product_id=self.product.id,
+                variant_id=each.id,
+                quantity=wanted[each.sku],
+            )
+            for each in self.product.variants
+            if sale.units[each.sku] or wanted[each.sku]
+        )
+        correction = Correction(request=CorrectionRequest(items=items), actor="Dewi")
+        service = CorrectionService(self.shop.orders.uow, shipping=None)
+        total = (await service.correct(self.tenant, sale.id, correction)).order.total.amount
+        assert abs(total - sale.total - more) <= (501 if sale.is_cash else 1)
+        self.model.correct(sale, +wanted, self.note(total))
 
     @step(1)
     async def cancel_unpaid(self):

@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ai_platform.audit import books, orders, payment_methods, payments
+from ai_platform.audit import books, orders, payment_methods, payments, vouchers
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from commerce_agent.application.ports.cash_book import CashBookFilter
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.slow
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("MONEY_SEEDS", "1-2").split("-"))
 STEPS = 120
-RULES = (*orders.RULES, *payments.RULES, *payment_methods.RULES, *books.RULES)
+RULES = (*orders.RULES, *payments.RULES, *payment_methods.RULES, *books.RULES, *vouchers.RULES)
 NEVER_LATE = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
 
 
@@ -85,6 +85,10 @@ def check_books(days, today, model):
     assert total("unapplied") == sum(each.unapplied for each in model.receipts)
     assert total("order_totals") == sum(each.total for each in sold)
     assert total("waived") + total("collection_fees") == sum(each.written_off for each in sold)
+    units = sum(
+        n for each in days.values() for (m, _), n in each["report"].items() if m == "variant_units"
+    )
+    assert units == sum(each.units.total() for each in model.sales if each.state == "paid")
     assert sum(row.orders_paid for row in rows) == len(sold)
 
 

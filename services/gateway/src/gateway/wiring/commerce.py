@@ -18,6 +18,8 @@ from commerce_agent.application.services.knowledge.questions import QuestionServ
 from commerce_agent.application.services.knowledge.search import KnowledgeSearch
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -137,6 +139,7 @@ def build_commerce(resources: Resources) -> CommerceServices:
     couriers = HttpCourierGateways.of(resources.settings)
     database.on_close(couriers.aclose)
     delivery_settings = DeliverySettings(uow, resources.keys, couriers)
+    shipping = DeliveryService(uow, delivery_settings)
     manual_payments = ManualPaymentService(uow, checks, random.Random())
     tenants = TenantService(uow, SqlTenantRegistry(database), resources.keys, utc_now)
     return CommerceServices(
@@ -177,7 +180,9 @@ def build_commerce(resources: Resources) -> CommerceServices:
         voucher_queries=SqlVoucherQueries(database),
         order_adjustments=OrderAdjustmentService(uow),
         staff_orders=StaffOrderService(uow),
-        shipping=DeliveryService(uow, delivery_settings),
+        corrections=CorrectionService(uow, shipping),
+        correction_requests=CorrectionRequests(uow),
+        shipping=shipping,
         shipments=ShipmentService(uow, delivery_settings),
         shipment_queries=SqlShipmentQueries(database),
         payments=PaymentService(uow, resources.gateways, checks, random.Random()),

@@ -46,6 +46,8 @@ from commerce_agent.application.services.label_service import LabelService
 from commerce_agent.application.services.notifications.templates import NotificationTemplateService
 from commerce_agent.application.services.orders.adjustments import OrderAdjustmentService
 from commerce_agent.application.services.orders.cash_orders import CashOrderService
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
+from commerce_agent.application.services.orders.corrections import CorrectionService
 from commerce_agent.application.services.orders.deposits import DepositService
 from commerce_agent.application.services.orders.export import OrderExport
 from commerce_agent.application.services.orders.order_service import OrderService
@@ -278,6 +280,8 @@ class CommerceServices:
     voucher_queries: SqlVoucherQueries
     order_adjustments: OrderAdjustmentService
     staff_orders: StaffOrderService
+    corrections: CorrectionService
+    correction_requests: CorrectionRequests
     shipping: DeliveryService
     shipments: ShipmentService
     shipment_queries: SqlShipmentQueries

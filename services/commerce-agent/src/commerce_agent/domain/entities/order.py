@@ -817,7 +817,8 @@ class Order(Aggregate):
         transitions. One that became cheaper first loses what was waived. The caller moves the
         stock, withdraws the surplus, and pays an order that has nothing outstanding.
         """
-        assert self.delivery is not None and to.delivery is not None
+        assert self.delivery is not None
+        assert to.delivery is not None
         previous = self.total
         if self.is_on_credit and self.due_at == self.delivery.scheduled_for:
             self.due_at = to.delivery.scheduled_for or self.due_at
@@ -833,7 +834,9 @@ class Order(Aggregate):
             self._start_credit(at, term)
         surplus = max(self.settled - self.total.amount, 0)
         if waived := min(surplus, self.written_off_as(WriteOffKind.WAIVED)):
-            entry = WriteOff(kind=WriteOffKind.WAIVED, amount=-waived, reason="", actor=actor, at=at)
+            entry = WriteOff(
+                kind=WriteOffKind.WAIVED, amount=-waived, reason="", actor=actor, at=at
+            )
             self.write_offs += (entry,)
         self._record(
             OrderCorrected(

@@ -1,7 +1,7 @@
 """Rules for changing a placed order.
 
 A change is a new draft that names the order in ``replaces``, gets its own recap and consent, and
-cancels the original when it is confirmed. Only staff edit an order in place: see `order_corrections`.
+cancels the original when it is confirmed. Staff can also correct an order in place.
 """
 
 from dataclasses import replace

@@ -44,9 +44,7 @@ def require_correctable(order: Order) -> None:
 
 
 def require_repriceable(order: Order, after: Order) -> None:
-    """Raise `OrderNotCorrectable` unless the order's money can follow its new bill."""
-    if after.total == order.total:
-        return
+    """Raise `OrderNotCorrectable` unless the order's money can follow its new total."""
     if order.proof_at is not None:
         raise OrderNotCorrectable(
             "A payment proof is waiting. Approve or reject it first.", reason="proof"

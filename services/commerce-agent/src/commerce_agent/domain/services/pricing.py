@@ -224,7 +224,7 @@ def price_again(
         *(each for each in kept if each.kind is not ChargeKind.SERVICE),
     ]
     unrounded, rounding = total(subtotal, found).amount, sum_of(agreed.charges, ChargeKind.ROUNDING)
-    if unrounded + rounding != agreed.total.amount:
+    if terms.round_to and unrounded + rounding != agreed.total.amount:
         rounding = _rounding(max(unrounded, 0), terms.round_to)
     found.append(Charge(ChargeKind.ROUNDING, Money(rounding, currency)))
     is_same = set(_non_zero(*found)) == set(agreed.charges)

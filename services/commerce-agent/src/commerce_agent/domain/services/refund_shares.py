@@ -130,25 +130,28 @@ def record_exchange(order: Order, items: RefundItems, *, at: datetime) -> int:
     return _sum(shares)
 
 
-def carry_refunds(order: Order, corrected: Order) -> Refunds:
-    """Split each of an order's refunds again, over the bill of its corrected copy.
+def refit_refunds(order: Order) -> None:
+    """Fit the refunds of a corrected order to its new bill.
 
-    A refund keeps its amount and its units. What those units no longer cost is spread over the rest.
+    Each keeps its amount and its units. What a share no longer holds is spread over the others.
     """
-    done: list[Refund] = []
-    for refund, moved in zip(order.refunds.done, corrected.refunds.done, strict=True):
-        left = _unrefunded(replace(corrected, refunds=Refunds(done=tuple(done))))
-        counted = {each.item: each for each in moved.shares if each.quantity}
-        worth = by_items(left, {item: each.quantity for item, each in counted.items()})
-        part = min(refund.amount, _sum(worth))
-        after = _without(left, by_amount(worth, part))
-        after = _without(after, by_amount(after, refund.amount - part))
-        shares = []
-        for taken in _without(left, after):
-            had = counted.get(taken.item, Share(item=taken.item))
-            shares.append(replace(taken, quantity=had.quantity, restocked=had.restocked))
-        done.append(Refund(tuple(e for e in shares if e != Share(item=e.item)), refund.at))
-    return Refunds(done=tuple(done))
+    refunds, order.refunds = order.refunds.done, Refunds()
+    for refund in refunds:
+        left, had = _unrefunded(order), {each.item: each for each in refund.shares}
+        kept = [_within(had.get(each.item, Share(item=each.item)), each) for each in left]
+        rest = _without(left, kept)
+        rest = _without(rest, by_amount(rest, refund.amount - _sum(kept)))
+        shares = (
+            replace(taken, restocked=own.restocked)
+            for taken, own in zip(_without(left, rest), kept, strict=True)
+            if taken != Share(item=taken.item)
+        )
+        order.refunds = Refunds(done=(*order.refunds.done, replace(refund, shares=tuple(shares))))
+
+
+def _within(share: Share, most: Share) -> Share:
+    parts = ("net", "service", "tax", "discount")
+    return replace(share, **{e: min(getattr(share, e), max(getattr(most, e), 0)) for e in parts})
 
 
 def _note(order: Order, shares: Sequence[Share], restock: bool | None) -> None:

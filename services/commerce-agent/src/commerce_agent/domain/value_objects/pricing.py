@@ -313,17 +313,15 @@ class Refunds:
         return sum(each.amount for each in self.owed)
 
     def moved(self, old: Sequence[OrderLine], new: Sequence[OrderLine]) -> "Refunds":
-        """Follow the lines to their new positions. The shares of removed lines are left out."""
-        if old == new:
-            return self
+        """Follow the lines to their new positions. A removed line's shares get no item."""
         at = {each.id: str(position) for position, each in enumerate(new, start=1)}
-        items = {str(position): at.get(each.id) for position, each in enumerate(old, start=1)}
+        items = {str(position): at.get(each.id, "") for position, each in enumerate(old, start=1)}
 
-        def move(shares: Sequence[Share]) -> tuple[Share, ...]:
-            found = ((each, items.get(each.item, each.item)) for each in shares)
-            return tuple(replace(each, item=item) for each, item in found if item)
+        def move(refund: Refund) -> Refund:
+            shares = (replace(each, item=items.get(each.item, each.item)) for each in refund.shares)
+            return replace(refund, shares=tuple(shares))
 
-        return Refunds(done=tuple(replace(each, shares=move(each.shares)) for each in self.done))
+        return replace(self, done=tuple(map(move, self.done)))
 
     def remaining(self, lines: Sequence[OrderLine]) -> tuple[OrderLine, ...]:
         """Return an order's lines without the units that were refunded."""

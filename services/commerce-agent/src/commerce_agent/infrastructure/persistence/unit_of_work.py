@@ -45,9 +45,9 @@ from commerce_agent.domain.events.customer_events import CustomerForgotten
 from commerce_agent.domain.events.order_events import (
     OrderCancelled,
     OrderConfirmed,
+    OrderCorrected,
     OrderDelivered,
     OrderExpired,
-    OrderCorrected,
     OrderPaid,
     OrderRefunded,
     OrderReopened,
@@ -399,7 +399,10 @@ class SqlUnitOfWork:
             [
                 event.customer_id
                 for event in events
-                if isinstance(event, OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected)
+                if isinstance(
+                    event,
+                    OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected,
+                )
             ]
             + [
                 (await self.orders.get(event.order_id)).customer_id

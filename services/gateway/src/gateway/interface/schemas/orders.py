@@ -12,6 +12,7 @@ from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE, PriceKind
+from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
@@ -321,6 +322,28 @@ class CancellationResponse(ResponseBody):
     at: datetime
 
 
+class ItemChangeResponse(ResponseBody):
+    line_id: LineId | None
+    product_id: ProductId | None
+    variant_id: VariantId | None
+    quantity: int | None
+    options: list[OptionRequest] | None
+    note: str | None
+
+
+class CorrectionRequestResponse(ResponseBody):
+    """The changes that a customer wants. Null keeps a value."""
+
+    recipient_name: str | None
+    recipient_phone: str | None
+    address: str | None
+    location: LocationResponse | None
+    scheduled_for: datetime | None
+    items: list[ItemChangeResponse]
+    note: str | None
+    words: str
+
+
 class OrderResponse(ResponseBody):
     id: OrderId
     number: str | None = Field(description="The human-readable number, assigned on confirmation.")
@@ -373,6 +396,10 @@ class OrderResponse(ResponseBody):
     )
     proof_at: datetime | None = Field(
         default=None, description="Since when a payment proof waits for staff."
+    )
+    corrected_at: datetime | None = None
+    waiting_request: CorrectionRequestResponse | None = Field(
+        default=None, description="A correction that the customer asked for, until staff decide."
     )
     tracking: str
     expires_at: datetime | None = Field(description="When the stock reservation expires if unpaid.")

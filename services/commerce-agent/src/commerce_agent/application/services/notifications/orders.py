@@ -71,7 +71,11 @@ async def find_fallback(
 
 AUTHOR: Final = "platform"
 _PAID: Final = (NotificationKind.PAID, NotificationKind.HANDED_OVER)
-_ASKS_TO_PAY: Final = (NotificationKind.CHANGED, NotificationKind.CORRECTED, NotificationKind.REST_DUE)
+_ASKS_TO_PAY: Final = (
+    NotificationKind.CHANGED,
+    NotificationKind.CORRECTED,
+    NotificationKind.REST_DUE,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -141,7 +145,9 @@ class OrderNotifier:
             values["money_note"] = values["money_note"] or parts
         if occasion is NotificationKind.CORRECTED:
             surplus = _amount(claim, occasion, order, receipts)
-            values["money_note"] = standing_note("surplus", surplus, language) if surplus.amount else ""
+            values["money_note"] = (
+                standing_note("surplus", surplus, language) if surplus.amount else ""
+            )
         is_declined = occasion is NotificationKind.CORRECTION_DECLINED
         values["reason"] = order.requested.reason if order.requested and is_declined else ""
         if occasion is NotificationKind.PROOF_REJECTED:

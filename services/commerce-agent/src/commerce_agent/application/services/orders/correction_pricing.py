@@ -19,7 +19,7 @@ from commerce_agent.domain.services.delivery.routes import (
 )
 from commerce_agent.domain.services.delivery.schedule import check_time, opening_hours
 from commerce_agent.domain.services.line_prices import units_by_product
-from commerce_agent.domain.services.order_corrections import corrected_delivery, require_repriceable
+from commerce_agent.domain.services.order_corrections import corrected_delivery
 from commerce_agent.domain.services.order_terms import ready_day
 from commerce_agent.domain.services.pricing import (
     NO_TERMS,
@@ -29,7 +29,6 @@ from commerce_agent.domain.services.pricing import (
     PriceTerms,
     price_again,
 )
-from commerce_agent.domain.services.refund_shares import carry_refunds
 from commerce_agent.domain.services.staff_adjustments import NotShipped
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
@@ -66,7 +65,6 @@ async def corrected_order(
     Raises:
         ShippingQuoteNeeded: it needs a new ``quote``, for the parcel of `unpriced_parcel`.
         NotShipped: a fee is set for a pick-up.
-        OrderNotCorrectable: its money cannot follow the new total.
         And as `corrected_delivery`, `corrected_lines` and `add_shipping_terms` do.
     """
     tenant, after = await uow.tenants.get(order.tenant_id), await _unpriced(uow, order, request)
@@ -77,9 +75,6 @@ async def corrected_order(
     terms = PriceTerms(tax=tenant.tax, round_to=step)
     bill = price_again(agreed, after.lines, shipping, after.adjustments, terms)
     after.charges, after.included_charges = bill.charges, bill.included
-    if (after.lines, after.charges) != (order.lines, order.charges):
-        require_repriceable(order, after)
-        after.refunds = carry_refunds(order, after)
     return after
 
 
@@ -105,7 +100,9 @@ async def _unpriced(uow: UnitOfWork, order: Order, request: CorrectionRequest) -
     if order.delivery and delivery.address != order.delivery.address:
         address = with_home_city(delivery, tenant.delivery, tenant.selling.shipping).address
         delivery = corrected_delivery(order, replace(request, address=address))
-    after = replace(order, delivery=delivery, lines=await corrected_lines(uow, order, request.items))
+    after = replace(
+        order, delivery=delivery, lines=await corrected_lines(uow, order, request.items)
+    )
     after.refunds = order.refunds.moved(order.lines, after.lines)
     if request.note is not None:
         after.note = optional_line(request.note, field="note", longest=MAX_NOTE)
@@ -116,14 +113,17 @@ async def _schedule(
     uow: UnitOfWork, tenant: Tenant, order: Order, after: Order, at: datetime
 ) -> None:
     """Give added pre-orders their lead time, and check a time that is new or is now too early."""
-    assert order.delivery is not None and after.delivery is not None
+    assert order.delivery is not None
+    assert after.delivery is not None
     hours = opening_hours(tenant.business_hours, tenant.profile.hours)
     if after.lines != order.lines:
         products = await products_in(uow, after)
         had, has = units_by_product(order.lines), units_by_product(after.lines)
         added = tuple(each for each in after.lines if has[each.product_id] > had[each.product_id])
         promised = order.ready if any(each.lead_days for each in products.values()) else None
-        days = filter(None, (promised, ready_day(replace(after, lines=added), products, hours, at=at)))
+        days = filter(
+            None, (promised, ready_day(replace(after, lines=added), products, hours, at=at))
+        )
         after.ready = max(days, key=lambda each: each.day, default=None)
     time, is_later = after.delivery.scheduled_for, after.ready not in (None, order.ready)
     if time is not None and (time != order.delivery.scheduled_for or is_later):
@@ -148,7 +148,10 @@ async def _shipping(
             raise NotShipped
         return charge
     basket, is_decided = _as_basket(after), choice.fee or choice.keeps_fee
-    grams, is_other_service = await weigh(uow, basket.lines), choice.service not in ("", had and had.code)
+    grams, is_other_service = (
+        await weigh(uow, basket.lines),
+        choice.service not in ("", had and had.code),
+    )
     if not is_decided and (is_other_service or await _needs_new_fee(uow, tenant, order, after)):
         assert basket.delivery is not None
         basket.delivery = replace(basket.delivery, quote=quote)
@@ -170,7 +173,8 @@ async def _shipping(
 async def _needs_new_fee(uow: UnitOfWork, tenant: Tenant, order: Order, after: Order) -> bool:
     """Check whether the parcel's place or weight has another price. Sizes weigh the same here."""
     old, new = order.delivery, after.delivery
-    assert old is not None and new is not None
+    assert old is not None
+    assert new is not None
     grams = new_grams = await weigh(uow, order.refunds.remaining(order.lines))
     is_reweighed = units_by_product(after.lines) != units_by_product(order.lines)
     if is_reweighed and order.adjustments.shipping_fee is None:

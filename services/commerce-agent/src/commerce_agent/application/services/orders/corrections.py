@@ -31,8 +31,10 @@ from commerce_agent.domain.services.order_corrections import (
     OrderNotCorrectable,
     changed_parts,
     require_correctable,
+    require_repriceable,
 )
 from commerce_agent.domain.services.payment_deadlines import hold_for
+from commerce_agent.domain.services.refund_shares import refit_refunds
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -67,6 +69,10 @@ class CorrectedOrder:
     """The money that became unapplied."""
     offer: ShippingOffer | None = None
     """The couriers' rates, if they were asked."""
+
+    @property
+    def previous_total(self) -> Money:
+        return self.before.total
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,7 +164,10 @@ async def _require_free(
             raise OrderNotCorrectable(
                 "A refund or a dispute is under way. Wait until it ends.", reason="money_moving"
             )
-    if has_new_total and order.has_unique_amount and order.expires_at is not None:
+    if not has_new_total:
+        return
+    require_repriceable(order, after)
+    if order.has_unique_amount and order.expires_at is not None:
         amount = range(after.due_now.amount, after.due_now.amount + 1)
         if await uow.orders.transfer_totals(amount, for_order=order):
             raise OrderNotCorrectable(
@@ -175,6 +184,8 @@ async def _apply(
     await uow.stock.lock(order, after)
     term = tenant.payment_settings.deposits.term
     surplus = order.correct(after, changed=tuple(changed), actor=actor, at=at, term=term)
+    if (order.lines, order.charges) != (before.lines, before.charges):
+        refit_refunds(order)
     await _move_stock(uow, before, order)
     await _unapply(uow, order, surplus, actor=actor, at=at)
     if order.total != before.total:

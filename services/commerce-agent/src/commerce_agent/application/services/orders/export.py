@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import AsyncIterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Final
 from zoneinfo import ZoneInfo
 
@@ -152,8 +152,11 @@ def _booked_cells(
     for at, metric, key, value in figures:
         if period is None or period.first <= at.astimezone(zone).date() <= period.last:
             sums[metric, key] += value
-    latest = {each.metric: each for each in figures}
-    paid, refund = latest.get(Metric.ORDERS_PAID), latest.get(Metric.REFUNDS)
+    refund = {each.metric: each for each in figures}.get(Metric.REFUNDS)
+    entries = [each for each in figures if each.metric == Metric.ORDERS_PAID]
+    while len(entries) > 2 and entries[-1].at - entries[-2].at <= timedelta.resolution:
+        del entries[-2:]  # a correction entered the sale again
+    paid = entries[-1] if entries else None
     sales = SalesRow.of(date.min, sums, order.currency)
     return {
         "paid_at": _time(paid.at, zone) if paid and paid.value > 0 else None,

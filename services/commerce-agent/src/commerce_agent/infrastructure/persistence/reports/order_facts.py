@@ -68,7 +68,8 @@ order on which its payment was entered."""
 
 _SALES = """
     sales AS MATERIALIZED (
-        SELECT o.id, o.currency, o.write_offs, b.lines, coalesce(b.total, o.total) AS total,
+        SELECT o.id, o.currency, o.confirmed_at, o.write_offs, b.lines,
+               coalesce(b.total, o.total) AS total,
                coalesce(b.subtotal, o.subtotal) AS subtotal,
                coalesce(b.charges, o.charges) AS charges,
                coalesce(b.included_charges, o.included_charges) AS included_charges,

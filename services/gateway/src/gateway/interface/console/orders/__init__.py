@@ -3,6 +3,7 @@
 from gateway.interface.console.orders import (
     actions,
     collection,
+    corrections,
     deposits,
     new_order,
     pages,
@@ -15,6 +16,7 @@ routers = (
     pages.router,
     new_order.router,
     actions.router,
+    corrections.router,
     deposits.router,
     recording.router,
     receipts.router,

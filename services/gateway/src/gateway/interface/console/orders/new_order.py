@@ -2,7 +2,8 @@
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Annotated, Any, Final, Literal
 
@@ -56,30 +57,15 @@ class CustomerForm(FormModel):
     phone: str | None = Field(default=None, max_length=40)
 
 
-class OrderForm(AdjustmentForm, DeliveryDetailsForm):
-    order_id: OrderId
-    """Chosen when the form is drawn, so that sending it twice places one order."""
-    customer: CustomerId
-    conversation: ConversationId | None = None
+class ItemsForm(FormModel):
     product: list[ProductId] = Field(default=[], max_length=MAX_LINES)
     variant: list[VariantId] = Field(default=[], max_length=MAX_LINES)
     quantity: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
     option: list[Json[tuple[int, str, str]] | Literal[""]] = []
     """Row, group and choice; empty where nothing is chosen."""
     line_note: list[Annotated[str, Field(max_length=MAX_LINE_NOTE)]] = []
-    replaces: OrderId | None = None
-    is_agreed: bool = False
-    method: DeliveryMethod
-    address: str = Field(default="", max_length=500)
-    location: str = Field(default="", max_length=2000)
-    note: str = Field(default="", max_length=500)
-    total: int | None = None
-    send_link: bool = False
-    notify: bool = False
-    deposit: str = Field(default="", max_length=30)
-    payment_method: PaymentMethod | None = None
 
-    def items(self) -> list[OrderItem]:
+    def rows(self) -> list[OrderItem]:
         rows = zip(self.product, self.variant, self.quantity, strict=False)
         notes, chosen = dict(enumerate(self.line_note)), [each for each in self.option if each]
         return [
@@ -91,8 +77,28 @@ class OrderForm(AdjustmentForm, DeliveryDetailsForm):
                 note=notes.get(row, ""),
             )
             for row, (product_id, variant_id, quantity) in enumerate(rows)
-            if quantity
         ]
+
+    def items(self) -> list[OrderItem]:
+        return [each for each in self.rows() if each.quantity]
+
+
+class OrderForm(ItemsForm, AdjustmentForm, DeliveryDetailsForm):
+    order_id: OrderId
+    """Chosen when the form is drawn, so that sending it twice places one order."""
+    customer: CustomerId
+    conversation: ConversationId | None = None
+    replaces: OrderId | None = None
+    is_agreed: bool = False
+    method: DeliveryMethod
+    address: str = Field(default="", max_length=500)
+    location: str = Field(default="", max_length=2000)
+    note: str = Field(default="", max_length=500)
+    total: int | None = None
+    send_link: bool = False
+    notify: bool = False
+    deposit: str = Field(default="", max_length=30)
+    payment_method: PaymentMethod | None = None
 
     def deposit_rule(self, currency: str) -> DepositRule | None:
         """Read the deposit; zero asks for the whole total. Raises `FieldError`."""
@@ -106,14 +112,28 @@ class OrderForm(AdjustmentForm, DeliveryDetailsForm):
             return PICK_UP
         if not self.address:
             raise FieldError("address", _("Enter the delivery address."))
-        location = None
-        if self.location:
-            match = _COORDINATES.search(self.location)
-            if match is None:
-                raise FieldError("location", _("Enter coordinates, such as -6.9175, 107.6191."))
-            with errors_on("location", BadLocation):
-                location = Location(float(match[1]), float(match[2]))
+        location = parse_location(self.location)
         return Delivery(method=self.method, address=self.address, location=location)
+
+
+def parse_location(text: str) -> Location | None:
+    """Read coordinates, also from a map's link. Raises `FieldError`."""
+    if not text:
+        return None
+    if (match := _COORDINATES.search(text)) is None:
+        raise FieldError("location", _("Enter coordinates, such as -6.9175, 107.6191."))
+    with errors_on("location", BadLocation):
+        return Location(float(match[1]), float(match[2]))
+
+
+@contextmanager
+def stock_errors() -> Iterator[None]:
+    """Name the variant that is short of stock."""
+    try:
+        yield
+    except OutOfStock as error:
+        message = _("Not enough stock of %(sku)s: %(available)s left.", **error.data)
+        raise FieldError("", message) from error
 
 
 @dataclass(frozen=True, slots=True)
@@ -231,7 +251,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
     if form.replaces is not None:
         await _close_replaced(view, form, form.replaces)
     try:
-        with errors_on("location", LocationNeeded, TooFar):
+        with stock_errors(), errors_on("location", LocationNeeded, TooFar):
             order = await view.container.staff_orders.place(
                 view.tenant_id,
                 new,
@@ -240,9 +260,6 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
                 expected_total=form.total,
                 notify=form.notify,
             )
-    except OutOfStock as error:
-        message = _("Not enough stock of %(sku)s: %(available)s left.", **error.data)
-        raise FieldError("", message) from error
     except RecapOutdated:
         summary = await _summary(view, form, new.items)
         problem = _("A price or fee has changed. Check the total, then place the order again.")

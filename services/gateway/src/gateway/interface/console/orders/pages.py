@@ -18,11 +18,13 @@ from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.deposits import is_rest_overdue
 from commerce_agent.domain.services.order_changes import is_changeable
 from commerce_agent.domain.services.returns import returnable
+from commerce_agent.domain.services.order_corrections import is_correctable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
+from gateway.interface.console.orders.corrections import products_of, requested_items
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.shipments.booking import booking_panel
 from gateway.interface.console.view import CurrentView, View
@@ -129,6 +131,9 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         is_overdue=is_rest_overdue(order, view.shop.timezone, utc_now()),
         has_other_unpaid=len(unpaid) > 1,
         is_changeable=is_changeable(overview.order),
+        is_correctable=is_correctable(order),
+        requested_items=(requested := requested_items(order)),
+        requested_products=await products_of(view, requested),
         replacement=replacement,
         timeline=await overviews.timeline(view.tenant_id, order_id),
         may_refund=view.caller.has_right(Right.REFUND),

@@ -1,0 +1,267 @@
+"""Correcting a placed order, and deciding a customer's request for it."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Annotated, Any, Final, Literal
+
+from fastapi import Form
+from pydantic import Field, NaiveDatetime
+from starlette.responses import Response
+
+from commerce_agent.application.queries.product_queries import ProductRow
+from commerce_agent.application.services.orders.correction_pricing import ShippingChoice
+from commerce_agent.application.services.orders.corrections import CorrectedOrder, Correction
+from commerce_agent.domain.entities.order import MAX_NOTE, Order, RecapOutdated
+from commerce_agent.domain.services.order_corrections import corrected_delivery, require_correctable
+from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
+from commerce_agent.domain.value_objects.phone import BadPhone
+from commerce_agent.domain.value_objects.pricing import MAX_REASON
+from commerce_agent.domain.value_objects.role import Right
+from commerce_agent.domain.value_objects.text import BadText
+from gateway.domain.entities.api_key import Scope
+from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.orders.actions import order_dialog
+from gateway.interface.console.orders.new_order import (
+    ItemsForm,
+    Search,
+    parse_location,
+    stock_errors,
+)
+from gateway.interface.console.pricing.fields import staff_shipping_fee
+from gateway.interface.console.routing import console_router
+from gateway.interface.console.view import CurrentView, View
+from gateway.interface.i18n.errors import error_message
+from gateway.interface.i18n.translations import _
+from shared.kernel.errors import DomainError
+
+router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
+
+_MAX_RESULTS: Final = 8
+_PREVIEW: Final = "console/corrections/preview.html"
+
+
+class Decision(FormModel):
+    version: int
+    """The order's version when the form was drawn."""
+    reason: str = Field(default="", max_length=MAX_REASON)
+
+
+class CorrectionForm(Decision, ItemsForm):
+    line: list[LineId | Literal[""]] = []
+    """Empty in the row of an added item."""
+    recipient_name: str = Field(default="", max_length=100)
+    recipient_phone: str = Field(default="", max_length=40)
+    address: str = Field(default="", max_length=500)
+    location: str = Field(default="", max_length=2000)
+    scheduled_for: NaiveDatetime | None = None
+    note: str = Field(default="", max_length=MAX_NOTE)
+    courier: str = Field(default="", max_length=100)
+    shipping_fee: str = Field(default="", max_length=30)
+    keep_fee: bool = False
+    total: int = -1
+    """The total that staff saw."""
+    answers_request: bool = False
+    notify: bool = False
+
+    def changes(self) -> list[ItemChange]:
+        """Read the rows. The order's own lines keep their options and notes."""
+        return [
+            ItemChange(
+                line_id=line_id or None,
+                product_id=item.product_id,
+                variant_id=item.variant_id,
+                quantity=item.quantity,
+                options=None if line_id else tuple(item.options),
+                note=None if line_id else item.note,
+            )
+            for line_id, item in zip(self.line, self.rows(), strict=False)
+            if line_id or item.quantity
+        ]
+
+    def correction(self, view: View, order: Order, items: Sequence[ItemChange]) -> Correction:
+        """Raises `FieldError`, `RightMissing`."""
+        time = self.scheduled_for and self.scheduled_for.replace(tzinfo=view.zone)
+        agreed = order.delivery.scheduled_for if order.delivery else None
+        if agreed and time == agreed.replace(second=0, microsecond=0):  # the field has no seconds
+            time = agreed
+        if self.keep_fee:
+            view.caller.require_right(Right.DISCOUNT)
+        fee = (
+            staff_shipping_fee(view, self.shipping_fee, self.reason) if self.shipping_fee else None
+        )
+        return Correction(
+            request=CorrectionRequest(
+                recipient_name=self.recipient_name,
+                recipient_phone=self.recipient_phone,
+                address=None if order.is_pick_up else self.address,
+                location=parse_location(self.location),
+                scheduled_for=time,
+                drops_time=True,
+                items=tuple(items),
+                note=self.note,
+            ),
+            answers_request=self.answers_request,
+            shipping=ShippingChoice(fee=fee, keeps_fee=self.keep_fee, service=self.courier),
+            actor=view.caller.name,
+            expected_version=self.version,
+            notify=self.notify,
+        )
+
+
+@router.get("/correct")
+async def correction_page(view: CurrentView, order_id: OrderId, search: Search = "") -> Response:
+    """Show the order as a form, with the customer's waiting request filled in."""
+    container, tenant_id = view.container, view.tenant_id
+    order = await container.order_queries.get(tenant_id, order_id)
+    require_correctable(order)
+    request = order.waiting_request or CorrectionRequest()
+    delivery, point = corrected_delivery(order, request), request.location
+    time = delivery.scheduled_for and delivery.scheduled_for.astimezone(view.zone)
+    form = CorrectionForm.model_construct(
+        version=order.version,
+        recipient_name=delivery.recipient_name,
+        recipient_phone=delivery.recipient_phone,
+        address=delivery.address,
+        location=f"{point.latitude:.6f}, {point.longitude:.6f}" if point else "",
+        scheduled_for=time and time.replace(second=0, microsecond=0, tzinfo=None),
+        note=order.note if request.note is None else request.note,
+    )
+    return await view.page(
+        "console/corrections/form.html",
+        form=form,
+        search=search,
+        products=await container.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS),
+        **await _summary(view, order, form, _starting_rows(order)),
+    )
+
+
+@router.post("/correct/preview")
+async def preview(
+    view: CurrentView,
+    order_id: OrderId,
+    form: Annotated[CorrectionForm, Form()],
+    add_product: ProductId | None = None,
+    add: VariantId | None = None,
+) -> Response:
+    """Draw the rows and the total again, after a change to the form."""
+    order, rows = await view.container.order_queries.get(view.tenant_id, order_id), form.changes()
+    if add_product and add:
+        rows.append(ItemChange(product_id=add_product, variant_id=add, quantity=1))
+    return view.fragment(_PREVIEW, **await _summary(view, order, form, rows))
+
+
+@router.post("/correct")
+async def correct(
+    view: CurrentView, order_id: OrderId, form: Annotated[CorrectionForm, Form()]
+) -> Response:
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    wanted = replace(form.correction(view, order, form.changes()), expected_total=form.total)
+    try:
+        corrected = await _correct(view, order_id, wanted)
+    except RecapOutdated:
+        summary = await _summary(view, order, form, form.changes())
+        summary["problem"] = summary["problem"] or _("Check the new total, then save again.")
+        return view.fragment(_PREVIEW, **summary)
+    return done(_outcome(corrected), go_to=f"/console/orders/{order_id}")
+
+
+@router.post("/approve-request")
+async def approve(
+    view: CurrentView, order_id: OrderId, form: Annotated[Decision, Form()]
+) -> Response:
+    wanted = Correction(actor=view.caller.name, expected_version=form.version)
+    return done(_outcome(await _correct(view, order_id, wanted)))
+
+
+@router.get("/decline-request")
+async def decline_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    return await order_dialog(view, "decline_request", order_id)
+
+
+@router.post("/decline-request")
+async def decline(
+    view: CurrentView, order_id: OrderId, form: Annotated[Decision, Form()]
+) -> Response:
+    with errors_on("reason", BadText):
+        await view.container.correction_requests.decline(
+            view.tenant_id,
+            order_id,
+            reason=form.reason,
+            actor=view.caller.name,
+            expected_version=form.version,
+        )
+    return done(_("The request is declined."))
+
+
+async def products_of(view: View, items: Sequence[ItemChange]) -> dict[ProductId, ProductRow]:
+    if not (ids := list({each.product_id for each in items if each.product_id})):
+        return {}
+    return {e.id: e for e in await view.container.product_queries.get_many(view.tenant_id, ids)}
+
+
+def requested_items(order: Order) -> list[ItemChange]:
+    """Return the item changes that the customer waits for, each with all its values."""
+    request = order.waiting_request
+    return [_completed(order, each) for each in request.items] if request else []
+
+
+def _starting_rows(order: Order) -> list[ItemChange]:
+    lines = order.refunds.remaining(order.lines)
+    rows = {each.id: _completed(order, ItemChange(line_id=each.id)) for each in lines}
+    added = []
+    for item in requested_items(order):
+        if item.line_id in rows:
+            own = rows[item.line_id]
+            if item.product_id == own.product_id and item.options is None and item.note is None:
+                rows[item.line_id] = item
+                continue
+            rows[item.line_id] = replace(own, quantity=0)  # only an added row has these fields
+        if item.quantity:
+            added.append(replace(item, line_id=None))
+    return [*rows.values(), *added]
+
+
+def _completed(order: Order, item: ItemChange) -> ItemChange:
+    lines = order.refunds.remaining(order.lines)
+    line = next((each for each in lines if each.id == item.line_id), None)
+    return replace(
+        item,
+        product_id=item.product_id or (line.product_id if line else None),
+        variant_id=item.variant_id or (line.variant_id if line else None),
+        quantity=(line.quantity if line else 1) if item.quantity is None else item.quantity,
+    )
+
+
+async def _correct(
+    view: View, order_id: OrderId, wanted: Correction, *, is_trial: bool = False
+) -> CorrectedOrder:
+    with stock_errors(), errors_on("recipient_phone", BadPhone):
+        corrections = view.container.corrections
+        return await corrections.correct(view.tenant_id, order_id, wanted, is_trial=is_trial)
+
+
+async def _summary(
+    view: View, order: Order, form: CorrectionForm, rows: Sequence[ItemChange]
+) -> dict[str, Any]:
+    """Return the rows with their products, and the priced order or why it cannot be priced."""
+    trial, problem = None, ""
+    try:
+        wanted = form.model_copy(update={"reason": "-"}).correction(view, order, rows)
+        trial = await _correct(view, order.id, wanted, is_trial=True)
+    except FieldError as error:
+        problem = error.message
+    except DomainError as error:
+        problem = error_message(error)
+    named = await products_of(view, rows)
+    return {"order": order, "rows": rows, "named": named, "trial": trial, "problem": problem}
+
+
+def _outcome(corrected: CorrectedOrder) -> str:
+    if not corrected.changed:
+        return _("Nothing in the order has changed.")
+    if corrected.surplus.amount:
+        return _("The order is corrected. Refund what was paid too much, or keep it for later.")
+    if corrected.order.amount_due.amount > corrected.before.amount_due.amount:
+        return _("The order is corrected, and the customer has more to pay.")
+    return _("The order is corrected.")
