@@ -27,6 +27,7 @@ class Sale:
     refunded_units: Counter = field(default_factory=Counter)
     restocked: Counter = field(default_factory=Counter)
     collect_later: bool = False
+    is_corrected: bool = False
 
     def __repr__(self):
         return self.name
@@ -133,6 +134,7 @@ class Model:
 
     def correct(self, sale, remaining, total):
         """Follow a correction. A surplus ends a waiver, then leaves the newest receipts."""
+        sale.is_corrected |= remaining != sale.remaining
         sale.units, sale.total = remaining + sale.refunded_units, total
         if sale.state == "paid" and self.due(sale) > 0:
             sale.state, sale.collect_later = "confirmed", False

@@ -309,6 +309,7 @@ class Steps:
     async def change(self):
         """The replacement takes over the money, and what it does not need is unapplied."""
         unsettled = [s for r in self.model.receipts if r.unapplied for s in (r.sale, *r.touched)]
+        unsettled += [s for s in self.model.sales if s.is_corrected and self.model.paid(s)]
         old = self.sale(
             "confirmed",
             where=lambda s: s.stage == "unfulfilled" and not s.written_off and s not in unsettled,

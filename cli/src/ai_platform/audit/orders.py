@@ -81,6 +81,19 @@ RULES = (
             """,
     ),
     Rule(
+        name="correction-request-untold",
+        promise="A customer's waiting request to correct an order has a ticket.",
+        query="""
+            SELECT o.tenant_id, ARRAY['order:' || o.id] AS ids,
+                   'has a request for a correction, and no ticket says so' AS detail
+            FROM orders o
+            WHERE o.tenant_id = ANY(:tenants) AND o.requested IS NOT NULL
+              AND o.requested ->> 'status' IS NULL AND NOT EXISTS (
+                  SELECT FROM tickets t WHERE t.tenant_id = o.tenant_id AND t.order_id = o.id
+                    AND t.source_key LIKE '% correction_requested')
+            """,
+    ),
+    Rule(
         name="order-surcharge-lost",
         promise="A line's unit price includes the surcharges of its options.",
         query="""

@@ -29,6 +29,12 @@ async def it_was_replaced_and_still_awaits_payment(story: Story) -> set[str]:
     return {f"order:{order}"}
 
 
+@plant("correction-request-untold")
+async def a_request_waits_without_a_ticket(story: Story) -> set[str]:
+    await story.db.execute("""UPDATE orders SET requested = '{"request": {}}'""")
+    return {f"order:{story.order}"}
+
+
 @plant("order-surcharge-lost")
 async def an_option_costs_more_than_its_line(story: Story) -> set[str]:
     await story.db.execute(

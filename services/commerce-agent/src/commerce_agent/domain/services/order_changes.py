@@ -80,6 +80,8 @@ def _carried_adjustments(order: Order) -> Adjustments:
 def _obstacle(order: Order) -> tuple[str, str] | None:
     if order.status.is_paid:
         return "paid", Detail("The order is paid and cannot be changed.")
+    if order.is_part_paid and order.corrected_at is not None:  # it may have been paid in full
+        return "corrected", Detail("This order has been corrected. Correct it again instead.")
     if order.proof_at is not None and order.status is OrderStatus.EXPIRED:
         return "proof", Detail(
             "The order cannot be changed while its payment proof is being checked."

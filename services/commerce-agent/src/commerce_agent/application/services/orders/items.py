@@ -141,7 +141,8 @@ async def corrected_lines(
     """
     if not changes:
         return order.lines
-    ids = {each.product_id for each in (*order.lines, *changes) if each.product_id}
+    ids = {each.product_id for each in order.lines}
+    ids |= {each.product_id for each in changes if each.product_id}
     products = {each: await uow.products.get(each) for each in sorted(ids)}  # one lock order
     by_line = {order.line(each.line_id).id: each for each in changes if each.line_id}
     if len(by_line) < sum(each.line_id is not None for each in changes):

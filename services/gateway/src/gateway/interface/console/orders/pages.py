@@ -17,8 +17,8 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.deposits import is_rest_overdue
 from commerce_agent.domain.services.order_changes import is_changeable
-from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.services.order_corrections import is_correctable
+from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
