@@ -22,7 +22,8 @@ _AREAS = (orders, payments, payment_methods, books, vouchers, delivery)
 class CorrectingShop(PackingShop):
     def __init__(self, api, shop, db, uow, queue):
         super().__init__(api.must)
-        self.ask, self.shop, self.db, self.uow, self.queue = api.ask, shop, db, uow, queue
+        self.api, self.ask, self.shop = api, api.ask, shop
+        self.db, self.uow, self.queue = db, uow, queue
 
     def item(self, sku, quantity=1):
         return self._items[sku] | {"quantity": quantity}
@@ -53,6 +54,12 @@ class CorrectingShop(PackingShop):
         request = CorrectionRequest(items=changes, **fields)
         requests = CorrectionRequests(self.uow)
         return await requests.request_correction(self.shop.id, UUID(order["id"]), request)
+
+    async def refund(self, order, **body):
+        query = "SELECT id FROM payments WHERE order_id = $1"
+        path = f"/v1/crm/payments/{await self.db.fetchval(query, UUID(order['id']))}/refund"
+        response = await self.api.http.post(path, json=body, headers=self.api.key)
+        assert response.is_success, response.text
 
     async def set_variant(self, sku, **fields):
         ids = self._items[sku]

@@ -109,6 +109,7 @@ EVENT_FIELDS = {
     "conversation.moved": "before after",
     "conversation.send_progressed": "error_code",
     "customer.updated": "fields",
+    "order.corrected": "changed",
     "order.confirmed": "payment_method",
     "order.written_off": "kind",
     "payment.ended": "status",

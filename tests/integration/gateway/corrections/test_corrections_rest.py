@@ -92,8 +92,7 @@ async def test_a_cheaper_order_leaves_money_that_can_be_refunded(clothes):
     assert await clothes.stock(M, L) == [(50, 0), (49, 0)]
     assert "Kelebihan bayar *Rp200.000*" in (await news())[0]
     assert await clothes.open_tickets() == ["unapplied"]
-    [payment] = (await clothes.must("GET", f"/payments?order_id={order['id']}"))["data"]
-    await clothes.must("POST", f"/payments/{payment['id']}/refund", {"amount": 200_000})
+    await clothes.refund(order, amount=200_000)
     assert (await clothes.order(order))["amount_paid"] == done["order"]["total"]
     assert await clothes.open_tickets() == []
 
@@ -115,9 +114,8 @@ async def test_a_discount_does_not_grow_and_tax_keeps_its_rate(clothes):
 
 async def test_refunded_units_stay_refunded_when_lines_move(clothes):
     order = await clothes.paid((M, 1), (L, 2))
-    [payment] = (await clothes.must("GET", f"/payments?order_id={order['id']}"))["data"]
     refund = {"items": [{"line_id": order["lines"][1]["id"], "quantity": 1}]}
-    await clothes.must("POST", f"/payments/{payment['id']}/refund", refund)
+    await clothes.refund(order, **refund)
 
     done = await clothes.correct(order, clothes.line(M, 0), clothes.line(L, becomes=M))
     assert lines(done["order"]) == [(M, 1, 100_000), (L, 1, 100_000)]
@@ -125,7 +123,7 @@ async def test_refunded_units_stay_refunded_when_lines_move(clothes):
 
     assert lines(done["order"]) == [(L, 2, 100_000)]
     assert await clothes.stock(M, L) == [(50, 0), (49, 0)]
-    await clothes.must("POST", f"/payments/{payment['id']}/refund", refund)
+    await clothes.refund(order, **refund)
     assert (await clothes.order(order))["status"] == "refunded"
     assert await clothes.stock(M, L) == [(50, 0), (50, 0)]
 
@@ -239,3 +237,14 @@ async def test_a_request_is_declined_after_the_order_has_shipped(clothes):
     [told] = await news()
     assert told.endswith("tidak bisa kami lakukan: Paket sudah dikirim")
     assert await clothes.open_tickets() == []
+
+
+async def test_a_waiver_is_taken_back_before_any_money(clothes):
+    order = await clothes.paid()
+    await clothes.correct(order, clothes.item(L))
+    await clothes.must("POST", f"/orders/{order['id']}/waive", {"reason": "A gift"})
+
+    done = await clothes.correct(order, clothes.line(L, 0))
+
+    assert (done["order"]["status"], done["surplus"]) == ("paid", rupiah(0))
+    assert done["order"]["amount_paid"] == order["total"]

@@ -56,7 +56,9 @@ class CorrectionRequests:
             if request == CorrectionRequest():
                 raise NothingToCorrect
             if waiting := order.waiting_request:
-                request = waiting.merged_with(request)
+                known = {None, *(each.id for each in order.lines)}  # staff may have removed one
+                items = tuple(each for each in waiting.items if each.line_id in known)
+                request = replace(waiting, items=items).merged_with(request)
             corrected_delivery(order, request)
             await corrected_lines(uow, order, request.items)
             order.request_correction(request, at=at)
