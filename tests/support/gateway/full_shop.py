@@ -187,7 +187,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         for name in (
             *("product", "variant", "customer", "conversation", "send", "letter", "turn"),
             *("job", "batch", "delivery", "order", "board", "ticket", "template"),
-            *("label", "reply", "account", "member", "endpoint", "key"),
+            *("label", "reply", "account", "member", "endpoint", "key", "return"),
         )
     }
     await gateway_db.execute(
@@ -321,8 +321,9 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
     line |= {"product_id": ids["product"], "variant_id": ids["variant"], "line_id": ids["variant"]}
     await gateway_db.execute(
         "INSERT INTO returns (tenant_id, id, ticket_id, order_id, status, lines, photo_ids,"
-        " requested_by) VALUES ($1, $2, $2, $3, 'refused', $4, ARRAY[$5::uuid], 'Ani')",
+        " requested_by) VALUES ($1, $6, $2, $3, 'refused', $4, ARRAY[$5::uuid], 'Ani')",
         *(shop.id, ids["ticket"], ids["order"], json.dumps([line | {"restocked": 0}]), ids["send"]),
+        ids["return"],
     )
     ids["shipment"] = str(new_id())
     await gateway_db.execute(
@@ -428,7 +429,7 @@ async def a_full_shop(gateway_db: TestDatabase) -> tuple[Shop, dict[str, str]]:
         "payment_id": ids["payment"],
         "shipment_id": ids["shipment"],
         "ticket_id": ids["ticket"],
-        "return_id": ids["ticket"],
+        "return_id": ids["return"],
         "photo_id": ids["send"],
         "price_list_id": ids["price_list"],
         "voucher_id": ids["voucher"],

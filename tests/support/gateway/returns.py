@@ -24,13 +24,16 @@ class ReturnsApi(OrdersApi):
         variants = (await self.must("GET", f"/products/{self.product['id']}"))["variants"]
         return next((e["on_hand"], e["reserved"]) for e in variants if e["name"] == size)
 
-    async def paid(self, **units):
+    async def placed(self, method=None, **units):
         items = [
             {"product_id": self.product["id"], "variant_id": self.variant(size), "quantity": count}
             for size, count in units.items()
         ]
         new = {"customer_id": self.customer, "items": items, "delivery": HOME}
-        order = await self.must("POST", "/orders/place", new)
+        return await self.must("POST", "/orders/place", new | {"payment_method": method})
+
+    async def paid(self, **units):
+        order = await self.placed(**units)
         money = {"method": "cash", "amount": order["total"]}
         await self.must("POST", f"/orders/{order['id']}/record-payment", money)
         return order

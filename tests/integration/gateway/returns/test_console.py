@@ -2,8 +2,11 @@
 
 import re
 
+from commerce_agent.application.services.inbound.attachments import store_attachment
 from shared.kernel.ids import new_id
+from shared.media.folder import MediaFolder
 from tests.support import rows
+from tests.support.gateway.app import running, settings_for
 from tests.support.gateway.console import (
     HOSTILE,
     INDONESIAN,
@@ -12,6 +15,7 @@ from tests.support.gateway.console import (
     opened_dialogs,
     text_of,
 )
+from tests.support.gateway.payments import PNG
 
 
 def page_of(order_return):
@@ -38,7 +42,8 @@ async def test_staff_start_a_return_on_the_orders_page_once(http, dresses, agent
     [asked] = (await dresses.must("GET", "/returns"))["data"]
     assert made.headers["hx-redirect"] == page_of(asked)
     assert "Kebesaran" in await opened_dialogs(http, page_of(asked), agent)
-    for linking in (page, "/console/returns", f"/console/tickets/{asked['ticket_id']}"):
+    [ticket] = (await http.get("/v1/crm/tickets", headers=dresses.key)).json()["data"]
+    for linking in (page, "/console/returns", f"/console/tickets/{ticket['id']}"):
         assert page_of(asked) in await text_of(http, linking, agent)
     assert "Returns to handle" in await text_of(http, "/console/home", agent)
 
@@ -102,30 +107,68 @@ async def test_a_cheaper_exchange_shows_the_money_to_give_back(http, dresses, ag
     assert "Return or exchange items" not in original
 
 
-async def test_a_restricted_member_gets_no_link_to_a_hidden_chat(http, dresses, gateway_db, shop):
-    chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
-    dresses.customer = str(chat.customer_id)
-    url = page_of(await dresses.request(await dresses.shipped(M=1), "M"))
+async def test_a_cod_parcel_waits_for_its_payment_before_it_is_replaced(http, dresses, owner):
+    await dresses.must("PUT", "/payment-methods", {"methods": ["cod"]})
+    order = await dresses.placed("cod", M=1)
+    await dresses.must("POST", f"/orders/{order['id']}/ship", {})
+    url = page_of(await dresses.received(order, "M", "L"))
 
-    for sees, has_link in (("all", True), ("own", False)):
-        _, member = await console_member(gateway_db, shop, "agent", sees=sees)
-        assert (f"/console/inbox/{chat.id}" in await text_of(http, url, member)) is has_link
+    page = await text_of(http, url, owner)
+    assert ("Record its payment before" in page, f"{url}/replace" in page) == (True, False)
+
+    money = {"method": "cash", "amount": order["total"]}
+    await dresses.must("POST", f"/orders/{order['id']}/record-payment", money)
+    assert f"{url}/replace" in await text_of(http, url, owner)
 
 
-async def test_a_photo_without_a_file_is_named_and_other_messages_are_not_served(
+async def test_a_refund_that_a_provider_has_not_paid_is_not_shown_as_done(
     http, dresses, gateway_db, shop, owner
 ):
+    order = await dresses.placed(M=2)
+    await rows.money(
+        gateway_db, shop.id, order["id"], account="allocated", amount=order["total"]["amount"]
+    )
+    await gateway_db.execute(
+        "UPDATE orders SET status = 'paid', paid = total WHERE id = $1", order["id"]
+    )
+    await dresses.must("POST", f"/orders/{order['id']}/ship", {})
+    first, second = [page_of(await dresses.received(order, "M")) for _ in range(2)]
+    assert "Through the payment provider" in await text_of(http, f"{first}/refund", owner)
+
+    await http.post(f"{first}/refund", data={"by_hand": "false"}, headers=owner)
+
+    page = await text_of(http, first, owner)
+    assert ("is not paid out yet" in page, "is refunded" in page) == (True, False)
+    assert "Try again when that is done" in await text_of(http, f"{second}/refund", owner)
+
+
+async def test_a_photo_is_served_only_with_its_return_and_its_chat(
+    dresses, gateway_db, shop, owner, tmp_path
+):
     chat = await rows.a_conversation(gateway_db, shop.id, shop.channel_id)
-    photo = await rows.an_inbound(gateway_db, chat)
+    dresses.customer = str(chat.customer_id)
+    file = await store_attachment(MediaFolder(tmp_path), shop.id, new_id(), PNG, name=None)
+    photo, other = [await rows.an_inbound(gateway_db, chat, content={"file": file}) for _ in "ab"]
+    not_fetched = await rows.an_inbound(gateway_db, chat)
     asked = await dresses.request(await dresses.shipped(M=1), "M")
     await gateway_db.execute(
-        "UPDATE returns SET photo_ids = $2 WHERE id = $1", asked["id"], [photo]
+        "UPDATE returns SET photo_ids = $2 WHERE id = $1", asked["id"], [photo, not_fetched]
+    )
+    url, (_, restricted) = (
+        page_of(asked),
+        await console_member(gateway_db, shop, "agent", sees="own"),
     )
 
-    assert "A photo is still being fetched" in await text_of(http, page_of(asked), owner)
-    for message in (photo, new_id()):
-        response = await http.get(f"{page_of(asked)}/photos/{message}", headers=owner)
-        assert response.status_code == 404
+    async with running(settings_for(gateway_db, media_dir=tmp_path)) as http:
+        rest = f"{dresses.base}/returns/{asked['id']}/photos/{photo}"
+        assert (await http.get(rest, headers=dresses.key)).content == PNG
+        for member, message in ((owner, other), (owner, not_fetched), (restricted, photo)):
+            assert (await http.get(f"{url}/photos/{message}", headers=member)).status_code == 404
+        shown, hidden = [await text_of(http, url, each) for each in (owner, restricted)]
+
+    assert "A photo is still being fetched" in shown
+    for each in (str(chat.id), str(photo)):
+        assert (each in shown, each in hidden) == (True, False)
 
 
 async def test_only_owners_and_admins_set_the_policy(http, dresses, owner, agent):

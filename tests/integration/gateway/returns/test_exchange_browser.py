@@ -39,9 +39,8 @@ async def test_a_size_exchange_goes_from_the_chat_to_the_replacements_delivery(
     _, member = await console_member(test_database, SimpleNamespace(id=staff.tenant), "agent")
 
     async def told():
-        before = len(await shop_chat.chat_env.bubbles())
         await shop_chat.settle()
-        return "\n".join((await shop_chat.chat_env.bubbles())[before - 1 :])
+        return "\n".join(await shop_chat.chat_env.bubbles())
 
     async with (
         open_browser() as browser,

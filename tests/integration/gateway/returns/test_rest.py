@@ -7,7 +7,6 @@ async def test_a_dearer_exchange_is_quoted_approved_received_and_replaced(dresse
     order = await dresses.shipped(M=2)
     asked = await dresses.request(order, "M", "L", note="sempit di dada")
     assert (asked["status"], asked["amounts"]) == ("requested", None)
-    assert asked["order_number"] == order["number"]
     left = await dresses.must("GET", f"/returns/returnable?order_id={order['id']}")
     assert left["data"] == [{"line_id": dresses.variant("M"), "quantity": 1}]
 
@@ -22,7 +21,7 @@ async def test_a_dearer_exchange_is_quoted_approved_received_and_replaced(dresse
     done = await dresses.step(asked, "replace")
 
     replacement = await dresses.must("GET", f"/orders/{done['replacement_id']}")
-    assert replacement["number"] == done["replacement_number"]
+    assert done == await dresses.must("GET", f"/returns/{asked['id']}")
     assert replacement["amount_due"]["amount"] == 19_000
     assert replacement["adjustments"]["exchange_of"] == order["number"]
     original = await dresses.must("GET", f"/orders/{order['id']}")
@@ -86,7 +85,7 @@ async def test_the_policy_is_checked_and_set_only_with_the_shops_scope(dresses, 
 
 async def test_reports_count_the_units_that_arrived_by_product_size_and_reason(dresses):
     order = await dresses.shipped(M=3, L=2)
-    await dresses.step(await dresses.received(order, "M", "XL", quantity=2), "replace")
+    await dresses.step(await dresses.received(order, "M", "S", quantity=2), "replace")
     assert len((await dresses.must("GET", "/reports/return-reasons"))["data"]) == 1
     await dresses.received(order, "L", reason="defective")
     await dresses.step(await dresses.request(order, "L", reason="other"), "approve")
@@ -107,3 +106,17 @@ async def test_reports_count_the_units_that_arrived_by_product_size_and_reason(d
     assert await report("return-reasons?from=2020-01-01&to=2020-12-31") == []
     sheet = await dresses.ask("GET", "/reports/returned-variants?format=csv")
     assert "Dress Laras,M,too_small,2" in sheet.text
+
+
+async def test_reports_keep_a_retired_product_and_leave_out_test_orders(dresses, gateway_db):
+    await dresses.received(await dresses.shipped(L=1), "L")
+    trial = await dresses.shipped(M=1)
+    await gateway_db.execute("UPDATE orders SET is_test = true WHERE id = $1", trial["id"])
+    await dresses.received(trial, "M")
+    await gateway_db.execute(
+        "UPDATE variants SET active = false WHERE product_id = $1", dresses.product["id"]
+    )
+
+    report = await dresses.must("GET", "/reports/returned-variants")
+
+    assert [(row["variant"], row["units"]) for row in report["data"]] == [("L", 1)]

@@ -13,6 +13,7 @@ from commerce_agent.domain.value_objects.ids import (
     ReturnId,
     TicketId,
 )
+from commerce_agent.domain.value_objects.role import Viewer
 from shared.kernel.ids import TenantId
 
 
@@ -49,9 +50,9 @@ class ReturnQueries(Protocol):
         ...
 
     async def photo_paths(
-        self, tenant_id: TenantId, return_id: ReturnId
+        self, tenant_id: TenantId, return_id: ReturnId, viewer: Viewer | None
     ) -> Mapping[MessageId, str]:
-        """Return the files of a return's photos, without those not fetched yet or deleted."""
+        """Return the stored files of a return's photos, from the chats that the viewer may open."""
         ...
 
     async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:

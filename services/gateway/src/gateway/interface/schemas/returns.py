@@ -1,11 +1,10 @@
 """Request and response bodies of returns."""
 
 from datetime import datetime
-from typing import Annotated, Self
+from typing import Annotated
 
 from pydantic import Field
 
-from commerce_agent.application.queries.return_queries import ReturnOverview
 from commerce_agent.application.services.returns.return_service import ReturnItem
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY
 from commerce_agent.domain.entities.order_return import (
@@ -15,16 +14,14 @@ from commerce_agent.domain.entities.order_return import (
 )
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.ids import (
-    CustomerId,
     LineId,
     MessageId,
     OrderId,
     ProductId,
     ReturnId,
-    TicketId,
     VariantId,
 )
-from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
+from gateway.interface.schemas.common import RequestBody, ResponseBody
 
 Answer = Annotated[str, Field(max_length=MAX_NOTE, description="Sent to the customer.")]
 
@@ -121,27 +118,13 @@ class ReturnResponse(ResponseBody):
     id: ReturnId
     status: ReturnStatus
     order_id: OrderId
-    order_number: str
-    customer_id: CustomerId
-    ticket_id: TicketId
-    currency: str
-    is_test: bool
     is_late: bool
     lines: list[ReturnLineResponse]
     photo_ids: list[MessageId]
     answer: str
     amounts: ReturnAmountsResponse | None = Field(description="Null until it is approved.")
     replacement_id: OrderId | None
-    replacement_number: str | None
     requested_by: str
     created_at: datetime
     received_at: datetime | None
     version: int
-
-    @classmethod
-    def of(cls, overview: ReturnOverview) -> Self:
-        joined = {name: getattr(overview, name) for name in _JOINED}
-        return cls(**joined, **read_fields(overview.order_return, cls, but=joined))
-
-
-_JOINED = ("order_number", "customer_id", "currency", "is_test", "replacement_number")

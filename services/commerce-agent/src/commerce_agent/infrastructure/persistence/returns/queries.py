@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any, Final
 from uuid import UUID
 
-from sqlalchemy import Select, func, literal, select, text, tuple_
+from sqlalchemy import Select, func, literal, select, tuple_
 
 from commerce_agent.application.queries.page import (
     Page,
@@ -23,6 +23,8 @@ from commerce_agent.domain.value_objects.ids import (
     ReturnId,
     TicketId,
 )
+from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.returns.repository import to_return
 from commerce_agent.infrastructure.persistence.returns.tables import returns
@@ -52,11 +54,11 @@ _OVERVIEWS = (
     .join_from(orders, customers)
     .order_by(returns.c.created_at.desc(), returns.c.id.desc())
 )
-_PHOTO_PATHS = text("""
+_PHOTO_PATHS = """
     SELECT m.id, m.content #>> '{file,path}'
-    FROM returns r JOIN messages m ON m.tenant_id = :tenant AND m.id = ANY(r.photo_ids)
+    FROM returns r JOIN visible_messages m ON m.tenant_id = :tenant AND m.id = ANY(r.photo_ids)
     WHERE r.tenant_id = :tenant AND r.id = :id AND m.revoked_at IS NULL ORDER BY m.received_at
-""")
+"""
 
 RETURN_FIGURES: Final = """
     return_figures AS (
@@ -118,10 +120,11 @@ class SqlReturnQueries:
         )
 
     async def photo_paths(
-        self, tenant_id: TenantId, return_id: ReturnId
+        self, tenant_id: TenantId, return_id: ReturnId, viewer: Viewer | None
     ) -> Mapping[MessageId, str]:
+        query = VisibilityFilter.by(viewer).query(_PHOTO_PATHS)
         async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(_PHOTO_PATHS, {"tenant": tenant_id, "id": return_id})
+            rows = await tx.connection.execute(query, {"tenant": tenant_id, "id": return_id})
         return {photo_id: path for photo_id, path in rows if path}
 
     async def counts(self, tenant_id: TenantId) -> Mapping[ReturnStatus, int]:

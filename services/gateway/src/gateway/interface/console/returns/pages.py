@@ -52,7 +52,7 @@ async def return_page(view: CurrentView, return_id: ReturnId) -> Response:
         overview=await without_hidden_chat(view, original),
         replacement=replacement and await container.order_queries.get(tenant, replacement),
         amounts=await container.returns.quote(tenant, return_id),
-        photos=await container.return_queries.photo_paths(tenant, return_id),
+        photos=await container.return_queries.photo_paths(tenant, return_id, view.caller.viewer),
         policy=await container.returns.policy(tenant),
         may_refund=view.caller.has_right(Right.REFUND),
     )
@@ -60,4 +60,4 @@ async def return_page(view: CurrentView, return_id: ReturnId) -> Response:
 
 @router.get("/{return_id:uuid}/photos/{photo_id:uuid}")
 async def photo(view: CurrentView, return_id: ReturnId, photo_id: MessageId) -> Response:
-    return await photo_file(view.container, view.tenant_id, return_id, photo_id)
+    return await photo_file(view.request, view.caller, view.tenant_id, return_id, photo_id)

@@ -12,7 +12,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, Order
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from gateway.application.services.conversations.attachments import NoSuchFile
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, get_container
-from gateway.domain.entities.api_key import Right, Scope
+from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import file_response
@@ -36,7 +36,6 @@ from gateway.interface.schemas.returns import (
     ReturnResponse,
     ReturnTerms,
 )
-from gateway.wiring.container import Container
 from shared.kernel.ids import TenantId
 from shared.media.kinds import file_type
 from shared.media.shop import ShopMedia
@@ -48,13 +47,12 @@ router = APIRouter(
 Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
 Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 Returns = Service[ReturnService]
-Queries = Service[ReturnQueries]
 
 
 @router.get("")
 async def list_returns(
     tenant: Reader,
-    queries: Queries,
+    queries: Service[ReturnQueries],
     status: ReturnStatus | None = None,
     order_id: OrderId | None = None,
     customer_id: CustomerId | None = None,
@@ -70,21 +68,20 @@ async def list_returns(
         limit=limit,
         cursor=cursor,
     )
-    return page_of(page, ReturnResponse.of)
+    return page_of(page, lambda each: ReturnResponse.model_validate(each.order_return))
 
 
-@router.post("", status_code=201, responses=errors(409))
+@router.post("", status_code=201, response_model=ReturnResponse, responses=errors(409))
 async def request_return(
-    body: ReturnCreate, tenant: Writer, caller: CurrentCaller, returns: Returns, queries: Queries
-) -> ReturnResponse:
+    body: ReturnCreate, tenant: Writer, caller: CurrentCaller, returns: Returns
+) -> Return:
     """Record a request to return or exchange items, and open its ticket.
 
     Returns 409 `not_returnable` for units that were not shipped, or were refunded or returned
     since. Send an `Idempotency-Key`, or a retry asks for further units.
     """
     items = [each.item() for each in body.items]
-    made = await returns.request(tenant, body.order_id, items, actor=caller.name)
-    return await _described(queries, made)
+    return await returns.request(tenant, body.order_id, items, actor=caller.name)
 
 
 @router.get("/policy")
@@ -113,14 +110,14 @@ async def list_returnable_units(
     return PageOf(data=[ReturnableResponse(line_id=key, quantity=n) for key, n in left.items()])
 
 
-@router.get("/{return_id}")
+@router.get("/{return_id}", response_model=ReturnResponse)
 async def get_return(
-    return_id: ReturnId, tenant: Reader, queries: Queries, response: Response
-) -> ReturnResponse:
+    return_id: ReturnId, tenant: Reader, queries: Service[ReturnQueries], response: Response
+) -> Return:
     """Get a return."""
-    overview = await queries.get(tenant, return_id)
-    set_etag(response, overview.order_return.version)
-    return ReturnResponse.of(overview)
+    found = (await queries.get(tenant, return_id)).order_return
+    set_etag(response, found.version)
+    return found
 
 
 @router.get(
@@ -129,10 +126,14 @@ async def get_return(
     responses={200: {"content": {"*/*": {}}}},
 )
 async def get_return_photo(
-    return_id: ReturnId, photo_id: MessageId, tenant: Reader, request: Request
+    return_id: ReturnId,
+    photo_id: MessageId,
+    tenant: Reader,
+    caller: CurrentCaller,
+    request: Request,
 ) -> Response:
     """Download a photo. Returns 404 `no_such_file` until it has been fetched from WhatsApp."""
-    return await photo_file(get_container(request), tenant, return_id, photo_id)
+    return await photo_file(request, caller, tenant, return_id, photo_id)
 
 
 @router.post("/{return_id}/quote")
@@ -144,110 +145,86 @@ async def quote_return(
     return ReturnAmountsResponse.model_validate(amounts)
 
 
-@router.post("/{return_id}/approve", responses=errors(409, 412))
+@router.post("/{return_id}/approve", response_model=ReturnResponse, responses=errors(409, 412))
 async def approve_return(
     return_id: ReturnId,
     body: ReturnApproval,
     tenant: Writer,
     caller: CurrentCaller,
     returns: Returns,
-    queries: Queries,
     expected: Annotated[int | None, Depends(expected_version)],
-) -> ReturnResponse:
+) -> Return:
     """Approve a request: reserve the wanted variants and ask the customer for the parcel.
 
     Returns 409 `out_of_stock` or `not_for_sale` if a wanted variant cannot be had. Like every step,
     it returns 409 `illegal_return_transition` when it is repeated.
     """
-    approved = await returns.approve(
+    return await returns.approve(
         tenant, return_id, actor=caller.name, expected_version=expected, **body.model_dump()
     )
-    return await _described(queries, approved)
 
 
-@router.post("/{return_id}/refuse", responses=errors(409))
+@router.post("/{return_id}/refuse", response_model=ReturnResponse, responses=errors(409))
 async def refuse_return(
-    return_id: ReturnId,
-    body: ReturnEnding,
-    tenant: Writer,
-    caller: CurrentCaller,
-    returns: Returns,
-    queries: Queries,
-) -> ReturnResponse:
+    return_id: ReturnId, body: ReturnEnding, tenant: Writer, caller: CurrentCaller, returns: Returns
+) -> Return:
     """Refuse a request, and tell the customer."""
-    refused = await returns.refuse(tenant, return_id, actor=caller.name, answer=body.answer)
-    return await _described(queries, refused)
+    return await returns.refuse(tenant, return_id, actor=caller.name, answer=body.answer)
 
 
-@router.post("/{return_id}/cancel", responses=errors(409))
+@router.post("/{return_id}/cancel", response_model=ReturnResponse, responses=errors(409))
 async def cancel_return(
-    return_id: ReturnId,
-    body: ReturnEnding,
-    tenant: Writer,
-    caller: CurrentCaller,
-    returns: Returns,
-    queries: Queries,
-) -> ReturnResponse:
+    return_id: ReturnId, body: ReturnEnding, tenant: Writer, caller: CurrentCaller, returns: Returns
+) -> Return:
     """Cancel a return whose parcel has not arrived, and release the stock that it reserved."""
-    cancelled = await returns.cancel(tenant, return_id, actor=caller.name, answer=body.answer)
-    return await _described(queries, cancelled)
+    return await returns.cancel(tenant, return_id, actor=caller.name, answer=body.answer)
 
 
-@router.post("/{return_id}/receive", responses=errors(409))
+@router.post("/{return_id}/receive", response_model=ReturnResponse, responses=errors(409))
 async def receive_return(
     return_id: ReturnId,
     body: ReturnArrival,
     tenant: Writer,
     caller: CurrentCaller,
     returns: Returns,
-    queries: Queries,
-) -> ReturnResponse:
+) -> Return:
     """Record the parcel's arrival, and restock the units that are not written off."""
-    received = await returns.receive(tenant, return_id, actor=caller.name, **body.model_dump())
-    return await _described(queries, received)
+    return await returns.receive(tenant, return_id, actor=caller.name, **body.model_dump())
 
 
-@router.post("/{return_id}/replace", responses=errors(409))
+@router.post("/{return_id}/replace", response_model=ReturnResponse, responses=errors(409))
 async def replace_return(
-    return_id: ReturnId, tenant: Writer, caller: CurrentCaller, returns: Returns, queries: Queries
-) -> ReturnResponse:
+    return_id: ReturnId, tenant: Writer, caller: CurrentCaller, returns: Returns
+) -> Return:
     """Place the replacement of a received exchange, as an order that its credit pays.
 
     A surplus becomes unapplied money. Returns 409 `return_unpaid` if the original is not paid.
     """
-    return await _described(queries, await returns.replace(tenant, return_id, actor=caller.name))
+    return await returns.replace(tenant, return_id, actor=caller.name)
 
 
-@router.post("/{return_id}/refund", responses=errors(409))
+@router.post("/{return_id}/refund", response_model=ReturnResponse, responses=errors(409))
 async def refund_return(
-    return_id: ReturnId,
-    body: ReturnRefund,
-    tenant: Writer,
-    caller: CurrentCaller,
-    returns: Returns,
-    queries: Queries,
-) -> ReturnResponse:
+    return_id: ReturnId, body: ReturnRefund, tenant: Writer, caller: CurrentCaller, returns: Returns
+) -> Return:
     """Refund what was paid for a received return's units, also in place of an exchange.
 
     A provider is asked in the background. Returns 409 `return_unpaid` if the order is not paid, and
     403 `right_missing` to an agent if the shop does not let agents refund.
     """
     caller.require_right(Right.REFUND)
-    refunded = await returns.refund(tenant, return_id, actor=caller.name, by_hand=body.by_hand)
-    return await _described(queries, refunded)
+    return await returns.refund(tenant, return_id, actor=caller.name, by_hand=body.by_hand)
 
 
 async def photo_file(
-    container: Container, tenant_id: TenantId, return_id: ReturnId, photo_id: MessageId
+    request: Request, caller: Caller, tenant_id: TenantId, return_id: ReturnId, photo_id: MessageId
 ) -> Response:
     """Serve a return's photo. Raises `NoSuchFile`."""
-    path = (await container.return_queries.photo_paths(tenant_id, return_id)).get(photo_id)
+    container = get_container(request)
+    paths = await container.return_queries.photo_paths(tenant_id, return_id, caller.viewer)
+    path = paths.get(photo_id)
     data = await ShopMedia(container.media, tenant_id).find(path) if path else None
     mimetype = file_type(data) if data else None
     if data is None or mimetype is None:
         raise NoSuchFile
     return file_response(data, mimetype, None, wanted=None)
-
-
-async def _described(queries: ReturnQueries, order_return: Return) -> ReturnResponse:
-    return ReturnResponse.of(await queries.get(order_return.tenant_id, order_return.id))
