@@ -123,6 +123,7 @@ async def test_refunded_units_stay_refunded_when_lines_move(clothes):
 
     assert lines(done["order"]) == [(L, 2, 100_000)]
     assert await clothes.stock(M, L) == [(50, 0), (49, 0)]
+    await clothes.refund(order, amount=100_000)  # the surplus
     await clothes.refund(order, **refund)
     assert (await clothes.order(order))["status"] == "refunded"
     assert await clothes.stock(M, L) == [(50, 0), (50, 0)]
