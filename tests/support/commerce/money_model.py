@@ -27,6 +27,10 @@ class Sale:
     refunded_units: Counter = field(default_factory=Counter)
     restocked: Counter = field(default_factory=Counter)
     collect_later: bool = False
+    exchanged: int = 0
+    """The part of `refunded` that went to replacements."""
+    exchanged_units: int = 0
+    is_replacement: bool = False
     is_corrected: bool = False
 
     def __repr__(self):
@@ -73,10 +77,30 @@ class Receipt:
         return self.method != "link" and self.received > 0 and not self.returned
 
 
+@dataclass(eq=False)
+class Parcel:
+    """An approved return of one line's units."""
+
+    id: object
+    sale: Sale
+    line_id: object
+    sku: str
+    count: int
+    wanted: str | None
+
+    def __repr__(self):
+        return f"{self.sale}:{self.count}x{self.sku}>{self.wanted}"
+
+    @property
+    def units(self):
+        return Counter({self.sku: self.count})
+
+
 @dataclass
 class Model:
     sales: list = field(default_factory=list)
     receipts: list = field(default_factory=list)
+    parcels: list = field(default_factory=list)
     cash: Counter = field(default_factory=Counter)
     """Today's cash book, by kind of entry."""
 
@@ -85,6 +109,9 @@ class Model:
 
     def due(self, sale):
         return sale.total - self.paid(sale) - sale.written_off - sale.refunded
+
+    def is_returning(self, sale):
+        return any(each.sale is sale for each in self.parcels)
 
     def runs_unpaid(self, sale):
         return sale.state == "confirmed" and (sale.is_cash or self.is_on_credit(sale))
@@ -101,6 +128,8 @@ class Model:
             deducted += (sale.units if is_sold else sale.refunded_units) - sale.restocked
             if sale.state == "confirmed" and not sale.has_left:
                 reserved += sale.remaining
+        for parcel in (each for each in self.parcels if each.wanted):
+            reserved[parcel.wanted] += parcel.count
         return deducted, reserved
 
     def receive(self, payment_id, sale, method, amount):

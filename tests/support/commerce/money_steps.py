@@ -256,6 +256,8 @@ class Steps:
         sale = self.pick(+receipt.applied or [receipt.sale])
         free, left = receipt.unapplied, receipt.unapplied + receipt.applied[sale]
         amount = self.note(self.rng.choice([left, self.part_of(left)]))
+        if self.model.is_returning(sale) and amount - free == self.model.paid(sale):
+            raise NotNow  # it would cover the returning units
         await self.shop.payments.refund(
             self.tenant, receipt.id, amount=amount, actor="Budi", order_id=sale.id
         )
@@ -266,9 +268,8 @@ class Steps:
 
     def refundable(self, *states):
         held = [each for each in self.model.receipts if each.unapplied]
-        return self.sale(
-            *states, where=lambda s: self.model.paid(s) and not any(r.applied[s] for r in held)
-        )
+        taken = [s for r in held for s in +r.applied] + [each.sale for each in self.model.parcels]
+        return self.sale(*states, where=lambda s: self.model.paid(s) and s not in taken)
 
     @step(2)
     async def refund_an_order(self):
@@ -310,6 +311,7 @@ class Steps:
         """The replacement takes over the money, and what it does not need is unapplied."""
         unsettled = [s for r in self.model.receipts if r.unapplied for s in (r.sale, *r.touched)]
         unsettled += [s for s in self.model.sales if s.is_corrected and self.model.paid(s)]
+        unsettled += [each for each in self.model.sales if each.is_replacement]
         old = self.sale(
             "confirmed",
             where=lambda s: s.stage == "unfulfilled" and not s.written_off and s not in unsettled,

@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ai_platform.audit import books, orders, payment_methods, payments, vouchers
+from ai_platform.audit import books, orders, payment_methods, payments, returns, vouchers
 from ai_platform.audit.audit import audit_database
 from ai_platform.audit.rules import Bounds
 from commerce_agent.application.ports.cash_book import CashBookFilter
@@ -20,14 +20,17 @@ from commerce_agent.domain.value_objects.period import Period
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from tests.support.commerce.money_model import ON_HAND
-from tests.support.commerce.money_steps import PRICES, WEIGHTS, ZONE, NotNow, Steps
+from tests.support.commerce.money_return_steps import StepsWithReturns
+from tests.support.commerce.money_steps import PRICES, WEIGHTS, ZONE, NotNow
 from tests.support.commerce.payment_methods import shop as shop
 
 pytestmark = pytest.mark.slow
 
 FIRST_SEED, LAST_SEED = map(int, os.environ.get("MONEY_SEEDS", "1-2").split("-"))
 STEPS = 120
-RULES = (*orders.RULES, *payments.RULES, *payment_methods.RULES, *books.RULES, *vouchers.RULES)
+RULES = [
+    r for each in (orders, payments, payment_methods, books, vouchers, returns) for r in each.RULES
+]
 NEVER_LATE = Bounds(faults_until=datetime(2999, 1, 1, tzinfo=UTC))
 
 
@@ -83,18 +86,19 @@ def check_books(days, today, model):
     sold = [each for each in model.sales if each.state in ("paid", "refunded")]
     assert total("revenue") == sum(map(model.paid, model.sales))
     assert total("unapplied") == sum(each.unapplied for each in model.receipts)
-    assert total("order_totals") == sum(each.total for each in sold)
+    assert total("order_totals") == sum(each.total - each.exchanged for each in sold)
     assert total("waived") + total("collection_fees") == sum(each.written_off for each in sold)
     units = sum(
         n for each in days.values() for (m, _), n in each["report"].items() if m == "variant_units"
     )
-    assert units == sum(each.units.total() for each in model.sales if each.state == "paid")
-    assert sum(row.orders_paid for row in rows) == len(sold)
+    paid = [each for each in model.sales if each.state == "paid"]
+    assert units == sum(each.units.total() - each.exchanged_units for each in paid)
+    assert sum(row.orders_paid for row in rows) == sum(not each.is_replacement for each in sold)
 
 
 @pytest.mark.parametrize("seed", range(FIRST_SEED, LAST_SEED + 1))
 async def test_money_stock_and_past_days_stay_right_whatever_happens(shop, seed):
-    steps, done, days = Steps(shop, random.Random(seed)), Counter(), {}
+    steps, done, days = StepsWithReturns(shop, random.Random(seed)), Counter(), {}
     await steps.open_shop()
     model, first = steps.model, steps.now.date()
     try:
