@@ -52,7 +52,9 @@ class PackingShop:
         return await self.must("POST", "/orders/place", body | {"delivery": place})
 
     async def paid(self, *lines: tuple[str, int], amount: int | None = None, **options) -> Any:
-        order = await self.placed(*lines, **options)
+        return await self.pay(await self.placed(*lines, **options), amount)
+
+    async def pay(self, order: Any, amount: int | None = None) -> Any:
         money = order["total"] | {"amount": amount or order["total"]["amount"]}
         receipt = {"method": "bank_transfer", "amount": money, "allow_partial": bool(amount)}
         await self.must("POST", f"/orders/{order['id']}/record-payment", receipt)
@@ -60,6 +62,13 @@ class PackingShop:
 
     async def order(self, order: Any) -> Any:
         return await self.must("GET", f"/orders/{order['id']}")
+
+
+async def refund(api: OrdersApi, order: Any, units: int = 0) -> None:
+    """Refund some units of the order's first line, or else the whole order."""
+    body = {"items": [{"line_id": order["lines"][0]["id"], "quantity": units}]} if units else {}
+    url = f"/v1/crm/orders/{order['id']}/refund"
+    (await api.http.post(url, json=body, headers=api.key)).raise_for_status()
 
 
 def ids(*orders: Any) -> dict[str, list[str]]:

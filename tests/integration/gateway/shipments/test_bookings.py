@@ -15,16 +15,11 @@ from tests.support.gateway.bookings import biteship as biteship
 from tests.support.gateway.bookings import http as http
 from tests.support.gateway.bookings import store as store
 from tests.support.gateway.bookings import worker as worker
-from tests.support.gateway.packing import ids
+from tests.support.gateway.packing import ids, refund
 from tests.support.gateway.packing import packing_api as packing_api
 
 pytestmark = pytest.mark.slow
 LATER = timedelta(minutes=16)
-
-
-async def pay(store, order):
-    receipt = {"method": "bank_transfer", "amount": order["total"]}
-    await store.must("POST", f"/orders/{order['id']}/record-payment", receipt)
 
 
 async def settle(store, shipment, outcome, **more):
@@ -288,18 +283,13 @@ async def test_a_booking_that_no_longer_fits_its_order_is_cancelled(store, chang
     path = f"/orders/{order['id']}"
 
     if change == "paid":
-        await pay(store, order)
+        await store.pay(order)
     elif change == "cancelled":
         await store.must("POST", f"{path}/cancel", {})
     elif change == "reversed":
         await store.must("POST", f"{path}/reverse-payment", {"reason": "Salah catat"})
     else:
-        item = {"line_id": order["lines"][0]["id"], "quantity": 1}
-        items = {"items": [item]} if change == "item refunded" else {}
-        refund = await store.api.http.post(
-            f"/v1/crm{path}/refund", json=items, headers=store.api.key
-        )
-        assert refund.is_success, refund.text
+        await refund(store.api, order, 1 if change == "item refunded" else 0)
     await store.work()
 
     assert (await store.shipment(shipment))["status"] == "cancelled"
@@ -310,12 +300,27 @@ async def test_a_booking_that_no_longer_fits_its_order_is_cancelled(store, chang
     assert await store.tickets() == ["order_changed"] * is_to_send
 
 
+async def test_the_courier_does_not_collect_money_that_is_collected_later(store):
+    order = await store.placed(method="cod")
+    with_cash = await store.book(order)
+
+    await store.must("POST", f"/orders/{order['id']}/collect-later")
+    await store.work()
+
+    assert (await store.shipment(with_cash))["status"] == "cancelled"
+    assert await store.tickets() == ["order_changed"]
+    [sent] = store.biteship.booked((await store.book(order))["id"])
+    assert sent["destination"]["cash_on_delivery"]["amount"] == 0
+    [label] = (await store.must("GET", f"/shipments/labels?order_ids={order['id']}"))["data"]
+    assert label["cod_amount"] is None
+
+
 async def test_a_refused_cancellation_of_a_held_parcel_is_not_repeated(store):
     order = await store.placed(method="cod")
     shipment = await store.book(order)
     store.biteship.move(shipment["provider_id"], "on_hold")
 
-    await pay(store, order)
+    await store.pay(order)
     for _ in range(3):
         await store.poll(shipment)
 
@@ -328,7 +333,7 @@ async def test_staff_are_told_when_it_is_too_late_to_follow_the_order(store):
     on_its_way, unused = await store.book(cod), await store.book(paid)
     await store.move(on_its_way, "picked")
 
-    await pay(store, cod)
+    await store.pay(cod)
     await store.must("POST", f"/orders/{paid['id']}/ship", {"tracking": "TIKI 660012345678"})
     await store.work()
     await store.poll(unused)
@@ -346,7 +351,7 @@ async def test_cod_money_for_a_delivered_parcel_is_no_problem(store):
     await store.move(shipment, "picked")
     store.biteship.move(shipment["provider_id"], "delivered")
 
-    await pay(store, order)
+    await store.pay(order)
     await store.work()
 
     assert ((await store.order(order))["status"], await store.tickets()) == ("delivered", [])

@@ -1,23 +1,17 @@
 """The Packing page and an order's courier panel, against a fake Biteship."""
 
 import re
-from datetime import timedelta
 from functools import partial
 from uuid import UUID
 
-import pytest_asyncio
-
-from commerce_agent.application.services.delivery import DeliverySettings
-from commerce_agent.application.services.shipments.status_sync import ShipmentSync
-from commerce_agent.application.tasks import SHIPMENT_TASK
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest
-from commerce_agent.infrastructure.delivery.gateways import HttpCourierGateways
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from shared.config.settings import CourierSettings
-from shared.messaging.platform import open_queue_runtime
-from shared.messaging.port import Queue
-from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM, FakeBiteship
-from tests.support.gateway.app import KEYS, a_shop, running, settings_for
+from tests.support.gateway.app import a_shop
+from tests.support.gateway.bookings import biteship as biteship
+from tests.support.gateway.bookings import http as http
+from tests.support.gateway.bookings import store as store
+from tests.support.gateway.bookings import worker as worker
 from tests.support.gateway.console import (
     HOSTILE,
     INDONESIAN,
@@ -31,47 +25,6 @@ from tests.support.gateway.packing import ids
 from tests.support.gateway.packing import packing_api as packing_api
 
 PAGE = "/console/packing"
-ACCOUNT = {"api_key": KEY, "origin_postal_code": "40111", "couriers": ["jne", "sicepat"]}
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def biteship():
-    async with FakeBiteship() as server:
-        yield server
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def settings(gateway_db, biteship):
-    couriers = CourierSettings(biteship_server_url=biteship.url)
-    return settings_for(gateway_db).model_copy(update={"couriers": couriers})
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def http(settings):
-    async with running(settings) as client:
-        yield client
-
-
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def runtime(settings):
-    async with open_queue_runtime(settings) as opened:
-        yield opened
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def work(settings, runtime):
-    """Run the shipments' tasks that are due, as the worker would."""
-    uow, couriers = partial(SqlUnitOfWork, runtime.database), HttpCourierGateways.of(settings)
-    sync = ShipmentSync(uow, DeliverySettings(uow, KEYS, couriers))
-
-    async def run():
-        while claims := await runtime.queue.claim(Queue.CRM_TASKS, 50, wait=timedelta(0)):
-            for claim in claims:
-                if claim.kind == SHIPMENT_TASK:
-                    await sync.handle(claim)
-
-    yield run
-    await couriers.aclose()
 
 
 async def dialog(http, headers, *orders):
@@ -83,13 +36,13 @@ async def book(http, headers, *orders, **fields):
 
 
 async def test_an_order_whose_customer_asked_for_a_change_is_held(
-    http, clothes, agent, shop, runtime
+    http, clothes, agent, shop, worker
 ):
     moving, ready = await clothes.paid(), await clothes.paid(name=HOSTILE, note=HOSTILE)
-    async with SqlUnitOfWork(runtime.database, shop.id) as uow:
-        order = await uow.orders.get(UUID(moving["id"]))
-        order.request_correction(CorrectionRequest(address="Jl. Baru 1"), at=await uow.now())
-        await uow.commit()
+    requests = CorrectionRequests(partial(SqlUnitOfWork, worker.work.database))
+    await requests.request_correction(
+        shop.id, UUID(moving["id"]), CorrectionRequest(address="Jl. Baru 1")
+    )
     staff, cause = agent | INDONESIAN, "Pelanggan meminta perubahan"
 
     page, picks = await text_of(http, PAGE, staff), await text_of(http, f"{PAGE}/pick-list", staff)
@@ -114,17 +67,16 @@ async def test_a_shop_without_an_account_is_pointed_to_tracking_numbers(http, cl
 
 
 async def test_a_failed_booking_is_shown_keeps_its_order_and_is_booked_again(
-    http, clothes, agent, biteship, work
+    http, store, agent, biteship
 ):
-    paid, cod = await clothes.paid(), await clothes.placed(method="cod")
-    await clothes.must("PUT", "/courier-account", ACCOUNT | PICK_UP_FROM)
+    paid, cod = await store.paid(), await store.placed(method="cod")
     biteship.without_cod = {"sicepat"}
     offered = re.findall(r'<option value="(.+?)"', await dialog(http, agent, paid, cod))
     assert offered == ["sicepat:reg", "jne:reg", "jne:yes"]
 
     await book(http, agent, paid, cod, service="sicepat:reg", collection="drop_off")
     too_early = await http.post(f"{PAGE}/ship", data=ids(paid), headers=agent)
-    await work()
+    await store.work()
     page = await text_of(http, PAGE, agent)
     shipped = await http.post(f"{PAGE}/ship", data=ids(paid, cod), headers=agent)
 
@@ -134,16 +86,15 @@ async def test_a_failed_booking_is_shown_keeps_its_order_and_is_booked_again(
     assert "Already booked, and left out: 1." in await dialog(http, agent, paid, cod)
 
     await book(http, agent, cod, service="jne:reg")
-    await work()
+    await store.work()
     assert (await http.post(f"{PAGE}/ship", data=ids(cod), headers=agent)).status_code == 204
-    assert (await clothes.order(cod))["tracking"].startswith("JNE ")
+    assert (await store.order(cod))["tracking"].startswith("JNE ")
 
 
-async def test_a_booking_is_cancelled_from_its_orders_page(http, clothes, agent, gateway_db, work):
-    order = await clothes.paid()
-    await clothes.must("PUT", "/courier-account", ACCOUNT | PICK_UP_FROM)
+async def test_a_booking_is_cancelled_from_its_orders_page(http, store, agent, gateway_db):
+    order = await store.paid()
     await book(http, agent, order, service="jne:reg")
-    await work()
+    await store.work()
     url = f"/console/orders/{order['id']}"
     cancel = re.search(f'hx-post="({PAGE}/[^"]+/cancel)"', await text_of(http, url, agent))[1]
     _, stranger = await console_member(gateway_db, await a_shop(gateway_db))
@@ -151,25 +102,26 @@ async def test_a_booking_is_cancelled_from_its_orders_page(http, clothes, agent,
     assert (await http.post(cancel, headers=stranger)).status_code == 404
     await http.post(cancel, headers=agent)
     assert "Being cancelled" in await text_of(http, url, agent)
-    await work()
+    await store.work()
 
     page = await text_of(http, url, agent)
     assert ("Booking cancelled" in page, "Book a courier" in page) == (True, True)
-    assert (await clothes.order(order))["tracking"] == ""
+    assert (await store.order(order))["tracking"] == ""
+    await store.must("POST", f"/orders/{order['id']}/ship", {"tracking": "POS 0123456789"})
+    assert "Book a courier" not in await text_of(http, url, agent)
 
 
 async def test_staff_settle_a_booking_whose_answer_was_lost(
-    http, clothes, agent, biteship, gateway_db, work
+    http, store, agent, biteship, gateway_db
 ):
-    found, missing = await clothes.paid(), await clothes.paid()
-    await clothes.must("PUT", "/courier-account", ACCOUNT | PICK_UP_FROM)
+    found, missing = await store.paid(), await store.paid()
     urls = []
     for order in (found, missing):
         await book(http, agent, order, service="jne:reg")
         long_ago = "UPDATE shipments SET requested_at = '2020-01-01' WHERE order_id = $1"
         await gateway_db.execute(long_ago, order["id"])
         biteship.lose_next_answer()
-        await work()
+        await store.work()
         page = await text_of(http, f"/console/orders/{order['id']}", agent)
         assert ("Outcome unknown" in page, "Book a courier" in page) == (True, False)
         urls.append(re.search(f'hx-get="({PAGE}/[^"]+)/settle"', page)[1])
@@ -179,7 +131,7 @@ async def test_staff_settle_a_booking_whose_answer_was_lost(
     mistyped = await http.post(f"{urls[0]}/retry", data={"provider_id": "x y"}, headers=agent)
     await http.post(f"{urls[0]}/retry", data={"provider_id": ""}, headers=agent)
     await http.post(f"{urls[1]}/dismiss", headers=agent)
-    await work()
+    await store.work()
 
     assert list(field_errors(mistyped)) == ["provider_id"]
     (booking,) = biteship.booked(reference)

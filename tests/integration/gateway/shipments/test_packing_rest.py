@@ -8,7 +8,7 @@ from shared.kernel.clock import utc_now
 from tests.support.gateway.app import a_key, a_shop, is_problem
 from tests.support.gateway.orders import OrdersApi
 from tests.support.gateway.packing import clothes as clothes
-from tests.support.gateway.packing import ids
+from tests.support.gateway.packing import ids, refund
 from tests.support.gateway.packing import packing_api as packing_api
 
 ALL = {"all_ready": True}
@@ -24,12 +24,6 @@ def causes(outcomes):
 
 async def step(clothes, name, body):
     return (await clothes.must("POST", f"/shipments/{name}", body))["data"]
-
-
-async def refund(api, order, units=0):
-    body = {"items": [{"line_id": order["lines"][0]["id"], "quantity": units}]} if units else {}
-    url = f"/v1/crm/orders/{order['id']}/refund"
-    (await api.http.post(url, json=body, headers=api.key)).raise_for_status()
 
 
 async def test_only_orders_that_may_leave_today_are_ready(clothes, gateway_db):

@@ -12,7 +12,7 @@ from tests.support.console import PHONE, page_problems
 from tests.support.gateway.app import is_problem
 from tests.support.gateway.console import agent as agent
 from tests.support.gateway.console import field_errors, text_of
-from tests.support.gateway.packing import ADDRESS, a_garment, ids
+from tests.support.gateway.packing import ADDRESS, a_garment, ids, refund
 from tests.support.gateway.packing import clothes as clothes
 from tests.support.gateway.packing import packing_api as packing_api
 from tests.support.gateway.served import served
@@ -40,9 +40,7 @@ async def test_an_order_that_must_not_be_sent_gets_no_label(clothes, packing_api
     await clothes.must("POST", f"/orders/{cancelled['id']}/cancel", {})
     others = await clothes.placed(), await clothes.paid(amount=40_000)
     picked_up = await clothes.placed(method="cash")
-    refund = {"items": [{"line_id": paid["lines"][0]["id"], "quantity": 1}]}
-    url = f"/v1/crm/orders/{paid['id']}/refund"
-    (await packing_api.http.post(url, json=refund, headers=packing_api.key)).raise_for_status()
+    await refund(packing_api, paid, 1)
 
     found = await labels_of(clothes, cancelled, paid, *others, picked_up, cod)
 

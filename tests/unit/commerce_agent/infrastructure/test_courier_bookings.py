@@ -189,10 +189,10 @@ async def test_a_booking_follows_its_parcel(client, biteship, steps, status, tra
     assert (await client.track("jne", booked.waybill)).status is tracked
 
 
-async def test_null_and_unsafe_fields_are_left_empty(client, biteship):
+async def test_null_fields_are_left_empty(client, biteship):
     biteship.has_waybills = False
     booked = await client.book(a_request())
-    odd = {"link": "javascript:alert(1)", "history": None, "routing_code": None}
+    odd = {"history": None, "routing_code": None}
     biteship.orders[booked.id] |= {"price": None, "reference_id": None, "courier": odd}
 
     assert booked.waybill == ""
@@ -206,8 +206,8 @@ async def test_cancelling_can_be_repeated_after_a_lost_answer(client, biteship):
     biteship.fault("/cancel", Reset(done=True))
 
     with pytest.raises(CouriersUnavailable):
-        await client.cancel(booked.id, "")
-    await client.cancel(booked.id, "Salah alamat")
+        await client.cancel(booked.id)
+    await client.cancel(booked.id)
 
     assert biteship.orders[booked.id]["status"] == "cancelled"
 
@@ -217,9 +217,9 @@ async def test_a_picked_up_or_foreign_booking_is_not_cancelled(client, biteship)
     biteship.move(booked.id, "picked")
 
     with pytest.raises(BookingRefused, match="already picked"):
-        await client.cancel(booked.id, "Batal")
+        await client.cancel(booked.id)
     with pytest.raises(BookingNotFound):
-        await client.cancel("of-another-account", "Batal")
+        await client.cancel("of-another-account")
 
 
 async def test_a_webhook_names_its_booking(client, biteship):
@@ -248,9 +248,9 @@ async def test_a_sandbox_parcel_advances_with_time():
     assert (booked.status, booked.price) == (BookingStatus.WAITING, 2 * 18_000)
     assert await after(1).book(request) == booked
     assert (await after(1).book(a_request())).waybill != booked.waybill
-    await after(1).cancel(booked.id, "Batal")
+    await after(1).cancel(booked.id)
     with pytest.raises(BookingRefused):
-        await after(15).cancel(booked.id, "Batal")
+        await after(15).cancel(booked.id)
     assert (await after(25).booking(booked.id)).status is BookingStatus.DELIVERED
     assert (await after(25).track("jne", booked.waybill)).status is ParcelStatus.DELIVERED
 

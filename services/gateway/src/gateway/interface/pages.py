@@ -20,6 +20,7 @@ from gateway.interface.formatting.tickets import (
 )
 from gateway.interface.formatting.values import FILTERS
 from gateway.interface.i18n import translations
+from gateway.interface.i18n.errors import error_message
 from shared.kernel.ids import new_id
 
 _HERE = Path(__file__).parent
@@ -55,7 +56,7 @@ def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
 
 _templates.filters |= FILTERS | CHAT_FILTERS
 _templates.filters |= {"ticket_subject": ticket_subject, "ticket_description": ticket_description}
-_templates.filters["shipment_problem"] = shipment_problem
+_templates.filters |= {"shipment_problem": shipment_problem, "error_message": error_message}
 _templates.filters |= reports.FILTERS
 _templates.policies["ext.i18n.trimmed"] = True
 _templates.install_gettext_callables(  # type: ignore[attr-defined]

@@ -130,7 +130,6 @@ class Booking:
     """It may come later, and may change."""
     price: int | None = None
     """In rupiah, with the COD fee. It changes if the courier weighs the parcel differently."""
-    link: str = ""
     routing_code: str = ""
     """The courier's sorting code, for the label."""
 
@@ -156,7 +155,7 @@ class CourierBookings(Protocol):
         """Raises `BookingNotFound`."""
         ...
 
-    async def cancel(self, provider_id: str, reason: str) -> None:
+    async def cancel(self, provider_id: str) -> None:
         """Cancel a booking, unless it is cancelled already.
 
         Raises:

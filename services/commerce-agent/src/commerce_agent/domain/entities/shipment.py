@@ -93,7 +93,21 @@ def may_leave(order: Order) -> bool:
 
 
 def cash_to_collect(order: Order) -> int:
-    return order.amount_due.amount if order.payment_method is PaymentMethod.COD else 0
+    """Return a courier's COD amount. Money that is collected later is asked for in the chat."""
+    is_cod = order.payment_method is PaymentMethod.COD and not order.collect_later
+    return order.amount_due.amount if is_cod else 0
+
+
+def quoted_service(order: Order) -> str:
+    """Return the courier service that the customer chose, such as ``jne:reg``, if any."""
+    return order.delivery.quote.code if order.delivery and order.delivery.quote else ""
+
+
+def needs_courier(order: Order, earlier: "Shipment | None") -> bool:
+    """Check for a parcel in the shop, or a shipped one whose ``earlier`` booking has ended."""
+    if order.fulfilment_status is FulfilmentStatus.SHIPPED and earlier is not None:
+        return not order.tracking or earlier.is_named_by(order)
+    return not (order.fulfilment_status.is_dispatched or order.is_pick_up)
 
 
 def units_to_send(order: Order) -> int:
@@ -121,7 +135,7 @@ class Shipment(Aggregate):
     actor: str
     created_at: datetime
     requested_at: datetime
-    """When the booking, a retry or the cancellation was last asked for."""
+    """The time of the latest request to book, retry or cancel."""
     status: ShipmentStatus = ShipmentStatus.PENDING
     may_exist: bool = False
     """True from just before a request is sent, unless that one certainly booked nothing."""
@@ -137,7 +151,7 @@ class Shipment(Aggregate):
     """The provider's or the platform's words about the problem."""
     answered_at: datetime | None = None
     check_at: datetime | None = None
-    """When the worker next acts on it; ``None`` once it has ended or waits for staff."""
+    """The time of the worker's next step; ``None`` once it has ended or waits for staff."""
     version: int = 1
 
     @property
@@ -172,18 +186,14 @@ class Shipment(Aggregate):
         went_another_way = has_other_number or order.fulfilment_status is FulfilmentStatus.DELIVERED
         return not (went_another_way and self.can_cancel)
 
-    def move(self, status: ShipmentStatus, *, at: datetime) -> bool:
-        """Advance to a later status, which ends any problem. Return whether it changed."""
-        statuses = list(ShipmentStatus)
-        if self.status not in OPEN_STATUSES or statuses.index(status) <= statuses.index(
-            self.status
-        ):
-            return False
-        self.status, self.problem, self.detail = status, None, ""
-        if status not in OPEN_STATUSES:
-            self.check_at, self.is_cancelling = None, False
-        self.record_change(at=at)
-        return True
+    def move(self, status: ShipmentStatus, *, at: datetime) -> None:
+        """Advance to a later status, which ends any problem. Any other status is ignored."""
+        rank = list(ShipmentStatus).index
+        if self.status in OPEN_STATUSES and rank(status) > rank(self.status):
+            self.status, self.problem, self.detail = status, None, ""
+            if status not in OPEN_STATUSES:
+                self.check_at, self.is_cancelling = None, False
+            self.record_change(at=at)
 
     def withdraw_from(self, order: Order, *, at: datetime) -> None:
         """End a booking that no courier will carry out, and take its number off the order."""
@@ -227,9 +237,8 @@ class Shipment(Aggregate):
     def schedule(self, *, at: datetime) -> None:
         """Plan the next check, later the longer ago the request was."""
         if self.status in OPEN_STATUSES:
-            self.check_at = at + min(
-                max((at - self.requested_at) / 2, _MIN_INTERVAL), _MAX_INTERVAL
-            )
+            wait = max((at - self.requested_at) / 2, _MIN_INTERVAL)
+            self.check_at = at + min(wait, _MAX_INTERVAL)
 
     def record_change(self, *, at: datetime) -> None:
         self._record(

@@ -4,7 +4,12 @@ from dataclasses import dataclass
 from typing import Final
 
 from commerce_agent.domain.entities.order import Order, OrderLine
-from commerce_agent.domain.entities.shipment import UNCONFIRMED_STATUSES, Shipment, may_leave
+from commerce_agent.domain.entities.shipment import (
+    UNCONFIRMED_STATUSES,
+    Shipment,
+    cash_to_collect,
+    may_leave,
+)
 from commerce_agent.domain.services.delivery.couriers import COURIERS, split_tracking
 from commerce_agent.domain.services.delivery.tracking_numbers import NotAParcel, sole_waybill
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -64,18 +69,17 @@ def shipping_label(
         raise NoLabel
     named, _ = split_tracking(order.tracking)
     courier, service, routing_code = COURIERS.get(named, ""), "", ""
-    cod = order.amount_due.amount if order.awaits_cash and not order.collect_later else 0
     if shipment is not None:
         if shipment.status in UNCONFIRMED_STATUSES:
             raise NoLabel("The courier has not confirmed the booking yet.")
         if shipment.is_cancelling or not shipment.fits(order):
             raise NoLabel("The booking is being cancelled, or no longer fits the order.")
         courier, service = shipment.courier_name, shipment.service
-        routing_code, grams, cod = shipment.routing_code, shipment.grams, shipment.cod_amount
+        routing_code, grams = shipment.routing_code, shipment.grams
     elif delivery.quote and delivery.quote.courier and named in ("", delivery.quote.courier):
         courier = COURIERS.get(delivery.quote.courier, delivery.quote.courier)
         service = delivery.quote.service
-    waybill = sole_waybill(order.tracking)
+    waybill, cod = sole_waybill(order.tracking), cash_to_collect(order)
     return ShippingLabel(
         order_id=order.id,
         number=order.number,

@@ -38,7 +38,6 @@ from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.wire import read_money, read_nested, read_text
 from shared.kernel.errors import Detail, DomainError
-from shared.security.addresses import is_plain_url
 
 M = TypeVar("M", bound=BaseModel)
 
@@ -174,11 +173,11 @@ class BiteshipClient:
             raise BookingNotFound
         return _booking(provider_id, body)
 
-    async def cancel(self, provider_id: str, reason: str) -> None:
+    async def cancel(self, provider_id: str) -> None:
         path = f"/v1/orders/{quote(provider_id, safe='')}/cancel"
         request = {
             "cancellation_reason_code": "others",
-            "cancellation_reason": tidy_line(reason) or "Dibatalkan oleh toko",
+            "cancellation_reason": "Cancelled by the shop",
         }
         try:
             body = await self._send("POST", path, request, self.booking_timeout)
@@ -276,8 +275,7 @@ def _booking(provider_id: str, body: dict[str, Any]) -> Booking:
     steps = [_status(each.status) for each in _readable(_Event, courier.get("history"))]
     if body.get("status") == "rejected" and BookingStatus.IN_TRANSIT in steps:
         status = BookingStatus.ON_HOLD  # the courier still has the parcel
-    events, link = _events(courier), read_text(courier, "link")
-    price = read_money(read_text(body, "price"), "IDR")
+    events, price = _events(courier), read_money(read_text(body, "price"), "IDR")
     return Booking(
         id=provider_id,
         status=status,
@@ -285,7 +283,6 @@ def _booking(provider_id: str, body: dict[str, Any]) -> Booking:
         note=events[0].note if events else tidy_line(read_text(body, "status")),
         waybill=tidy_line(read_text(courier, "waybill_id")),
         price=price.amount if price and 0 <= price.amount <= MAX_FEE else None,
-        link=link if is_plain_url(link) else "",
         routing_code=tidy_line(read_text(courier, "routing_code")),
     )
 

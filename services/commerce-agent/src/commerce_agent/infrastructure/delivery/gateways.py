@@ -118,7 +118,7 @@ class SandboxCouriers:
         status, events = journey
         return Booking(id=provider_id, status=status, note=events[0].note, waybill=provider_id)
 
-    async def cancel(self, provider_id: str, reason: str) -> None:
+    async def cancel(self, provider_id: str) -> None:
         if (await self.booking(provider_id)).status is not BookingStatus.WAITING:
             refusal = Detail("the courier has already picked the parcel up")
             raise BookingRefused(refusal, reason=refusal)

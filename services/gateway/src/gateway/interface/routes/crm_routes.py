@@ -50,7 +50,6 @@ from gateway.interface.controllers.crm.pricing import adjustment_controller, tax
 from gateway.interface.controllers.crm.shipments import (
     booking_controller,
     packing_controller,
-    shipping_label_controller,
     tracking_controller,
 )
 from gateway.interface.controllers.crm.team import (
@@ -75,7 +74,6 @@ CRM_ROUTERS = tuple(
         order_controller,
         correction_controller,
         adjustment_controller,
-        shipping_label_controller,
         tracking_controller,
         return_controller,
         packing_controller,  # before the route that would match "ready" as an id

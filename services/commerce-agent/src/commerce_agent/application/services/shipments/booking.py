@@ -16,6 +16,11 @@ from commerce_agent.application.ports.delivery import (
     CourierBookings,
 )
 from commerce_agent.application.services.delivery import DeliverySettings, weigh
+from commerce_agent.application.services.shipments.packing import (
+    StepOutcome,
+    require_no_hold,
+    take_step,
+)
 from commerce_agent.application.services.shipments.problems import resolve
 from commerce_agent.application.tasks import shipment_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -28,6 +33,8 @@ from commerce_agent.domain.entities.shipment import (
     ShipmentProblem,
     cash_to_collect,
     may_leave,
+    needs_courier,
+    quoted_service,
     units_to_send,
 )
 from commerce_agent.domain.entities.tenant import Tenant
@@ -42,10 +49,9 @@ from commerce_agent.domain.services.delivery.couriers import (
     Stop,
 )
 from commerce_agent.domain.services.delivery.routes import courier_destination
-from commerce_agent.domain.services.packing import packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
-from shared.kernel.errors import Conflict, DomainError, Invalid, NotFound
+from shared.kernel.errors import Conflict, Invalid
 from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
 
@@ -68,17 +74,6 @@ class ServiceNeeded(Invalid):
 
 
 @dataclass(frozen=True, slots=True)
-class BookingOutcome:
-    """An order's new shipment, or the reason why it has none."""
-
-    order_id: OrderId
-    number: str
-    """Empty if the shop has no such order."""
-    shipment: Shipment | None = None
-    error: DomainError | None = None
-
-
-@dataclass(frozen=True, slots=True)
 class ShipmentService:
     uow: UnitOfWorkFactory
     settings: DeliverySettings
@@ -97,34 +92,26 @@ class ShipmentService:
         collection: CollectionMethod | None = None,
         service: str = "",
         replace_quote: bool = False,
-    ) -> list[BookingOutcome]:
+    ) -> list[StepOutcome]:
         """Prepare each order and queue its booking. One that cannot be booked stops no other.
 
         ``service`` is for the orders that have no courier's quote, or with ``replace_quote`` for
         all. What the customer pays stays the same.
 
         Raises:
-            BookingNotSetUp, ServiceNeeded: no order is booked.
+            BookingNotSetUp, ServiceNeeded, TooManyOrders: no order is booked.
         """
         service = service.strip().lower()
         if (service or replace_quote) and not _SERVICE.fullmatch(service):
             raise ServiceNeeded
         async with self.uow(tenant_id) as uow:
             account = _account(await uow.tenants.get(tenant_id))
-        outcomes = []
-        for order_id in dict.fromkeys(order_ids):
-            number = ""
-            try:
-                async with self.uow(tenant_id) as uow:
-                    order = await uow.orders.get(order_id)
-                    number, quote = order.number or "", order.delivery and order.delivery.quote
-                    code = quote.code if quote and quote.code and not replace_quote else service
-                    shipment = await _start(uow, order, account, code, collection, actor)
-                    await uow.commit()
-                outcomes.append(BookingOutcome(order_id, number, shipment))
-            except (Conflict, Invalid, NotFound) as error:
-                outcomes.append(BookingOutcome(order_id, number, error=error))
-        return outcomes
+
+        async def start(uow: UnitOfWork, order: Order) -> Shipment:
+            code = service if replace_quote else quoted_service(order) or service
+            return await _start(uow, order, account, code, collection, actor)
+
+        return await take_step(self.uow, tenant_id, order_ids, start)
 
     async def cancel(self, tenant_id: TenantId, shipment_id: ShipmentId) -> Shipment:
         """Cancel the booking, or start to. Raises `ShipmentNotFound`, `ShipmentNotCancellable`."""
@@ -305,14 +292,10 @@ async def _require_bookable(uow: UnitOfWork, order: Order, account: CourierAccou
         raise NotBookable("The customer picks this order up.")
     if order.is_test and account.provider is not RateProvider.SANDBOX:
         raise NotBookable("A test order cannot book a real courier.")
-    if hold := packing_hold(order, await uow.payments.of_order(order.id)):
-        raise hold
+    await require_no_hold(uow, order)
     if not (may_leave(order) and units_to_send(order)):
         raise NotBookable("This order is not paid, or has ended.")
-    # A shipped order can get another courier if its earlier booking came to nothing.
-    is_stranded = earlier is not None and (not order.tracking or earlier.is_named_by(order))
-    is_resent = is_stranded and order.fulfilment_status is FulfilmentStatus.SHIPPED
-    if order.fulfilment_status.is_dispatched and not is_resent:
+    if not needs_courier(order, earlier):
         raise NotBookable("This order has been shipped.")
 
 

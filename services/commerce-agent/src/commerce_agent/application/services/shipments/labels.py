@@ -4,9 +4,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from commerce_agent.application.services.delivery import weigh
-from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
+from commerce_agent.application.services.shipments.packing import (
+    PackingService,
+    StepOutcome,
+    require_no_hold,
+)
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from commerce_agent.domain.services.packing import packing_hold
 from commerce_agent.domain.services.shipping_labels import Party, ShippingLabel, shipping_label
 from commerce_agent.domain.value_objects.ids import OrderId
 from shared.kernel.errors import Conflict
@@ -36,8 +39,7 @@ class ShippingLabelService:
                 customer = Party(each.customer_name or "", each.customer_phone or "")
                 grams = await weigh(uow, order.refunds.remaining(order.lines))
                 try:
-                    if hold := packing_hold(order, each.payments):
-                        raise hold
+                    await require_no_hold(uow, order)
                     labels.append(
                         shipping_label(
                             order, live.get(order.id), shop=shop, customer=customer, grams=grams

@@ -1,8 +1,9 @@
 """Selecting many orders, and marking them prepared or shipped together."""
 
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, TypeAlias
 
 from commerce_agent.application.queries.order_queries import OrderOverview, OrderOverviews
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
@@ -41,7 +42,12 @@ class StepOutcome:
 
     order_id: OrderId
     number: str | None
-    error: DomainError | None
+    error: DomainError | None = None
+    shipment: Shipment | None = None
+    """The shipment that a booking has started."""
+
+
+Step: TypeAlias = Callable[[UnitOfWork, Order], Awaitable[Shipment | None]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,33 +87,38 @@ class PackingService:
         return await self._apply(tenant_id, order_ids, ship_once)
 
     async def _apply(
-        self,
-        tenant_id: TenantId,
-        order_ids: Sequence[OrderId] | None,
-        step: Callable[[UnitOfWork, Order], Awaitable[None]],
+        self, tenant_id: TenantId, order_ids: Sequence[OrderId] | None, step: Step
     ) -> list[StepOutcome]:
-        """Give each order its own transaction, so that one refusal does not stop the others."""
         if order_ids is None:
             order_ids = [each.order.id for each in await self.select(tenant_id, None)]
-        outcomes = []
-        for order_id in _distinct(order_ids):
-            number, refusal = None, None
-            try:
-                async with self.uow(tenant_id) as uow:
-                    order = await uow.orders.get(order_id)
-                    number = order.number
-                    await step(uow, order)
-                    await uow.commit()
-            except (Conflict, NotFound) as error:
-                refusal = error
-            outcomes.append(StepOutcome(order_id, number, refusal))
-        return outcomes
+        return await take_step(self.uow, tenant_id, order_ids, step)
+
+
+async def take_step(
+    begin: UnitOfWorkFactory, tenant_id: TenantId, order_ids: Sequence[OrderId], step: Step
+) -> list[StepOutcome]:
+    """Give each order its own transaction, so that a refusal stops no other order.
+
+    Raises `TooManyOrders`.
+    """
+    outcomes = []
+    for order_id in _distinct(order_ids):
+        number = None
+        try:
+            async with begin(tenant_id) as uow:
+                order = await uow.orders.get(order_id)
+                number = order.number
+                shipment = await step(uow, order)
+                await uow.commit()
+            outcomes.append(StepOutcome(order_id, number, shipment=shipment))
+        except (Conflict, Invalid, NotFound) as error:
+            outcomes.append(StepOutcome(order_id, number, error))
+    return outcomes
 
 
 async def _prepare(uow: UnitOfWork, order: Order) -> None:
-    hold = await _hold(uow, order)
-    if hold and not isinstance(hold, RestUnpaid):
-        raise hold
+    with suppress(RestUnpaid):
+        await require_no_hold(uow, order)
     if not _has_reached(order, FulfilmentStatus.PROCESSING):
         order.prepare(at=await uow.now())
 
@@ -116,8 +127,7 @@ async def ship_once(uow: UnitOfWork, order: Order) -> None:
     """Ship a locked order unless it has left. Raises `Conflict` if it may not leave."""
     if _has_reached(order, FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
         return
-    if hold := await _hold(uow, order):
-        raise hold
+    await require_no_hold(uow, order)
     shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
     if shipment is not None and _is_unsettled(shipment, order):
         raise CourierNotBooked(shipment_id=str(shipment.id))
@@ -126,9 +136,11 @@ async def ship_once(uow: UnitOfWork, order: Order) -> None:
     await follow_rest(uow, order, at=at)
 
 
-async def _hold(uow: UnitOfWork, order: Order) -> Conflict | None:
+async def require_no_hold(uow: UnitOfWork, order: Order) -> None:
+    """Raise the order's `packing_hold`. Its refund may come from another order's payment."""
     payments = await uow.payments.receipts_of(order.id) if order.refunds.asked else ()
-    return packing_hold(order, payments)
+    if hold := packing_hold(order, payments):
+        raise hold
 
 
 def _is_unsettled(shipment: Shipment, order: Order) -> bool:

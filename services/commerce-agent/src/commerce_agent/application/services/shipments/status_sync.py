@@ -111,7 +111,7 @@ class ShipmentSync:
             return await bookings.book(request), None
         if shipment.is_cancelling:
             try:
-                await bookings.cancel(shipment.provider_id, "Cancelled by the shop")
+                await bookings.cancel(shipment.provider_id)
             except BookingRefused as error:
                 refusal = error
             else:

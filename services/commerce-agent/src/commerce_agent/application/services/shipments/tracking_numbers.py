@@ -81,7 +81,7 @@ class TrackingService:
         """
         tracking = line(tracking, field="tracking", longest=100)
         async with self.uow(tenant_id) as uow:
-            order = await _open_to(uow, order_id, tracking)
+            order = await _lock_parcel(uow, order_id, tracking)
             if not order.fulfilment_status.is_dispatched:
                 raise NotShipped
             order.set_tracking(tracking, at=await uow.now())
@@ -106,12 +106,11 @@ class TrackingService:
             raise TooManyOrders
         rows = [_cleaned(each) for each in rows]
         pairs = {(each.number, _key(each.tracking)) for each in rows if not each.error}
-        known = await self.queries.find_by_numbers(
-            tenant_id, {number for number, _ in pairs}, {waybill for _, waybill in pairs}
-        )
+        listed, waybills = {number for number, _ in pairs}, {waybill for _, waybill in pairs}
+        known = await self.queries.find_by_numbers(tenant_id, listed, waybills)
         ids = {number: order_id for order_id, number, _ in known}
         users = {pair for pair in pairs if pair[0] in ids}
-        users |= {(number, _key(each)) for _, number, each in known if number not in dict(pairs)}
+        users |= {(number, _key(each)) for _, number, each in known if number not in listed}
         outcomes = []
         for row in rows:
             try:
@@ -130,7 +129,7 @@ class TrackingService:
         self, tenant_id: TenantId, order_id: OrderId, tracking: str
     ) -> TrackingResult:
         async with self.uow(tenant_id) as uow:
-            order = await _open_to(uow, order_id, tracking)
+            order = await _lock_parcel(uow, order_id, tracking)
             result = TrackingResult.CORRECTED if order.tracking else TrackingResult.ADDED
             if _key(order.tracking) == _key(tracking):
                 result = TrackingResult.UNCHANGED
@@ -143,7 +142,7 @@ class TrackingService:
         return result
 
 
-async def _open_to(uow: UnitOfWork, order_id: OrderId, tracking: str) -> Order:
+async def _lock_parcel(uow: UnitOfWork, order_id: OrderId, tracking: str) -> Order:
     """Lock an order whose parcel can have this number. A booked one has only its courier's."""
     order = await uow.orders.get(order_id)
     if order.is_pick_up:

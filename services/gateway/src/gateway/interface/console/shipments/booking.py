@@ -11,10 +11,15 @@ from commerce_agent.application.ports.delivery import (
     CouriersUnavailable,
 )
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.shipment import AlreadyBooked, ShipmentStatus, may_leave
+from commerce_agent.domain.entities.shipment import (
+    AlreadyBooked,
+    ShipmentStatus,
+    may_leave,
+    needs_courier,
+    quoted_service,
+)
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, NoShippingRate
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
-from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -46,9 +51,7 @@ async def booking_dialog(
     earlier = await latest_shipments(view, order_ids)
     booked = {key for key, each in earlier.items() if each.status.is_live}
     orders = [each.order for each in rows if each.order.id not in booked]
-    unquoted = [
-        e for e in orders if not (e.delivery and e.delivery.quote and e.delivery.quote.code)
-    ]
+    unquoted = [each for each in orders if not quoted_service(each)]
     # A rate lookup is charged, so services are offered only where one may have to be chosen.
     undecided = unquoted or [each for each in orders if each.id in earlier]
     services, problem = [], ""
@@ -117,7 +120,5 @@ async def booking_panel(view: View, order: Order) -> dict[str, Any]:
     """Return what an order's page shows of its courier."""
     shipment = (await latest_shipments(view, [order.id])).get(order.id)
     account = (await view.container.shipping.settings.get(view.tenant_id)).account
-    is_stranded = shipment is not None and order.fulfilment_status is FulfilmentStatus.SHIPPED
-    needs_courier = is_stranded or not (order.fulfilment_status.is_dispatched or order.is_pick_up)
-    can_book = bool(account and account.can_book) and may_leave(order) and needs_courier
-    return {"shipment": shipment, "can_book": can_book}
+    is_wanted = may_leave(order) and needs_courier(order, shipment)
+    return {"shipment": shipment, "can_book": bool(account and account.can_book) and is_wanted}

@@ -12,7 +12,6 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
-from gateway.interface.i18n.errors import error_message
 
 router = console_router("/console/shipments/labels", Scope.ORDERS_READ)
 
@@ -55,5 +54,4 @@ async def labels_page(
         labels=[(each, code128(each.barcode)) for each in labels],
         skipped=skipped,
         paper=paper,
-        error_message=error_message,
     )

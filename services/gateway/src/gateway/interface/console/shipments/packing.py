@@ -6,9 +6,7 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.order_queries import OrderOverview
 from commerce_agent.application.queries.packing_queries import PackingGroup
-from commerce_agent.application.services.shipments.booking import BookingOutcome
 from commerce_agent.application.services.shipments.packing import StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
 from commerce_agent.domain.services.packing import packing_hold, pick_list
@@ -17,7 +15,6 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
-from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 
 router = console_router("/console/packing", Scope.ORDERS_READ)
@@ -44,7 +41,7 @@ async def packing_page(
         orders=orders,
         counts=await queries.count(view.tenant_id),
         shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
-        hold_of=_hold_text,
+        hold_of=packing_hold,
     )
 
 
@@ -57,7 +54,11 @@ async def pick_list_page(
     rows = await view.container.packing.select(view.tenant_id, order_ids)
     picks = pick_list(each.order for each in rows)
     return view.fragment(
-        "console/shipments/pick_list.html", rows=rows, picks=picks, group=group, hold_of=_hold_text
+        "console/shipments/pick_list.html",
+        rows=rows,
+        picks=picks,
+        group=group,
+        hold_of=packing_hold,
     )
 
 
@@ -77,9 +78,9 @@ async def ship(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Res
     )
 
 
-def report(view: View, outcomes: Sequence[StepOutcome | BookingOutcome], success: str) -> Response:
+def report(view: View, outcomes: Sequence[StepOutcome], success: str) -> Response:
     """Confirm a step, or name in a dialog each order that did not take it."""
-    refused = [(each, error_message(each.error)) for each in outcomes if each.error]
+    refused = [each for each in outcomes if each.error]
     if not refused:
         return done(success)
     response = view.fragment("console/shipments/refused.html", refused=refused, count=len(outcomes))
@@ -90,8 +91,3 @@ def report(view: View, outcomes: Sequence[StepOutcome | BookingOutcome], success
 async def latest_shipments(view: View, order_ids: Sequence[OrderId]) -> dict[OrderId, Shipment]:
     async with view.container.unit_of_work(view.tenant_id) as uow:
         return await uow.shipments.latest_of(order_ids)
-
-
-def _hold_text(row: OrderOverview) -> str | None:
-    hold = packing_hold(row.order, row.payments)
-    return error_message(hold) if hold else None

@@ -18,7 +18,6 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
-from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 
 router = console_router("/console", Scope.ORDERS_WRITE)
@@ -66,7 +65,6 @@ async def record_tracking_numbers(
         "console/shipments/_tracking_list.html",
         rows=[each for each in outcomes if each.error],
         outcomes=outcomes,
-        error_message=error_message,
     )
 
 
@@ -85,5 +83,4 @@ async def read_tracking_file(
         rows=[each for each in rows if not each.error],
         outcomes=[each for each in rows if each.error],
         report=report,
-        error_message=error_message,
     )

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Annotated, Literal, Self
 
-from fastapi import APIRouter, Depends, Query, Request
+from fastapi import APIRouter, Query, Request
 from pydantic import Field, model_validator
 
 from commerce_agent.application.ports.delivery import notified_booking
@@ -14,12 +14,13 @@ from commerce_agent.domain.services.delivery.couriers import CollectionMethod, R
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentQueries
 from gateway.application.public_urls import BITESHIP_WEBHOOK_PREFIX
-from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
-from gateway.domain.entities.api_key import Scope
+from gateway.crm.dependencies import CurrentCaller, Service
 from gateway.interface.controllers.crm.shipments.packing_controller import (
     OrderOutcome,
     OrderSelection,
+    Reader,
     Refusal,
+    Writer,
 )
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
@@ -39,9 +40,6 @@ router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/shipments", tags=["shipments"], route_class=ApiRoute
 )
 webhook = APIRouter(include_in_schema=False, dependencies=PUBLIC)
-
-Reader = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_READ))]
-Writer = Annotated[TenantId, Depends(PathTenant(Scope.ORDERS_WRITE))]
 
 
 class ShipmentsCreate(OrderSelection):
@@ -132,7 +130,7 @@ async def book_couriers(
         data=[
             BookedOrder(
                 order_id=each.order_id,
-                number=each.number or None,
+                number=each.number,
                 error=each.error and Refusal.model_validate(each.error),
                 shipment=each.shipment and ShipmentResponse.of(each.shipment),
             )

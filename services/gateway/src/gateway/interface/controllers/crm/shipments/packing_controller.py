@@ -1,12 +1,12 @@
-"""Routes for packing: the orders that are ready, their pick list, and steps for many orders."""
+"""Routes for packing: the orders that are ready, their pick list, labels and common steps."""
 
-from collections.abc import Sequence
 from typing import Annotated, Self
 
 from fastapi import APIRouter, Depends, Query
 from pydantic import Field, model_validator
 
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
+from commerce_agent.application.services.shipments.labels import ShippingLabelService
 from commerce_agent.application.services.shipments.packing import (
     MAX_ORDERS,
     PackingService,
@@ -18,7 +18,14 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
-from gateway.interface.schemas.common import Cursor, Limit, PageOf, RequestBody, ResponseBody
+from gateway.interface.schemas.common import (
+    Cursor,
+    Limit,
+    MoneyAmount,
+    PageOf,
+    RequestBody,
+    ResponseBody,
+)
 from gateway.interface.schemas.orders import OrderResponse
 from shared.kernel.ids import TenantId
 
@@ -89,6 +96,42 @@ class PickListResponse(ResponseBody):
     data: list[PickResponse]
 
 
+class LabelParty(ResponseBody):
+    name: str
+    phone: str
+    address: str
+
+
+class LabelLine(ResponseBody):
+    sku: str
+    name: str
+    details: str
+    quantity: int
+
+
+class ShippingLabelResponse(ResponseBody):
+    """A text that is not known is empty. A dropshipper's label does not name the shop."""
+
+    order_id: OrderId
+    number: str
+    is_test: bool
+    sender: LabelParty
+    recipient: LabelParty
+    courier: str
+    service: str
+    routing_code: str
+    tracking: str
+    barcode: str = Field(description="For Code 128: the bare tracking number, or else `number`.")
+    grams: int
+    cod_amount: MoneyAmount | None
+    lines: list[LabelLine]
+
+
+class ShippingLabels(ResponseBody):
+    data: list[ShippingLabelResponse]
+    skipped: list[OrderOutcome] = Field(description="The orders that get no label, and why.")
+
+
 @router.get("/ready")
 async def list_orders_to_pack(
     tenant: Reader,
@@ -105,9 +148,11 @@ async def list_orders_to_pack(
     holds = [(each.order, packing_hold(each.order, each.payments)) for each in page.data]
     return PackingPage(
         data=[OrderResponse.model_validate(order) for order, hold in holds if not hold],
-        held=_outcomes(
-            [StepOutcome(order.id, order.number, hold) for order, hold in holds if hold]
-        ),
+        held=[
+            OrderOutcome.model_validate(StepOutcome(order.id, order.number, hold))
+            for order, hold in holds
+            if hold
+        ],
         next_cursor=page.next_cursor,
     )
 
@@ -126,12 +171,23 @@ async def get_pick_list(
     )
 
 
+@router.get("/labels", responses=errors(404))
+async def get_shipping_labels(
+    tenant: Reader,
+    service: Service[ShippingLabelService],
+    order_ids: Annotated[list[OrderId] | None, Query()] = None,
+) -> ShippingLabels:
+    """Get the labels of these orders. The default is all that are ready to pack."""
+    labels, skipped = await service.labels(tenant, order_ids)
+    return ShippingLabels.model_validate({"data": labels, "skipped": skipped})
+
+
 @router.post("/prepare")
 async def prepare_orders(
     body: OrderSelection, tenant: Writer, packing: Service[PackingService]
 ) -> OrderOutcomes:
     """Mark orders as being prepared. One that cannot be has an `error`; the rest go through."""
-    return OrderOutcomes(data=_outcomes(await packing.prepare(tenant, body.order_ids)))
+    return OrderOutcomes.model_validate({"data": await packing.prepare(tenant, body.order_ids)})
 
 
 @router.post("/ship")
@@ -139,8 +195,4 @@ async def ship_orders(
     body: OrderSelection, tenant: Writer, packing: Service[PackingService]
 ) -> OrderOutcomes:
     """Mark orders as shipped. One that cannot be has an `error`; the rest go through."""
-    return OrderOutcomes(data=_outcomes(await packing.ship(tenant, body.order_ids)))
-
-
-def _outcomes(outcomes: Sequence[StepOutcome]) -> list[OrderOutcome]:
-    return [OrderOutcome.model_validate(each) for each in outcomes]
+    return OrderOutcomes.model_validate({"data": await packing.ship(tenant, body.order_ids)})
