@@ -44,6 +44,7 @@ STATEMENTS = (
     " WHERE status IN ('pending', 'unknown', 'booked', 'in_transit', 'delivered')",
     "CREATE INDEX ix_shipments_provider_id ON shipments (provider_id)"
     " WHERE provider_id IS NOT NULL",
+    "CREATE INDEX ix_shipments_problem ON shipments (problem) WHERE problem IS NOT NULL",
     "CREATE INDEX ix_shipments_check_at ON shipments (check_at) WHERE check_at IS NOT NULL",
     "GRANT SELECT, INSERT, UPDATE ON shipments TO platform_app",
     "GRANT SELECT (tenant_id, id, check_at) ON shipments TO platform_sweeper",

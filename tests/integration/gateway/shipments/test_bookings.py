@@ -84,7 +84,7 @@ async def test_a_late_or_changed_waybill_gets_a_message_of_its_own(store):
     _, first, second = await told()
     assert ("JP0000000001" in first, "JP0000000002" in second) == (True, True)
     assert (await store.order(order))["tracking"] == ""
-    assert await store.tickets() == ["courier_cancelled"]
+    assert await store.tickets() == ["not_sent"]
     assert (await store.book(order))["status"] == "booked"
     assert await store.tickets() == []
 

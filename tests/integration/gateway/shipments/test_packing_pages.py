@@ -4,6 +4,8 @@ import re
 from functools import partial
 from uuid import UUID
 
+import pytest
+
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
@@ -21,7 +23,7 @@ from tests.support.gateway.console import (
 )
 from tests.support.gateway.console import agent as agent
 from tests.support.gateway.packing import clothes as clothes
-from tests.support.gateway.packing import ids
+from tests.support.gateway.packing import ids, refund
 from tests.support.gateway.packing import packing_api as packing_api
 
 PAGE = "/console/packing"
@@ -137,3 +139,61 @@ async def test_staff_settle_a_booking_whose_answer_was_lost(
     (booking,) = biteship.booked(reference)
     page = await text_of(http, PAGE, agent)
     assert (booking["courier"]["waybill_id"] in page, "Booking cancelled" in page) == (True, True)
+
+
+@pytest.mark.parametrize("end", ["courier", "staff", "unsent", "refused"])
+async def test_a_shipped_order_that_no_courier_took_is_packed_again(
+    http, store, agent, biteship, end
+):
+    order = await store.paid()
+    shipment = (await store.request(order))[0]["shipment"]
+    if end in ("courier", "staff"):
+        await store.work()
+    await store.must("POST", f"/orders/{order['id']}/ship", {})
+    if end == "courier":
+        await store.move(await store.shipment(shipment), "courier_not_found")
+    elif end == "refused":
+        biteship.has_balance = False
+    else:
+        await store.must("POST", f"/shipments/{shipment['id']}/cancel")
+    await store.work()
+    url = f"/console/orders/{order['id']}"
+
+    page = await text_of(http, url, agent)
+    assert page.index("no courier has the parcel") < page.index("Mark as delivered")
+    assert await store.tickets() == ["not_sent"]
+    assert order["number"] in await text_of(http, PAGE, agent)
+    assert (await store.must("GET", "/shipments/labels"))["data"] == []
+    assert "0 of 1" in (await http.post(f"{PAGE}/ship", data=ids(order), headers=agent)).text
+
+    biteship.has_balance = True
+    again = await store.book(order)
+    [label] = (await store.must("GET", "/shipments/labels"))["data"]
+    assert (label["barcode"], await store.tickets()) == (again["waybill"], [])
+    assert "Correct the tracking number" not in await text_of(http, url, agent)
+    await store.move(again, "picked")
+    assert order["number"] not in await text_of(http, PAGE, agent)
+
+
+async def test_a_failed_booking_has_no_label_and_its_parcel_can_leave_another_way(
+    http, store, agent, biteship
+):
+    order = await store.paid()
+    biteship.has_balance = False
+    await store.book(order)
+
+    [skipped] = (await store.must("GET", "/shipments/labels"))["skipped"]
+    await store.must("POST", f"/orders/{order['id']}/ship", {})
+
+    assert skipped["error"]["code"] == "no_label"
+    assert order["number"] not in await text_of(http, PAGE, agent)
+
+
+async def test_an_order_that_has_ended_is_not_counted(http, store, agent):
+    ready, refunded = await store.paid(), await store.paid()
+    await refund(store.api, refunded)
+
+    picks = await http.get(f"{PAGE}/pick-list", params=ids(ready, refunded), headers=agent)
+
+    assert ("Orders: 1. Items: 1." in picks.text, refunded["number"] in picks.text) == (True, True)
+    assert "Book 1 now" in await dialog(http, agent, ready, refunded)

@@ -103,6 +103,7 @@ async def test_a_doubtful_row_is_refused_and_the_rest_go_through(clothes):
         *["bad_cell"] * 2,
         "shipped",
     ]
+    assert "not paid" in answer["data"][1]["error"]["detail"]
     assert earlier["number"] in answer["data"][6]["error"]["detail"]
     assert "Excel has shortened" in answer["data"][7]["error"]["detail"]
     assert await standing(clothes, unpaid, a, b, c, d) == [("unfulfilled", "")] * 5
@@ -146,7 +147,7 @@ async def test_staff_check_a_file_and_paste_a_list(clothes, http, agent):
     read = await http.post(f"{PAGE}/upload", files={"file": ("a.csv", csv.encode())}, headers=staff)
 
     assert f">{first['number']} JP1234567890</textarea>" in read.text
-    assert "Baris 3" in read.text
+    assert ("Baris 3" in read.text, second["number"] in read.text) == (True, True)
     assert await standing(clothes, first) == [("unfulfilled", "")]
 
     lines = f"- {first['number']}:\tJ&T JP1234567890\r\n\r\n<b>x 0123456789"
@@ -164,3 +165,29 @@ async def test_staff_check_a_file_and_paste_a_list(clothes, http, agent):
     assert 'value="J&amp;T JP1234567890"' in await text_of(http, dialog, staff)
     await http.post(dialog, data={"tracking": "JNE 0123456789"}, headers=staff)
     assert await standing(clothes, first) == [("shipped", "JNE 0123456789")]
+
+
+async def test_a_number_is_free_only_once_its_order_has_given_it_up(clothes):
+    holder, other = await clothes.paid(), await clothes.paid()
+    await record(clothes, (holder, "JP0000000001"))
+    taken = other, "JP0000000001"
+
+    refused = await record(clothes, taken, (holder, "JP0000000002"), (holder, "JP0000000003"))
+    freed = await record(clothes, (holder, "JP0000000002"), taken)
+
+    assert results(refused) == ["duplicate_tracking"] * 3
+    assert results(freed) == ["corrected", "shipped"]
+
+
+async def test_a_phone_number_or_a_name_is_no_tracking_number(clothes, packing_api):
+    order, url = await clothes.paid(), "/orders/{id}/tracking"
+    for text in ("081377700112 Bu Ani", "Bu Ani 081234567890", "+6281234567890"):
+        assert results(await record(clothes, (order, text))) == ["bad_cell"], text
+    assert results(await record(clothes, (order, "0123456789 JNE"))) == ["shipped"]
+    assert results(await record(clothes, (order, "Indah Cargo 0123456780"))) == ["corrected"]
+
+    for text in ("JNE 1.2E+11", "081234567890"):
+        refused = await packing_api.ask("PUT", url.format(**order), {"tracking": text})
+        is_problem(refused, 422, "bad_cell")
+    same = await clothes.must("PUT", url.format(**order), {"tracking": "indah cargo 0123456780"})
+    assert same["tracking"] == "Indah Cargo 0123456780"

@@ -125,6 +125,14 @@ def tracked(context: AgentContext, lookup: ToolOutcome, tracking: Tracking | Non
     )
 
 
+def not_sent(context: AgentContext, order: Order, lookup: ToolOutcome) -> ToolOutcome:
+    """Replace the answer about a shipped order whose parcel no courier has taken."""
+    text = texts.not_sent_text(order.number or "", context.language)
+    result = {"number": order.number, "parcel": "still in the shop; staff arrange a new courier"}
+    block = replace(lookup.blocks[0], text=text, is_owed=True)
+    return replace(lookup, result=as_result(result), blocks=(block,))
+
+
 def _refusal(
     context: AgentContext,
     code: str,
@@ -234,6 +242,8 @@ class DeliveryTools:
         """Add what the courier reports to the result of an order lookup."""
         if order.fulfilment_status is not FulfilmentStatus.SHIPPED or not context.delivery.account:
             return outcome
+        if not order.tracking and await self.shipping.lacks_courier(order):
+            return not_sent(context, order, outcome)
         try:
             tracking = await self.shipping.track(order)
         except (TrackingNotFound, CouriersUnavailable, CourierKeyRefused):

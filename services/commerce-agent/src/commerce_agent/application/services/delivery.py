@@ -409,6 +409,12 @@ class DeliveryService:
             return None
         return await self.settings.gateway(tenant, tenant.delivery.account).track(courier, waybill)
 
+    async def lacks_courier(self, order: Order) -> bool:
+        """Check for an order that is marked shipped although its booking came to nothing."""
+        async with self.uow(order.tenant_id) as uow:
+            shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
+        return shipment is not None and shipment.lacks_courier(order)
+
     async def _courier_rates(
         self, tenant: Tenant, account: CourierAccount, parcel: Parcel, address: str
     ) -> list[Rate]:

@@ -81,6 +81,8 @@ class ShipmentProblem(StrEnum):
     """The booking no longer fits its order, and it is too late to cancel it."""
     NOT_CANCELLED = "not_cancelled"
     COURIER_CANCELLED = "courier_cancelled"
+    NOT_SENT = "not_sent"
+    """The order is marked shipped, but its booking ended before a courier took the parcel."""
     HELD_UP = "held_up"
     RETURNING = "returning"
     LOST = "lost"
@@ -175,6 +177,17 @@ class Shipment(Aggregate):
 
     def is_named_by(self, order: Order) -> bool:
         return bool(self.waybill) and self.waybill in order.tracking
+
+    def strands(self, order: Order) -> bool:
+        """Check that it ended with a problem, and that its order has not gone another way."""
+        has_failed = self.problem is not None and not self.status.is_live
+        has_other_number = bool(order.tracking) and not self.is_named_by(order)
+        is_to_send = may_leave(order) and needs_courier(order, self)
+        return has_failed and is_to_send and not has_other_number
+
+    def lacks_courier(self, order: Order) -> bool:
+        """Check for an order that is marked shipped while its parcel is still in the shop."""
+        return self.problem is ShipmentProblem.NOT_SENT and self.strands(order)
 
     def fits(self, order: Order) -> bool:
         """Check that the order should still go out as it was booked."""

@@ -22,6 +22,11 @@ class CorrectionWaiting(Conflict):
     message = "The customer has asked for a change. Approve or decline it first."
 
 
+def is_packable(order: Order) -> bool:
+    """Check that the order has not ended, and does not wait for its first payment."""
+    return order.status.is_paid or order.runs_unpaid
+
+
 def packing_hold(order: Order, payments: Iterable[Payment]) -> Conflict | None:
     """Return the reason why an order that is in the shop should not be packed yet."""
     if order.called_off is not None and order.status is OrderStatus.CONFIRMED:

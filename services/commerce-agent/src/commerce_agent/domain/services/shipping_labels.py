@@ -57,7 +57,7 @@ class ShippingLabel:
 def shipping_label(
     order: Order, shipment: Shipment | None, *, shop: Party, customer: Party, grams: int
 ) -> ShippingLabel:
-    """Build the label of an order and its live shipment, if it has one.
+    """Build the label of an order and its latest shipment, if it has one.
 
     Raises:
         NotAParcel, NoLabel: it would be wrong to send a parcel with it now.
@@ -69,7 +69,9 @@ def shipping_label(
         raise NoLabel
     named, _ = split_tracking(order.tracking)
     courier, service, routing_code = COURIERS.get(named, ""), "", ""
-    if shipment is not None:
+    if shipment is not None and shipment.strands(order):
+        raise NoLabel("The booking has failed or ended. Book again, or enter a tracking number.")
+    if shipment is not None and shipment.status.is_live:
         if shipment.status in UNCONFIRMED_STATUSES:
             raise NoLabel("The courier has not confirmed the booking yet.")
         if shipment.is_cancelling or not shipment.fits(order):

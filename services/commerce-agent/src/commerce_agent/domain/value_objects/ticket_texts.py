@@ -149,7 +149,8 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
     ),
     "shipment_not_booked": (
         "Order %(number)s: the courier was not booked",
-        "Nothing was charged. Correct the cause and book again, or send the parcel another way.",
+        "Nothing was charged. Correct the cause, such as an empty Biteship balance, and book"
+        " again, or send the parcel another way.",
     ),
     "shipment_outcome_unknown": (
         "Order %(number)s: check whether the courier is booked",
@@ -182,6 +183,11 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
         "Order %(number)s: the courier cancelled the booking",
         "Its label and tracking number are no longer valid. Book again, or send the parcel"
         " another way.",
+    ),
+    "shipment_not_sent": (
+        "Order %(number)s: marked as shipped, but no courier has the parcel",
+        "Its booking failed or was cancelled. Tell the customer, and book again with a new label."
+        " If the parcel leaves another way, add its tracking number or mark it as delivered.",
     ),
     "shipment_held_up": (
         "Order %(number)s: the parcel is held up",

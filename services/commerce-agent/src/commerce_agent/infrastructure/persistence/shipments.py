@@ -93,6 +93,7 @@ shipments = Table(
         postgresql_where=text(f"status in ({sql_list(LIVE_STATUSES)})"),
     ),
     lookup_index("ix_shipments_provider_id", "provider_id"),
+    lookup_index("ix_shipments_problem", "problem"),
     lookup_index("ix_shipments_check_at", "check_at"),
 )
 

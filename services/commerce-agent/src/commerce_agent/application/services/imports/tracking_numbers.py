@@ -19,4 +19,6 @@ def tracking_rows(rows: Rows, warnings: Warnings) -> Iterator[SheetRow]:
             warnings.add("stored_as_number", detail, row.number)
         if tracking and not find_courier(tracking) and not any(map(str.isdigit, courier)):
             tracking = f"{courier} {tracking}".strip()
-        yield row.result({"number": row.line("number"), "tracking": tracking})
+        yield SheetRow(
+            row.number, {"number": row.line("number"), "tracking": tracking or ""}, row.faults
+        )

@@ -21,7 +21,7 @@ from commerce_agent.application.services.shipments.packing import (
     require_no_hold,
     take_step,
 )
-from commerce_agent.application.services.shipments.problems import resolve
+from commerce_agent.application.services.shipments.problems import report_end, resolve
 from commerce_agent.application.tasks import shipment_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
@@ -60,6 +60,7 @@ _ENDED_BY_BOOKING: Final = (
     ShipmentProblem.NOT_BOOKED,
     ShipmentProblem.ORDER_CHANGED,
     ShipmentProblem.COURIER_CANCELLED,
+    ShipmentProblem.NOT_SENT,
 )
 
 
@@ -116,8 +117,11 @@ class ShipmentService:
     async def cancel(self, tenant_id: TenantId, shipment_id: ShipmentId) -> Shipment:
         """Cancel the booking, or start to. Raises `ShipmentNotFound`, `ShipmentNotCancellable`."""
         async with self.uow(tenant_id) as uow:
-            _, shipment = await lock_shipment(uow, shipment_id)
+            order, shipment = await lock_shipment(uow, shipment_id)
+            was_live = shipment.status.is_live
             shipment.cancel(at=await uow.now())
+            if was_live and not shipment.status.is_live:
+                await report_end(uow, order, shipment)
             await uow.tx.enqueue(shipment_task(shipment.id))
             await uow.commit()
         return shipment
@@ -161,7 +165,10 @@ class ShipmentService:
         """
         async with self.uow(tenant_id) as uow:
             order, shipment = await _lock_in_doubt(uow, shipment_id)
+            was_with_courier = not shipment.can_cancel
             shipment.withdraw_from(order, at=await uow.now())
+            if not was_with_courier:
+                await report_end(uow, order, shipment)
             await uow.commit()
         return shipment
 

@@ -33,7 +33,6 @@ class ShippingLabelService:
         async with self.uow(tenant_id) as uow:
             shop = await _shop(uow, tenant_id)
             latest = await uow.shipments.latest_of([each.order.id for each in chosen])
-            live = {order_id: each for order_id, each in latest.items() if each.status.is_live}
             for each in chosen:
                 order = each.order
                 customer = Party(each.customer_name or "", each.customer_phone or "")
@@ -42,7 +41,7 @@ class ShippingLabelService:
                     await require_no_hold(uow, order)
                     labels.append(
                         shipping_label(
-                            order, live.get(order.id), shop=shop, customer=customer, grams=grams
+                            order, latest.get(order.id), shop=shop, customer=customer, grams=grams
                         )
                     )
                 except Conflict as error:

@@ -12,9 +12,9 @@ from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound
-from commerce_agent.domain.entities.order_errors import RestUnpaid
+from commerce_agent.domain.entities.order_errors import IllegalOrderTransition, RestUnpaid
 from commerce_agent.domain.entities.shipment import UNCONFIRMED_STATUSES, Shipment
-from commerce_agent.domain.services.packing import packing_hold
+from commerce_agent.domain.services.packing import is_packable, packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.errors import Conflict, DomainError, Invalid, NotFound
@@ -119,16 +119,22 @@ async def take_step(
 async def _prepare(uow: UnitOfWork, order: Order) -> None:
     with suppress(RestUnpaid):
         await require_no_hold(uow, order)
+    _require_packable(order)
     if not _has_reached(order, FulfilmentStatus.PROCESSING):
         order.prepare(at=await uow.now())
 
 
 async def ship_once(uow: UnitOfWork, order: Order) -> None:
     """Ship a locked order unless it has left. Raises `Conflict` if it may not leave."""
-    if _has_reached(order, FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED):
+    shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
+    is_stranded = shipment is not None and shipment.lacks_courier(order)
+    if (
+        _has_reached(order, FulfilmentStatus.SHIPPED, FulfilmentStatus.DELIVERED)
+        and not is_stranded
+    ):
         return
     await require_no_hold(uow, order)
-    shipment = (await uow.shipments.latest_of([order.id])).get(order.id)
+    _require_packable(order)
     if shipment is not None and _is_unsettled(shipment, order):
         raise CourierNotBooked(shipment_id=str(shipment.id))
     at = await uow.now()
@@ -143,10 +149,15 @@ async def require_no_hold(uow: UnitOfWork, order: Order) -> None:
         raise hold
 
 
+def _require_packable(order: Order) -> None:
+    if not is_packable(order):
+        raise IllegalOrderTransition("This order is not paid, or has ended.")
+
+
 def _is_unsettled(shipment: Shipment, order: Order) -> bool:
     """Check for a parcel that staff meant to book, and that no courier is known to expect."""
     if not shipment.status.is_live:
-        return shipment.problem is not None and not order.tracking
+        return shipment.strands(order)
     is_booked = shipment.status not in UNCONFIRMED_STATUSES and not shipment.is_cancelling
     return not (is_booked and shipment.fits(order))
 

@@ -5,8 +5,9 @@ from typing import Final
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
-from commerce_agent.domain.entities.shipment import Shipment, ShipmentProblem
+from commerce_agent.domain.entities.shipment import Shipment, ShipmentProblem, may_leave
 from commerce_agent.domain.entities.ticket import Ticket, TicketDraft, TicketLinks
+from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 
@@ -38,6 +39,21 @@ async def report(
     ticket = await open_ticket(uow, draft, opened_by=OPENED_BY)
     if is_new and ticket.status is TicketStatus.RESOLVED:
         await _move(uow, ticket, TicketStatus.OPEN)
+
+
+async def report_end(
+    uow: UnitOfWork,
+    order: Order,
+    shipment: Shipment,
+    problem: ShipmentProblem | None = None,
+    detail: str = "",
+) -> None:
+    """Report a booking that ended before the pick-up. A shipped order always has a problem then."""
+    is_shipped = order.fulfilment_status is FulfilmentStatus.SHIPPED
+    if is_shipped and may_leave(order) and not order.tracking:
+        problem = ShipmentProblem.NOT_SENT
+    if problem:
+        await report(uow, order, shipment, problem, detail)
 
 
 async def resolve(uow: UnitOfWork, order: Order, *problems: ShipmentProblem) -> None:

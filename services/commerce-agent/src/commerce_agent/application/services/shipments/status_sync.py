@@ -19,7 +19,7 @@ from commerce_agent.application.services.shipments.booking import (
     lock_shipment,
     open_bookings,
 )
-from commerce_agent.application.services.shipments.problems import report, resolve
+from commerce_agent.application.services.shipments.problems import report, report_end, resolve
 from commerce_agent.application.tasks import shipment_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
@@ -153,7 +153,7 @@ async def _record_failure(
         await report(uow, order, shipment, Problem.OUTCOME_UNKNOWN, _words(error))
     else:
         shipment.move(Status.FAILED, at=at)
-        await report(uow, order, shipment, Problem.NOT_BOOKED, _words(error))
+        await report_end(uow, order, shipment, Problem.NOT_BOOKED, _words(error))
 
 
 async def _record_silence(
@@ -186,9 +186,8 @@ async def _apply(
     shipment.routing_code = booking.routing_code or shipment.routing_code
     if booking.status is BookingStatus.CANCELLED:
         is_unasked = not shipment.is_cancelling and may_leave(order)
-        await _end_cancelled(uow, order, shipment)
-        if is_unasked:
-            await report(uow, order, shipment, Problem.COURIER_CANCELLED, booking.note)
+        problem = Problem.COURIER_CANCELLED if is_unasked else None
+        await _end_cancelled(uow, order, shipment, problem, booking.note)
         return
     shipment.set_waybill(booking.waybill, order, at=at)
     status, problem = _PROGRESS.get(booking.status, (Status.BOOKED, None))
@@ -243,13 +242,20 @@ async def _move_order(uow: UnitOfWork, order: Order, shipment: Shipment, at: dat
         order.deliver(at=at)
 
 
-async def _end_cancelled(uow: UnitOfWork, order: Order, shipment: Shipment) -> None:
+async def _end_cancelled(
+    uow: UnitOfWork,
+    order: Order,
+    shipment: Shipment,
+    problem: Problem | None = None,
+    detail: str = "",
+) -> None:
     """End the shipment. Staff get a ticket if its order has changed and still has to be sent."""
     is_to_send = not (order.status.is_final or order.fulfilment_status.is_dispatched)
     shipment.withdraw_from(order, at=await uow.now())
     await resolve(uow, order, Problem.NOT_CANCELLED, Problem.HELD_UP)
-    if is_to_send and not shipment.fits(order):
-        await report(uow, order, shipment, Problem.ORDER_CHANGED)
+    if problem is None and is_to_send and not shipment.fits(order):
+        problem = Problem.ORDER_CHANGED
+    await report_end(uow, order, shipment, problem, detail)
 
 
 async def _finish(uow: UnitOfWork, claim: Claim, shipment: Shipment) -> None:

@@ -27,7 +27,7 @@ from commerce_agent.domain.services.delivery.tracking_numbers import (
     read_tracking,
     sole_waybill,
 )
-from commerce_agent.domain.services.imports.cells import BadCell
+from commerce_agent.domain.services.imports.cells import BadCell, read_code
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import line
 from shared.kernel.errors import Conflict, Detail, DomainError, Invalid, NotFound
@@ -77,14 +77,16 @@ class TrackingService:
     async def correct(self, tenant_id: TenantId, order_id: OrderId, tracking: str) -> Order:
         """Add or correct the tracking number of a shipped order. The customer is told.
 
-        Raises `OrderNotFound`, `BadText`, `NotAParcel`, `AlreadyBooked`, `NotShipped`.
+        Raises `OrderNotFound`, `BadText`, `BadCell`, `NotAParcel`, `AlreadyBooked`, `NotShipped`.
         """
-        tracking = line(tracking, field="tracking", longest=100)
+        words = line(tracking, field="tracking", longest=100).split()
+        tracking = " ".join(map(read_code, words))
         async with self.uow(tenant_id) as uow:
             order = await _lock_parcel(uow, order_id, tracking)
             if not order.fulfilment_status.is_dispatched:
                 raise NotShipped
-            order.set_tracking(tracking, at=await uow.now())
+            if tracking.casefold() != order.tracking.casefold():
+                order.set_tracking(tracking, at=await uow.now())
             await uow.commit()
         return order
 
@@ -109,8 +111,8 @@ class TrackingService:
         listed, waybills = {number for number, _ in pairs}, {waybill for _, waybill in pairs}
         known = await self.queries.find_by_numbers(tenant_id, listed, waybills)
         ids = {number: order_id for order_id, number, _ in known}
-        users = {pair for pair in pairs if pair[0] in ids}
-        users |= {(number, _key(each)) for _, number, each in known if number not in listed}
+        pairs = {pair for pair in pairs if pair[0] in ids}
+        stored = {number: _key(each) for _, number, each in known}
         outcomes = []
         for row in rows:
             try:
@@ -118,8 +120,10 @@ class TrackingService:
                     raise row.error
                 if row.number not in ids:
                     raise OrderNotFound
-                _require_unique(row, users)
+                others = {pair for pair in stored.items() if pair[0] != row.number}
+                _require_unique(row, pairs | others)
                 result = await self._record(tenant_id, ids[row.number], row.tracking)
+                stored[row.number] = _key(row.tracking)
                 outcomes.append(replace(row, result=result))
             except (Conflict, Invalid, NotFound) as error:
                 outcomes.append(replace(row, error=error))
@@ -150,6 +154,12 @@ async def _lock_parcel(uow: UnitOfWork, order_id: OrderId, tracking: str) -> Ord
     shipment = await uow.shipments.live_of(order_id)
     if shipment and not (shipment.waybill and shipment.waybill in tracking):
         raise AlreadyBooked("The booked courier gives this order its tracking number.")
+    customer = await uow.customers.get(order.customer_id)
+    phones = (customer.phone, order.delivery and order.delivery.recipient_phone)
+    if _key(tracking).replace("-", "").lstrip("0") in {
+        form for each in phones if each for form in (each.lstrip("+"), each.removeprefix("+62"))
+    }:
+        raise BadCell("this is the customer's phone number, not a tracking number")
     return order
 
 

@@ -48,6 +48,8 @@ _TEXTS: Final = {
         "too_far_ahead": "🕒 Maaf, waktunya terlalu jauh. Pesanan bisa siap mulai {time}.",
         "time_unclear": "🕒 Kami perlu jam yang pasti, misalnya besok jam 10.",
         "which_time": "Mau jam berapa? Bisa juga balas *secepatnya*.",
+        "not_sent": "📦 Maaf, pesanan *{number}* belum dibawa kurir karena penjemputannya batal."
+        " Nomor resi sebelumnya tidak berlaku. Staf kami sudah diberi tahu.",
         "no_tracking": "Posisi paket belum bisa dilacak sekarang.",
         "waiting": "menunggu dijemput kurir",
         "in_transit": "dalam perjalanan",
@@ -85,6 +87,8 @@ _TEXTS: Final = {
         "too_far_ahead": "🕒 Sorry, that is too far ahead. It can be ready from {time}.",
         "time_unclear": "🕒 We need an exact time, such as tomorrow at 10.",
         "which_time": "What time would you like? You can also reply *asap*.",
+        "not_sent": "📦 Sorry, no courier has taken order *{number}* yet, as its booking fell"
+        " through. Any earlier tracking number is not valid. Our staff have been told.",
         "no_tracking": "The parcel cannot be tracked right now.",
         "waiting": "waiting for the courier",
         "in_transit": "on its way",
@@ -176,6 +180,10 @@ def tracking_text(tracking: Tracking | None, language: str, timezone: str) -> st
     )
     courier = COURIERS.get(tracking.courier, tracking.courier)
     return "\n".join((f"🚚 *{courier}*: {words[tracking.status]}", *events))
+
+
+def not_sent_text(number: str, language: str) -> str:
+    return _words(language)["not_sent"].format(number=number)
 
 
 def _duration(rate: Rate, language: str) -> str:

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 
-from commerce_agent.domain.services.delivery.couriers import split_tracking
+from commerce_agent.domain.services.delivery.couriers import find_courier, split_tracking
 from commerce_agent.domain.services.imports.cells import BadCell, Cell, read_long_code
 from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel.errors import Conflict
@@ -24,6 +24,7 @@ def read_tracking(cell: Cell) -> str:
     """Read one tracking number, which may follow its courier's name. Raises `BadCell`."""
     text = tidy_line(unicodedata.normalize("NFKC", read_long_code(cell)))
     tracking = " ".join(map(read_long_code, re.findall(r"[^\s;|]+", text.strip(" ,"))))
-    if not sole_waybill(tracking):
+    waybill = sole_waybill(tracking)
+    if not (waybill and (tracking.endswith(waybill) or find_courier(tracking))):
         raise BadCell("give one tracking number without spaces, such as JNE 0123456789")
     return tracking

@@ -16,6 +16,7 @@ from commerce_agent.application.queries.page import (
     page_of,
     validate_limit,
 )
+from commerce_agent.domain.entities.shipment import ShipmentProblem, ShipmentStatus
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.order_status import (
@@ -26,6 +27,7 @@ from commerce_agent.domain.value_objects.order_status import (
 from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, overviews_of
 from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT, read_orders
 from commerce_agent.infrastructure.persistence.orders.tables import orders
+from commerce_agent.infrastructure.persistence.shipments import shipments
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.tables import tenants
@@ -36,7 +38,6 @@ _IN_SHOP = (
     orders.c.status.in_([OrderStatus.CONFIRMED, *TO_FULFIL_STATUSES]),
     (orders.c.status != OrderStatus.CONFIRMED) | AWAITS_CASH | ON_CREDIT,
     orders.c.fulfilment_status.in_([each for each in FulfilmentStatus if not each.is_dispatched]),
-    ~orders.c.is_test,
 )
 _IS_PICK_UP = orders.c.delivery["method"].astext == DeliveryMethod.PICK_UP.value
 _AGREED_TIME = cast(orders.c.delivery["scheduled_for"].astext, DateTime(timezone=True))
@@ -94,8 +95,20 @@ def _oldest_first(tenant_id: TenantId, group: PackingGroup) -> Select[Any]:
         PackingGroup.LATER: _IS_PICK_UP.is_not(True) & (due_on > today),
         PackingGroup.PICK_UP: _IS_PICK_UP,
     }
+    of_shop = select(orders.c.id).where(orders.c.tenant_id == tenant_id).correlate(None)
+    parcels = select(shipments.c.order_id).where(shipments.c.tenant_id == tenant_id)
+    is_booked = parcels.where(
+        shipments.c.order_id == orders.c.id, shipments.c.status == ShipmentStatus.BOOKED
+    ).exists()
+    not_sent = of_shop.where(
+        orders.c.id.in_(parcels.where(shipments.c.problem == ShipmentProblem.NOT_SENT)),
+        orders.c.status.in_([OrderStatus.CONFIRMED, OrderStatus.SHIPPED]),
+        orders.c.fulfilment_status == FulfilmentStatus.SHIPPED,
+        (orders.c.tracking == "") | is_booked,
+    )
+    is_waiting = orders.c.id.in_(of_shop.where(*_IN_SHOP).union_all(not_sent))
     return (
         select(orders)
-        .where(orders.c.tenant_id == tenant_id, *_IN_SHOP, in_group[group])
+        .where(orders.c.tenant_id == tenant_id, is_waiting, ~orders.c.is_test, in_group[group])
         .order_by(orders.c.confirmed_at, orders.c.id)
     )

@@ -19,6 +19,7 @@ from commerce_agent.domain.entities.shipment import (
     quoted_service,
 )
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, NoShippingRate
+from commerce_agent.domain.services.packing import packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
@@ -51,6 +52,7 @@ async def booking_dialog(
     earlier = await latest_shipments(view, order_ids)
     booked = {key for key, each in earlier.items() if each.status.is_live}
     orders = [each.order for each in rows if each.order.id not in booked]
+    free = [e.order for e in rows if may_leave(e.order) and not packing_hold(e.order, e.payments)]
     unquoted = [each for each in orders if not quoted_service(each)]
     # A rate lookup is charged, so services are offered only where one may have to be chosen.
     undecided = unquoted or [each for each in orders if each.id in earlier]
@@ -65,6 +67,7 @@ async def booking_dialog(
         "console/shipments/book.html",
         account=account,
         orders=orders,
+        bookable=sum(each in free for each in orders),
         booked=len(booked),
         unquoted=len(unquoted),
         services=[(each.code, each.name) for each in services],

@@ -9,7 +9,7 @@ from pydantic import Field
 from commerce_agent.application.queries.packing_queries import PackingGroup
 from commerce_agent.application.services.shipments.packing import StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
-from commerce_agent.domain.services.packing import packing_hold, pick_list
+from commerce_agent.domain.services.packing import is_packable, packing_hold, pick_list
 from commerce_agent.domain.value_objects.ids import OrderId
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
@@ -51,11 +51,13 @@ async def pick_list_page(
     order_ids: Annotated[list[OrderId] | None, Query()] = None,
     group: PackingGroup = PackingGroup.READY,
 ) -> Response:
-    rows = await view.container.packing.select(view.tenant_id, order_ids)
+    chosen = await view.container.packing.select(view.tenant_id, order_ids)
+    rows = [each for each in chosen if is_packable(each.order)]
     picks = pick_list(each.order for each in rows)
     return view.fragment(
         "console/shipments/pick_list.html",
         rows=rows,
+        left_out=[each.order for each in chosen if not is_packable(each.order)],
         picks=picks,
         group=group,
         hold_of=packing_hold,

@@ -11,6 +11,7 @@ from commerce_agent.application.services.shipments.tracking_numbers import (
     TrackingService,
     pasted_rows,
 )
+from commerce_agent.domain.services.imports.cells import BadCell
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
@@ -44,7 +45,7 @@ async def set_tracking_number(
     form: Annotated[TrackingForm, Form()],
     numbers: Service[TrackingService],
 ) -> Response:
-    with errors_on("tracking", BadText):
+    with errors_on("tracking", BadText, BadCell):
         await numbers.correct(view.tenant_id, order_id, form.tracking)
     return done(_("The tracking number is saved."))
 
