@@ -3,6 +3,9 @@
 import pytest
 
 from commerce_agent.application.ports.catalogue import OutOfStock
+from commerce_agent.application.ports.payments.gateway import TransactionState
+from commerce_agent.application.services.orders.corrections import Correction, CorrectionService
+from commerce_agent.application.services.payments.manual_payments import CannotApply
 from commerce_agent.application.services.payments.refunds import RefundRequest
 from commerce_agent.domain.entities.order_errors import OrderNotChangeable
 from commerce_agent.domain.entities.order_return import (
@@ -11,6 +14,7 @@ from commerce_agent.domain.entities.order_return import (
     ReturnAmounts,
     ReturnUnpaid,
 )
+from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.pricing import (
     BadRefundItems,
@@ -123,6 +127,43 @@ async def test_a_reversed_payment_makes_the_replacement_unpaid_too(boutique, sho
 
     dues = [(await fresh(shop, each)).amount_due.amount for each in (order, replacement)]
     assert dues == [SHIPPING, 189_000]
+
+
+async def test_disputed_money_pays_no_replacement(boutique, shop):
+    order = await boutique.placed({"M": 1})
+    payment = await shop.payments.start(shop.tenant_id, order.id)
+
+    async def provider_says(state):
+        shop.provider.say(payment.reference, state)
+        await shop.notify(payment.reference)
+        await shop.work()
+
+    await provider_says(TransactionState.PAID)
+    await shop.orders.ship(shop.tenant_id, order.id)
+    received = await boutique.received(order, boutique.item("M", "L"))
+    await provider_says(TransactionState.DISPUTED)
+
+    with pytest.raises(CannotApply):
+        await boutique.do("replace", received)
+    await provider_says(TransactionState.PAID)
+    assert (await boutique.do("replace", received)).replacement_id
+
+
+@pytest.mark.parametrize(
+    ("sku", "due", "unapplied"), [("S", 0, 0), ("XXL", 10_000, 0), ("KAOS", 0, 134_000)]
+)
+async def test_a_replacement_can_be_corrected(boutique, shop, sku, due, unapplied):
+    order = await boutique.shipped({"M": 1})
+    _, replacement = await boutique.exchanged(order, boutique.item("M", "L"))
+    product_id, variant_id = boutique.ids[sku]
+    swap = ItemChange(line_id=replacement.lines[0].id, product_id=product_id, variant_id=variant_id)
+    wanted = Correction(request=CorrectionRequest(items=(swap,)), actor="Dewi")
+
+    corrections = CorrectionService(shop.orders.uow, shipping=None)
+    corrected = await corrections.correct(shop.tenant_id, replacement.id, wanted)
+
+    assert (corrected.order.amount_due.amount, corrected.surplus.amount) == (due, unapplied)
+    assert await boutique.stock("L") == (5, 0)
 
 
 async def test_two_exchanges_cannot_both_take_the_last_units(boutique):

@@ -9,9 +9,19 @@ from commerce_agent.application.ports.reports import Metric
 from commerce_agent.application.services.customers.customer_service import CustomerService
 from commerce_agent.application.services.reports.figures import ChargesRow, SalesRow
 from commerce_agent.domain.entities.customer import CustomerBusy
+from commerce_agent.domain.entities.whatsapp_template import (
+    TemplateCategory,
+    TemplateStatus,
+    WhatsAppTemplate,
+)
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    STANDARD_TEMPLATES,
+    NotificationKind,
+)
 from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.period import Period
 from commerce_agent.domain.value_objects.pricing import Discount, Percent, StaffDiscount, TaxRule
+from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
 from shared.kernel.clock import utc_now
 from tests.support import rows
@@ -70,6 +80,35 @@ async def test_the_customer_is_asked_and_thanked_only_for_the_difference(boutiqu
     assert "Pembayaran *Rp19.000*" in thanked
 
 
+@pytest.mark.parametrize(
+    ("answer", "rest"),
+    [("Kirim ke\nJl. Braga 1", " · Kirim ke · Jl. Braga 1"), ("a\n" * 250, "")],
+    ids=["whole", "too long"],
+)
+async def test_a_step_carries_its_template_for_a_closed_window(boutique, shop, answer, rest):
+    order, kind = await boutique.shipped({"M": 1}), NotificationKind.RETURN_MOVED
+    channel = await rows.a_cloud_channel(shop.db, shop.tenant_id)
+    await rows.a_conversation(shop.db, shop.tenant_id, channel, shop.customer_id)
+    template = WhatsAppTemplate.draft(
+        tenant_id=shop.tenant_id,
+        channel_id=channel,
+        name="return_moved",
+        language="id",
+        category=TemplateCategory.UTILITY,
+        content=TemplateContent(body=STANDARD_TEMPLATES[kind]["id"]),
+    )
+    template.use_for(kind)
+    template.status = TemplateStatus.APPROVED
+    async with shop.orders.uow(shop.tenant_id) as uow:
+        uow.whatsapp_templates.add(template)
+        await uow.commit()
+
+    await boutique.do("refuse", await boutique.request(order, boutique.item("M")), answer=answer)
+
+    body = await shop.db.fetchval("SELECT fallback->>'body' FROM sends")
+    assert f"*{order.number}* tidak bisa kami setujui.{rest}\nBalas" in body
+
+
 async def figures(shop):
     totals, today = SqlReportTotals(shop.database), utc_now().date()
     assert await totals.refresh(shop.tenant_id, seconds=60)
@@ -96,6 +135,7 @@ async def test_an_even_swap_changes_only_the_size_in_the_reports(boutique, shop,
     after.subtract(before)
     change, credit = {k: v for k, v in after.items() if v}, after[Metric.SALES, "IDR"]
     small, large = (str(boutique.ids[sku][1]) for sku in "ML")
+    dress = str(order.lines[0].product_id)
     assert credit == (165_000 if included else 181_500)
     assert change == {
         (Metric.SALES, "IDR"): credit,
@@ -104,6 +144,9 @@ async def test_an_even_swap_changes_only_the_size_in_the_reports(boutique, shop,
         (Metric.VARIANT_UNITS, large): 1,
         (Metric.VARIANT_SALES, small): -189_000,
         (Metric.VARIANT_SALES, large): 189_000,
+        (Metric.RETURNED_PRODUCTS, dress): 1,
+        (Metric.RETURNED_VARIANTS, f"{dress} {small} too_small"): 1,
+        (Metric.RETURN_REASONS, "too_small"): 1,
     }
     assert SalesRow.of(day, after, "IDR").revenue.amount == 0
     assert ChargesRow.of(day, after, "IDR").net_tax.amount == 0

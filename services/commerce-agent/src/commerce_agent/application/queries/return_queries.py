@@ -19,19 +19,16 @@ from shared.kernel.ids import TenantId
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReturnOverview:
-    """A return with the names of what it refers to."""
+    """A return in a list, with the names of its order and customer."""
 
     order_return: Return
     order_number: str
-    currency: str
     is_test: bool
-    customer_id: CustomerId
     customer_name: str | None
-    replacement_number: str | None
 
 
 class ReturnQueries(Protocol):
-    async def get(self, tenant_id: TenantId, return_id: ReturnId) -> ReturnOverview:
+    async def get(self, tenant_id: TenantId, return_id: ReturnId) -> Return:
         """Raises `ReturnNotFound`."""
         ...
 

@@ -187,7 +187,7 @@ class Order(Aggregate):
     rest_asked_at: datetime | None = None
     ready: ReadyDay | None = None
     corrected_at: datetime | None = None
-    """When staff last corrected the placed order."""
+    """The time of the last correction by staff."""
     requested: RequestedCorrection | None = None
 
     @classmethod

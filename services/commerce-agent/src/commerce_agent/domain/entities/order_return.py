@@ -128,7 +128,7 @@ class ReturnAmounts:
     """A return's money, in minor units of its order's currency."""
 
     credit: int = 0
-    """What the customer paid for the returned units."""
+    """The amount that the customer paid for the returned units."""
     price: int = 0
     """The replacement's total, with its shipping fee; zero without one."""
     shipping_fee: int = 0
@@ -164,7 +164,7 @@ class Return(Aggregate):
     is_late: bool = False
     """Requested after the days of the shop's policy."""
     answer: str = ""
-    """What staff last told the customer, such as where to send the parcel or why they refuse."""
+    """The last words of staff to the customer, such as an address or why they refuse."""
     amounts: ReturnAmounts | None = None
     """As approved, and once it is completed, as booked."""
     received_at: datetime | None = None

@@ -48,7 +48,7 @@ class Variant:
     price: Money
     on_hand: int = 0
     reserved: int = 0
-    """Units reserved for confirmed orders. Only orders change it."""
+    """Units reserved for confirmed orders and approved exchanges. Only they change it."""
     attributes: Mapping[str, str] = field(default_factory=dict)
     active: bool = True
     weight_grams: int = 0

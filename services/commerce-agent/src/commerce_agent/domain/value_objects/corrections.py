@@ -73,4 +73,4 @@ class RequestedCorrection:
     at: datetime
     status: RequestStatus = RequestStatus.WAITING
     reason: str = ""
-    """Why staff declined, as the customer was told."""
+    """The reason for declining, as the customer was told."""

@@ -13,7 +13,7 @@ from commerce_agent.application.services.orders.correction_pricing import (
     unpriced_parcel,
 )
 from commerce_agent.application.services.orders.correction_requests import resolve_request_ticket
-from commerce_agent.application.services.payments.applications import complete_sale
+from commerce_agent.application.services.payments.applications import complete_sale, take_off
 from commerce_agent.application.services.payments.escalations import (
     escalate_unapplied,
     resolve_overdue,
@@ -187,7 +187,8 @@ async def _apply(
     if (order.lines, order.charges) != (before.lines, before.charges):
         refit_refunds(order)
     await _move_stock(uow, before, order)
-    await _unapply(uow, order, surplus, actor=actor, at=at)
+    for receipt, _ in await take_off(uow, order, surplus, actor=actor, at=at):
+        await escalate_unapplied(uow, order, receipt)
     if order.total != before.total:
         for link in await uow.payments.of_order(order.id):
             if link.status.is_open:  # it asks for the old amount
@@ -220,14 +221,3 @@ async def _move_stock(uow: UnitOfWork, before: Order, after: Order) -> None:
     await uow.stock.reserve(part(after))
     if not after.holds_stock:
         await uow.stock.consume(part(after))
-
-
-async def _unapply(uow: UnitOfWork, order: Order, amount: int, *, actor: str, at: datetime) -> None:
-    """Take an amount off the order's receipts, the newest first, each with its ticket."""
-    receipts = await uow.payments.receipts_of(order.id)
-    for receipt in sorted(receipts, key=lambda each: each.created_at, reverse=True):
-        if part := min(amount, receipt.applied.get(order.id, 0)):
-            receipt.unapply(order.id, part, actor=actor, at=at)
-            order.withdraw(part)
-            await escalate_unapplied(uow, order, receipt)
-            amount -= part

@@ -135,7 +135,7 @@ def _current_options(product: Product, line: OrderLine) -> tuple[ChosenOption, .
 async def corrected_lines(
     uow: UnitOfWork, order: Order, changes: Sequence[ItemChange]
 ) -> tuple[OrderLine, ...]:
-    """Return a placed order's lines after the changes, and lock their products.
+    """Return a placed order's lines after the changes.
 
     Raises `LineNotFound`, `BelowMinimum`, and as `add_to` and `agreed_lines` do.
     """
@@ -143,7 +143,7 @@ async def corrected_lines(
         return order.lines
     ids = {each.product_id for each in order.lines}
     ids |= {each.product_id for each in changes if each.product_id}
-    products = {each: await uow.products.get(each) for each in sorted(ids)}  # one lock order
+    products = {each: await uow.products.get(each) for each in ids}
     by_line = {order.line(each.line_id).id: each for each in changes if each.line_id}
     if len(by_line) < sum(each.line_id is not None for each in changes):
         raise BadOrder("Name each line only once.")

@@ -78,6 +78,20 @@ async def release_receipts(
     return receipts
 
 
+async def take_off(
+    uow: UnitOfWork, order: Order, amount: int, *, actor: str, at: datetime
+) -> list[tuple[Payment, int]]:
+    """Make some of an order's money unapplied, the newest first, and return each receipt's part."""
+    parts, receipts = [], await uow.payments.receipts_of(order.id)
+    for receipt in sorted(receipts, key=lambda each: each.created_at, reverse=True):
+        if part := min(amount, receipt.applied.get(order.id, 0)):
+            receipt.unapply(order.id, part, actor=actor, at=at)
+            order.withdraw(part)
+            parts.append((receipt, part))
+            amount -= part
+    return parts
+
+
 async def carry_receipts(
     uow: UnitOfWork,
     shares: Sequence[tuple[Payment, int]],

@@ -3,7 +3,12 @@
 from typing import Final
 
 from commerce_agent.application.services.conversations.hand_over import language_for
-from commerce_agent.application.services.notifications.send import current_instructions, notify
+from commerce_agent.application.services.notifications.orders import find_fallback, order_values
+from commerce_agent.application.services.notifications.send import (
+    current_instructions,
+    customer_values,
+    notify,
+)
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -11,12 +16,19 @@ from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return, ReturnStatus
 from commerce_agent.domain.entities.ticket import PLATFORM, Ticket, TicketDraft, TicketLinks
+from commerce_agent.domain.services.customer_texts.order_notifications import (
+    DEFAULT_TEMPLATES,
+    NotificationKind,
+    render_notification,
+)
 from commerce_agent.domain.services.customer_texts.returns import return_text
 from commerce_agent.domain.value_objects.ids import ReturnId
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
 from shared.kernel.ids import ConversationId
 
+_MAX_STEP: Final = 800
+"""A filled template has at most 1,024 characters, with its own words."""
 _TICKET_STATUS: Final = {
     ReturnStatus.APPROVED: TicketStatus.PENDING,
     ReturnStatus.RECEIVED: TicketStatus.IN_PROGRESS,
@@ -57,13 +69,29 @@ async def tell_customer(
     customer = await uow.customers.get(order.customer_id)
     if conversation is None or not customer.accepts_notifications:
         return
-    language, how = await language_for(uow, conversation), None
-    number = replacement.number if replacement else None
-    text = return_text(order_return, order, language, replacement=number or "")
+    kind, language = NotificationKind.RETURN_MOVED, await language_for(uow, conversation)
+    tenant, at, how = await uow.tenants.get(order.tenant_id), await uow.now(), None
     if replacement is not None and replacement.amount_due.amount:
-        tenant = await uow.tenants.get(order.tenant_id)
-        how = current_instructions(tenant, replacement, (), language, await uow.now())
+        how = current_instructions(tenant, replacement, (), language, at)
         if replacement.needs_link:
             await uow.tx.enqueue(instructions_task(replacement.id))
-    text, image = (f"{text}\n\n{how.text}", how.image) if how else (text, None)
-    await notify(uow, conversation, text, author=PLATFORM, image=image)
+    number = replacement.number if replacement else None
+    step = return_text(order_return, order, language, replacement=number or "")
+    values = order_values(tenant, customer, order, (), language, at)
+    values |= {"return_step": step, "how_to_pay": how.text if how else None}
+    custom = await uow.notices.find(kind, language)
+    template = custom.text if custom else DEFAULT_TEMPLATES[kind][language]
+    text = render_notification(template, values, language, longest=None)
+    if not text or (custom is not None and not custom.is_sent):
+        return
+    values |= customer_values(tenant, customer) | {"return_step": _one_line(step)}
+    fallback = await find_fallback(uow, conversation, kind, language, values)
+    image = how.image if how and how.text in text else None
+    await notify(uow, conversation, text, author=PLATFORM, fallback=fallback, image=image)
+
+
+def _one_line(step: str) -> str:
+    """Fit a message into a template's variable. One that is too long keeps only its first line."""
+    lines = [each for each in step.splitlines() if each]
+    whole = " · ".join(lines)
+    return whole if len(whole) <= _MAX_STEP else lines[0]

@@ -9,15 +9,18 @@ from datetime import datetime
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
+    take_off,
 )
+from commerce_agent.application.services.payments.manual_payments import CannotApply
 from commerce_agent.application.tasks import expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.order_return import Return
-from commerce_agent.domain.entities.payment import Payment, RefundInProgress
+from commerce_agent.domain.entities.payment import RefundInProgress
 from commerce_agent.domain.services.payment_deadlines import hold_for
 from commerce_agent.domain.services.refund_shares import record_exchange
 from commerce_agent.domain.services.returns import items_of
+from commerce_agent.domain.value_objects.payments import PaymentStatus
 
 
 async def place_replacement(
@@ -25,8 +28,15 @@ async def place_replacement(
 ) -> None:
     """Confirm the draft with the return's reserved stock and its credit.
 
-    A surplus becomes unapplied money, with a ticket. Raises `RefundInProgress`, `OutOfStock`.
+    A surplus becomes unapplied money, with a ticket.
+
+    Raises `RefundInProgress`, `CannotApply`, `OutOfStock`.
     """
+    for receipt in await uow.payments.receipts_of(order.id):
+        if receipt.refund_due is not None:
+            raise RefundInProgress
+        if receipt.status is PaymentStatus.DISPUTED and order.id in receipt.applied:
+            raise CannotApply("This payment is disputed, so its money cannot be used.")
     tenant = await uow.tenants.get(order.tenant_id)
     is_dearer = draft.total.amount > draft.adjustments.carried
     if is_dearer and order.payment_method in tenant.payment_settings.methods:
@@ -39,25 +49,10 @@ async def place_replacement(
     await uow.stock.release_wanted(order, order_return)
     await uow.stock.reserve(draft)
     credit = record_exchange(order, items_of(order_return.lines), at=at)
-    parts = await _take_credit(uow, order, credit, actor=actor, at=at)
+    parts = await take_off(uow, order, credit, actor=actor, at=at)
     await uow.flush()  # the database follows the statuses one at a time
     await carry_receipts(uow, parts, draft, actor=actor, at=at)
     if not draft.total.amount:
         await complete_sale(uow, draft, at=at)
     elif not credit:
         await uow.tx.enqueue(expiry_task(draft))
-
-
-async def _take_credit(
-    uow: UnitOfWork, order: Order, credit: int, *, actor: str, at: datetime
-) -> list[tuple[Payment, int]]:
-    parts = []
-    for receipt in await uow.payments.receipts_of(order.id):
-        if receipt.refund_due is not None:
-            raise RefundInProgress
-        if part := min(credit, receipt.applied.get(order.id, 0)):
-            receipt.unapply(order.id, part, actor=actor, at=at)
-            order.withdraw(part)
-            parts.append((receipt, part))
-            credit -= part
-    return parts

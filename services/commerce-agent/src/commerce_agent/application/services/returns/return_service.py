@@ -267,7 +267,7 @@ class ReturnService:
 
         Raises:
             BadReturn: no line wants a replacement, or the order has been refunded.
-            ReturnUnpaid, RefundInProgress: the order's money cannot move yet.
+            ReturnUnpaid, RefundInProgress, CannotApply: the order's money cannot move yet.
         """
         async with self._step(tenant_id, return_id, actor) as step:
             uow, order, found = step.uow, step.order, step.order_return

@@ -54,6 +54,8 @@ class NotificationKind(StrEnum):
     """Cancelled by staff, for a parcel that was refused or not collected."""
     PAYMENT_REVERSED = "order.payment_reversed"
     """Staff took back a payment that they had recorded."""
+    RETURN_MOVED = "return.moved"
+    """Staff took a step in a return or an exchange."""
 
     @property
     def can_wait(self) -> bool:
@@ -83,6 +85,7 @@ PLACEHOLDERS: Final[Mapping[str, str]] = {
     "1. Produk Contoh × 2 – Rp143.000\n*Total: Rp143.000*\nDiambil di toko",
     "how_to_pay": "Transfer ke:\nBCA *1234567890* a.n. Dewi",
     "money_note": "Dana *Rp50.000* yang sudah kami terima akan kami kembalikan.",
+    "return_step": "📦 Barang retur pesanan *KB-2611-0042* sudah kami terima.",
 }
 """All placeholders, with example values."""
 
@@ -211,6 +214,10 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "en": "Sorry {{ name }}, a correction: we recorded *{{ amount }}* for order *{{ number }}* "
         "by mistake, so that entry no longer counts.\nStill to pay: *{{ amount_due? }}*\n"
         "If you have paid, please tell us here.\n\n{{ how_to_pay? }}",
+    },
+    NotificationKind.RETURN_MOVED: {
+        "id": "{{ return_step }}\n\n{{ how_to_pay? }}",
+        "en": "{{ return_step }}\n\n{{ how_to_pay? }}",
     },
 }
 
@@ -418,5 +425,11 @@ STANDARD_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
         "tidak berlaku. Balas pesan ini jika sudah membayar.",
         "en": "We recorded {{amount}} for order {{number}} by mistake, so that entry no longer "
         "counts. Reply to this message if you have paid.",
+    },
+    NotificationKind.RETURN_MOVED: {
+        "id": "Ada kabar tentang retur Anda: {{return_step}}\nBalas pesan ini untuk rincian dan "
+        "pembayarannya, atau jika ada pertanyaan.",
+        "en": "There is news about your return: {{return_step}}\nReply to this message for the "
+        "details and any payment, or if you have a question.",
     },
 }

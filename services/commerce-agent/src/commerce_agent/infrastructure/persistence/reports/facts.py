@@ -10,7 +10,7 @@ from commerce_agent.application.ports.reports import RESPONSE_LIMITS_SECONDS
 from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.follow_ups.queries import FOLLOW_UP_FIGURES
 from commerce_agent.infrastructure.persistence.reports.order_facts import ORDER_FIGURES
-from commerce_agent.infrastructure.persistence.returns.queries import RETURN_FIGURES
+from commerce_agent.infrastructure.persistence.reports.return_facts import RETURN_FIGURES
 from shared.persistence.metadata import sql_list
 from shared.persistence.tables import ACTIVITY
 

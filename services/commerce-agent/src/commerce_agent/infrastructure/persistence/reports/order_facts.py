@@ -12,7 +12,7 @@ from sqlalchemy import CompoundSelect, func, select, union
 
 from commerce_agent.domain.value_objects.period import Period
 from commerce_agent.infrastructure.persistence.payments.tables import ledger_entries, payments
-from commerce_agent.infrastructure.persistence.reports.return_facts import EXCHANGES, RETURN_FIGURES
+from commerce_agent.infrastructure.persistence.reports.return_facts import EXCHANGES, TAKEN_BACK
 from commerce_agent.infrastructure.persistence.reports.tables import sale_entries
 from shared.kernel.ids import TenantId
 
@@ -230,7 +230,7 @@ ORDER_FIGURES: Final = f"""
         UNION ALL {_BILLS}
         UNION ALL {_METHOD_ORDERS}
         UNION ALL {_KEPT_DEPOSITS}
-        UNION ALL {RETURN_FIGURES}
+        UNION ALL {TAKEN_BACK}
     ), order_figures AS (
         SELECT * FROM all_figures
         WHERE metric NOT IN ('orders_placed', 'orders_paid', 'method_orders')

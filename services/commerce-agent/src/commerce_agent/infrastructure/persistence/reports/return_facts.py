@@ -1,4 +1,4 @@
-"""The figures that returns take back from their orders, as parts of ``ORDER_FIGURES``.
+"""The figures of returns, and those that they take back from their orders.
 
 A replacement adds its own bill and goods, so the exchanged units leave those of the original.
 """
@@ -16,7 +16,7 @@ EXCHANGES: Final = """
     )
 """
 
-RETURN_FIGURES: Final = """
+TAKEN_BACK: Final = """
     SELECT o.id, greatest(o.at, x.at), f.metric, f.key, -o.sign * f.value
     FROM bills o JOIN exchanges x ON x.id = o.id AND x.at <= coalesce(o.reversed_at, 'infinity'),
     LATERAL (
@@ -52,3 +52,20 @@ RETURN_FIGURES: Final = """
     ) l
 """
 """The exchanged parts of bills and goods, and the cost of the units that a return restocked."""
+
+RETURN_FIGURES: Final = """
+    return_figures AS (
+        SELECT changed.id, r.received_at AS at, f.metric, f.key, l.quantity AS value
+        FROM changed, LATERAL (
+            SELECT received_at, lines FROM returns
+            WHERE tenant_id = :tenant AND order_id = changed.id AND received_at IS NOT NULL
+              AND NOT (SELECT is_test FROM orders WHERE tenant_id = :tenant AND id = changed.id)
+            OFFSET 0
+        ) r, jsonb_to_recordset(r.lines)
+            l (product_id text, variant_id text, reason text, quantity int8),
+        LATERAL (VALUES ('returned_products', l.product_id),
+                        ('returned_variants', concat_ws(' ', l.product_id, l.variant_id, l.reason)),
+                        ('return_reasons', l.reason)) f (metric, key)
+    )
+"""
+"""The report figures of the ``changed`` orders' returns, on the day of each parcel's arrival."""

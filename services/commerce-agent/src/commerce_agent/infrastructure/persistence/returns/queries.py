@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Mapping
 from datetime import datetime
-from typing import Any, Final
+from typing import Any
 from uuid import UUID
 
 from sqlalchemy import Select, func, literal, select, tuple_
@@ -15,7 +15,7 @@ from commerce_agent.application.queries.page import (
     validate_limit,
 )
 from commerce_agent.application.queries.return_queries import ReturnOverview
-from commerce_agent.domain.entities.order_return import ReturnNotFound, ReturnStatus
+from commerce_agent.domain.entities.order_return import Return, ReturnNotFound, ReturnStatus
 from commerce_agent.domain.value_objects.ids import (
     CustomerId,
     MessageId,
@@ -34,17 +34,12 @@ from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
 from shared.persistence.unit_of_work import Transaction
 
-_REPLACEMENT = orders.alias("replacement")
 _OVERVIEWS = (
     select(
         returns,
-        *orders.c["currency", "is_test", "customer_id"],
+        orders.c.is_test,
         orders.c.number.label("order_number"),
         customers.c.name.label("customer_name"),
-        select(_REPLACEMENT.c.number)
-        .filter_by(tenant_id=returns.c.tenant_id, id=returns.c.replacement_id)
-        .scalar_subquery()
-        .label("replacement_number"),
     )
     .join_from(
         returns,
@@ -60,23 +55,6 @@ _PHOTO_PATHS = """
     WHERE r.tenant_id = :tenant AND r.id = :id AND m.revoked_at IS NULL ORDER BY m.received_at
 """
 
-RETURN_FIGURES: Final = """
-    return_figures AS (
-        SELECT changed.id, r.received_at AS at, f.metric, f.key, l.quantity AS value
-        FROM changed, LATERAL (
-            SELECT received_at, lines FROM returns
-            WHERE tenant_id = :tenant AND order_id = changed.id AND received_at IS NOT NULL
-              AND NOT (SELECT is_test FROM orders WHERE tenant_id = :tenant AND id = changed.id)
-            OFFSET 0
-        ) r, jsonb_to_recordset(r.lines)
-            l (product_id text, variant_id text, reason text, quantity int8),
-        LATERAL (VALUES ('returned_products', l.product_id),
-                        ('returned_variants', concat_ws(' ', l.product_id, l.variant_id, l.reason)),
-                        ('return_reasons', l.reason)) f (metric, key)
-    )
-"""
-"""The report figures of the ``changed`` orders' returns, on the day of each parcel's arrival."""
-
 
 class SqlReturnQueries:
     """SQL implementation of `ReturnQueries`. Each call is its own transaction."""
@@ -84,9 +62,9 @@ class SqlReturnQueries:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    async def get(self, tenant_id: TenantId, return_id: ReturnId) -> ReturnOverview:
+    async def get(self, tenant_id: TenantId, return_id: ReturnId) -> Return:
         for each in await self._read(tenant_id, _OVERVIEWS.where(returns.c.id == return_id)):
-            return each
+            return each.order_return
         raise ReturnNotFound
 
     async def list(

@@ -43,7 +43,7 @@ async def return_list(
 @router.get("/{return_id:uuid}")
 async def return_page(view: CurrentView, return_id: ReturnId) -> Response:
     container, tenant = view.container, view.tenant_id
-    found = (await container.return_queries.get(tenant, return_id)).order_return
+    found = await container.return_queries.get(tenant, return_id)
     original = await container.order_overviews.get(tenant, found.order_id)
     replacement = found.replacement_id
     return await view.page(

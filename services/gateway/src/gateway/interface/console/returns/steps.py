@@ -205,7 +205,7 @@ async def step_dialog(
 
 
 async def _load(view: View, return_id: ReturnId) -> dict[str, Any]:
-    found = (await view.container.return_queries.get(view.tenant_id, return_id)).order_return
+    found = await view.container.return_queries.get(view.tenant_id, return_id)
     order = await view.container.order_queries.get(view.tenant_id, found.order_id)
     return {"order_return": found, "order": order}
 

@@ -42,6 +42,7 @@ OCCASIONS: Final = {
     NotificationKind.CANCELLED_BY_SHOP: N_("When you cancel an order"),
     NotificationKind.RETURNED: N_("When an unpaid parcel comes back"),
     NotificationKind.PAYMENT_REVERSED: N_("When you reverse a payment"),
+    NotificationKind.RETURN_MOVED: N_("At each step of a return"),
 }
 PLACEHOLDERS: Final = {
     "name": N_("Customer's name"),
@@ -70,6 +71,10 @@ OWN_PLACEHOLDERS: Final = {
     NotificationKind.CANCELLED_BY_SHOP: _MONEY_NOTE,
     NotificationKind.RETURNED: _MONEY_NOTE,
     NotificationKind.PAYMENT_REVERSED: _AMOUNT | _DUE,
+    NotificationKind.RETURN_MOVED: {
+        "return_step": N_("The step, with its items and amounts"),
+        "how_to_pay?": N_("Payment instructions"),
+    },
     NotificationKind.SHIPPED: {"tracking?": N_("Tracking number"), "cash_due?": N_("Cash to pay")},
     NotificationKind.TRACKING_SET: {"tracking": N_("Tracking number")},
     NotificationKind.READY: {"cash_due?": N_("Cash to pay")},

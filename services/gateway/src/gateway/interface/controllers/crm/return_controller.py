@@ -115,7 +115,7 @@ async def get_return(
     return_id: ReturnId, tenant: Reader, queries: Service[ReturnQueries], response: Response
 ) -> Return:
     """Get a return."""
-    found = (await queries.get(tenant, return_id)).order_return
+    found = await queries.get(tenant, return_id)
     set_etag(response, found.version)
     return found
 
