@@ -195,7 +195,20 @@ async def everything(platform: AttackedPlatform) -> Mapping[str, str]:
     price_list = await http.post(f"/v1/crm/{base}/price-lists", json={"name": "Agen"}, headers=key)
     offer = {"name": "Promo", "channel_id": str(tenant.shop.channel), "text": "Halo"}
     broadcast = await http.post(f"/v1/crm/{base}/broadcasts", json=offer, headers=key)
+    shipment = new_id()
+    await rows.insert(
+        platform.db,
+        "shipments",
+        {
+            "id": shipment, "tenant_id": tenant.id, "order_id": UUID(basket.json()["id"]),
+            "provider": "biteship", "courier": "jne", "service": "reg", "collection": "pick_up",
+            "grams": 500, "units": 1, "status": "failed",
+        },
+    )  # fmt: skip
     return {
+        "shipment_id": str(shipment),
+        "return_id": str(new_id()),
+        "photo_id": str(new_id()),
         "price_list_id": price_list.json()["id"],
         "voucher_id": voucher.json()["id"],
         "ticket_id": ticket["id"],

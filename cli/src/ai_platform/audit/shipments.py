@@ -1,6 +1,9 @@
 """Audit rules for courier bookings."""
 
 from ai_platform.audit.rules import Rule
+from commerce_agent.domain.entities.shipment import OPEN_STATUSES
+from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
+from shared.persistence.metadata import sql_list
 
 _SHIPMENTS = """
     SELECT s.tenant_id, ARRAY['shipment:' || s.id, 'order:' || o.id] AS ids,
@@ -14,8 +17,8 @@ RULES = (
         name="shipment-stalled",
         promise="A booking that is not finished has a task, or staff were told of it.",
         query=_SHIPMENTS
-        + """
-            s.status IN ('pending', 'unknown', 'booked', 'in_transit') AND s.problem IS NULL
+        + f"""
+            s.status IN ({sql_list(OPEN_STATUSES)}) AND s.problem IS NULL
             AND CASE WHEN s.check_at IS NULL
                      THEN o.fulfilment_status NOT IN ('delivered', 'returned')
                      ELSE greatest(s.check_at, :since) + :late < platform_now() END
@@ -28,9 +31,9 @@ RULES = (
         promise="A booked order has not ended or paid its COD amount, and a parcel that the"
         " courier has is shipped, unless staff were told.",
         query=_SHIPMENTS
-        + """
+        + f"""
             s.status IN ('booked', 'in_transit') AND s.problem IS NULL AND NOT s.is_cancelling
-            AND (o.status IN ('cancelled', 'expired', 'refunded')
+            AND (o.status IN ({sql_list(ENDED_UNPAID_STATUSES)}) OR o.status = 'refunded'
                  OR s.cod_amount > 0 AND o.status <> 'confirmed'
                  OR s.status = 'in_transit' AND o.fulfilment_status = 'processing')
             AND o.fulfilment_status NOT IN ('delivered', 'returned')
