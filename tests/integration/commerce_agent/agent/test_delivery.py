@@ -6,6 +6,7 @@ from datetime import datetime, time, timedelta
 import pytest
 
 from commerce_agent.application.ports.delivery import CouriersUnavailable
+from commerce_agent.application.services.orders.transitions import ship_order
 from commerce_agent.infrastructure.delivery.gateways import SandboxCouriers
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
 from tests.support.commerce.consent import chat as chat
@@ -105,3 +106,22 @@ async def test_a_returning_customer_is_offered_their_last_address(chat):
 
     assert "Alamat terakhir: Jl. Braga 10, Bandung" in offer
     assert "Dikirim ke: Jl. Braga 10, Bandung" in recap
+
+
+async def test_a_parcel_that_no_courier_took_is_not_said_to_be_on_its_way(shop):
+    await order_to_surabaya(shop, says("[[order]]"), courier="JNE reg")
+    await shop.say("ya")
+    db = shop.chat_env.db
+    order_id = await db.fetchval("UPDATE orders SET payment_method = 'cod' RETURNING id")
+    async with SqlUnitOfWork(shop.chat_env.work.database, shop.chat_env.tenant) as uow:
+        await ship_order(uow, await uow.orders.get(order_id), at=await uow.now())
+        await uow.commit()
+    await db.execute(
+        "INSERT INTO shipments (tenant_id, id, order_id, provider, courier, service, collection,"
+        " grams, units, cod_amount, status, problem) SELECT tenant_id, id, id, 'sandbox', 'jne',"
+        " 'reg', 'pick_up', 700, 2, 0, 'cancelled', 'not_sent' FROM orders"
+    )
+
+    reply = await shop.say("sampai mana?", asks(("get_order_status", {})), says("Maaf, Kak."))
+
+    assert ("belum dibawa kurir" in reply, "dalam pengiriman" in reply) == (True, False)
