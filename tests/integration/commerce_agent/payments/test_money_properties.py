@@ -19,10 +19,10 @@ from commerce_agent.application.services.reports.figures import SalesRow
 from commerce_agent.domain.value_objects.period import Period
 from commerce_agent.infrastructure.persistence.reports.cash_book import SqlCashBookQueries
 from commerce_agent.infrastructure.persistence.reports.totals import SqlReportTotals
-from tests.support.commerce.money_model import ON_HAND
-from tests.support.commerce.money_return_steps import StepsWithReturns
-from tests.support.commerce.money_steps import PRICES, WEIGHTS, ZONE, NotNow
 from tests.support.commerce.payment_methods import shop as shop
+from tests.support.money.model import ON_HAND
+from tests.support.money.return_steps import StepsWithReturns
+from tests.support.money.steps import PRICES, WEIGHTS, ZONE, NotNow
 
 pytestmark = pytest.mark.slow
 

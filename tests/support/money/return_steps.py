@@ -1,11 +1,11 @@
-"""The random steps of returns and exchanges, added to those of `money_steps`."""
+"""The random steps of returns and exchanges, added to those of `steps`."""
 
 from collections import Counter
 
 from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order_return import ReturnReason
-from tests.support.commerce.money_model import Parcel, Sale
-from tests.support.commerce.money_steps import NotNow, Steps, step
+from tests.support.money.model import Parcel, Sale
+from tests.support.money.steps import NotNow, Steps, step
 
 
 class StepsWithReturns(Steps):
