@@ -48,6 +48,7 @@ class PackingShop:
         parcel = {"method": "shipping", "address": ADDRESS, "recipient_phone": "081234567890"}
         body = {"customer_id": customer["id"], "items": items, "payment_method": method}
         body |= {"shipping_service": delivery.pop("service")} if "service" in delivery else {}
+        body |= {"voucher_code": delivery.pop("voucher_code")} if "voucher_code" in delivery else {}
         place = {"method": "pick_up"} if method == "cash" else parcel | delivery
         return await self.must("POST", "/orders/place", body | {"delivery": place})
 

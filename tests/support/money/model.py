@@ -164,6 +164,7 @@ class Model:
     def correct(self, sale, remaining, total):
         """Follow a correction. A surplus ends a waiver, then leaves the newest receipts."""
         sale.is_corrected |= remaining != sale.remaining
+        is_dearer = total > sale.total
         sale.units, sale.total = remaining + sale.refunded_units, total
         if sale.state == "paid" and self.due(sale) > 0:
             sale.state, sale.collect_later = "confirmed", False
@@ -172,6 +173,10 @@ class Model:
             sale.waived, sale.written_off = sale.waived - waived, sale.written_off - waived
             for receipt in sorted(self.receipts, key=lambda each: each.id, reverse=True):
                 receipt.applied[sale] -= min(receipt.applied[sale], -self.due(sale))
+        for receipt in self.receipts if is_dearer and self.paid(sale) else ():
+            is_own = receipt.sale is sale or sale in receipt.touched
+            if is_own and (part := min(receipt.unapplied, self.due(sale))):
+                self.apply(receipt, sale, part)
         if sale.deposit >= total:
             sale.deposit = 0
 

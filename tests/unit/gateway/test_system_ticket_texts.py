@@ -31,6 +31,6 @@ def test_a_system_ticket_is_translated_until_it_is_reworded():
 
     with use_language(Language("id")):
         assert ticket_subject(ticket) == "Pesanan KB-1: pelanggan kurang bayar"
-        assert ticket_description(ticket).endswith("\nDiterima Rp5; total pesanan Rp9.")
+        assert ticket_description(ticket).endswith("\nDiterima Rp5; tagihannya Rp9.")
         ticket.edit(actor="Dewi", at=AT, subject="Telepon Sari")
         assert ticket_subject(ticket) == "Telepon Sari"

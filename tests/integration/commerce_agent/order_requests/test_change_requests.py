@@ -140,3 +140,12 @@ async def test_a_dropshipper_is_the_sender_in_the_recap_and_the_order(shop_chat,
     placed = await staff.db.fetchval("SELECT id FROM orders WHERE status = 'confirmed'")
     delivery = (await staff.shop.orders.get(staff.tenant, placed)).delivery
     assert (delivery.sender_name, delivery.sender_phone[-10:]) == ("Butik Nia", "1311112222")
+
+
+async def test_the_customer_hears_that_the_wanted_size_is_sold_out(shop_chat, staff):
+    await paid(shop_chat, staff)
+    items = [{"product": "p1b", "replace_with": "p1f"}]
+
+    answer = await shop_chat.say("ganti sage L", SEARCH, request(items=items), OK)
+
+    assert "Sage / L (stoknya sedang habis)" in answer

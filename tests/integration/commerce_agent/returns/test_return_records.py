@@ -55,7 +55,7 @@ async def test_the_customer_hears_of_each_step_once_and_of_no_payment(boutique, 
         order, boutique.item("M", "L"), answer="Kirim ke Jl. Braga 1"
     )
 
-    swap = "1 × Dress Laras M → Dress Laras L\nTidak ada biaya tambahan."
+    swap = "1 × Dress Laras M (ditukar dengan Dress Laras L)\nTidak ada biaya tambahan."
     assert await said() == [
         f"✅ Retur untuk pesanan *{order.number}* disetujui. Silakan kembalikan barang ini:\n"
         f"{swap}\n\nKirim ke Jl. Braga 1",

@@ -23,7 +23,8 @@ async def test_staff_approve_only_the_request_that_they_saw(http, clothes, agent
     latest = await clothes.asks(order, address=ADDRESS)
 
     def approve(order):
-        return http.post(f"{url}/approve-request", data={"version": order.version}, headers=agent)
+        form = {"version": order.version, "total": order.total.amount}
+        return http.post(f"{url}/approve-request", data=form, headers=agent)
 
     assert (await approve(seen)).is_client_error
     assert (await approve(latest)).status_code == 204

@@ -2,9 +2,11 @@
 
 import asyncio
 from datetime import UTC, datetime, timedelta
+from uuid import UUID
 
 import pytest
 
+from commerce_agent.application.services.orders.transitions import ship_order
 from tests.support.fakes.fake_biteship import KEY, PICK_UP_FROM
 from tests.support.gateway.corrections import charges, lines, rupiah
 from tests.support.gateway.packing import ADDRESS, ids
@@ -74,7 +76,7 @@ async def test_a_dearer_order_waits_for_the_rest(clothes):
     assert (dearer["status"], dearer["amount_due"]) == ("confirmed", rupiah(30_000))
     assert (dearer["expires_at"], await clothes.stock(M, L)) == (None, [(50, 0), (50, 1)])
     [told] = await news()
-    assert ("Yang perlu dibayar: *Rp30.000*" in told, "BCA" in told) == (True, True)
+    assert ("Sisa yang perlu dibayar: Rp30.000" in told, "BCA" in told) == (True, True)
     assert (await clothes.ask("POST", f"{path}/ship", {})).json()["code"] == "rest_unpaid"
     assert (await clothes.ask("POST", f"{path}/change")).status_code == 409
     assert (await pay(clothes, order, 30_000))["status"] == "paid"
@@ -230,7 +232,10 @@ async def test_a_request_is_declined_after_the_order_has_shipped(clothes):
     await clothes.asks(order, words="bisa ganti warna?")
     path = f"/orders/{order['id']}/correction-request"
     assert (await clothes.ask("POST", f"{path}/approve")).json()["code"] == "nothing_to_correct"
-    await clothes.must("POST", f"/orders/{order['id']}/ship", {})
+    async with clothes.uow(clothes.shop.id) as uow:  # as when the courier has taken it
+        locked = await uow.orders.get(UUID(order["id"]))
+        await ship_order(uow, locked, at=await uow.now(), has_left=True)
+        await uow.commit()
     news = await clothes.chats(order)
 
     await clothes.must("POST", f"{path}/decline", {"reason": "Paket sudah dikirim"})

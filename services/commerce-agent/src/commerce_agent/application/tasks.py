@@ -132,6 +132,8 @@ def notification_task(
 
 def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
     """Yield the customer notification tasks that a domain event triggers."""
+    if isinstance(event, OrderPaid) and event.is_correction:
+        return  # no money came, and the corrected summary says that it is paid
     if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
         yield notification_task(NotificationKind(event.name), event.order_id)
     elif isinstance(event, OrderTrackingSet) and event.is_shipped:
@@ -150,9 +152,10 @@ def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
         yield _payment_notification_task(NotificationKind.UNMATCHED, event)
 
 
-def correction_task(order_id: UUID, surplus: Money) -> Task:
-    """Build the task that sends a corrected order's summary, with what was paid too much."""
-    return _money_task(NotificationKind.CORRECTED, order_id, str(new_id()), surplus)
+def correction_task(order_id: UUID, surplus: Money, lapsed: Money) -> Task:
+    """Build the task that sends a corrected order's summary, surplus and lapsed discount."""
+    task = _money_task(NotificationKind.CORRECTED, order_id, str(new_id()), surplus)
+    return replace(task, payload={**task.payload, "lapsed": lapsed.amount})
 
 
 def reversal_task(order_id: UUID, payment_id: UUID, amount: Money) -> Task:

@@ -235,7 +235,7 @@ class OrderRequestTools:
     ) -> texts.VariantNames:
         ids = {item.product_id for each in requests if each for item in each.items}
         rows = await self.products.get_many(context.tenant_id, list(filter(None, ids)))
-        return {v.id: f"{row.name} {v.name}".strip() for row in rows for v in row.variants}
+        return {v.id: (f"{e.name} {v.name}".strip(), v.in_stock) for e in rows for v in e.variants}
 
 
 def _needs_staff(order: Order) -> bool:

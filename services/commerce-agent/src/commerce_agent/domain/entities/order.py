@@ -805,6 +805,7 @@ class Order(Aggregate):
                 number=self.number or "",
                 amount=self.total.amount,
                 currency=self.currency,
+                is_correction=at == self.corrected_at,
             )
         )
 

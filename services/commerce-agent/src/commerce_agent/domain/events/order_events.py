@@ -65,6 +65,8 @@ class OrderPaid(OrderEvent):
     number: str
     amount: int
     currency: str
+    is_correction: bool = False
+    """A correction made the order paid, with money that the shop already had."""
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)

@@ -10,11 +10,13 @@ from dataclasses import replace
 from commerce_agent.domain.entities.order import MAX_LINES, BadOrder, Order, OrderIncomplete
 from commerce_agent.domain.entities.order_line import OrderLine
 from commerce_agent.domain.entities.write_off import WriteOffKind
-from commerce_agent.domain.services.pricing import ChargeKind, sum_of
+from commerce_agent.domain.services.payments import Obstacle, PaymentChoices
+from commerce_agent.domain.services.pricing import ChargeKind, sum_of, total_before_payment
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.delivery import BadDelivery, Delivery
 from commerce_agent.domain.value_objects.ids import LineId, VariantId
 from commerce_agent.domain.value_objects.order_status import IN_PROGRESS_STATUSES
+from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
 from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.money import Money
 
@@ -57,6 +59,32 @@ def require_repriceable(order: Order, after: Order) -> None:
         raise OrderNotCorrectable(
             "Nothing would be left to pay for. Cancel or refund the order.", reason="free"
         )
+
+
+def require_cod_allowed(order: Order, after: Order, settings: PaymentSettings) -> None:
+    """Raise `PaymentMethodUnavailable` if a COD order would break a rule of the shop anew."""
+
+    def choices(each: Order) -> PaymentChoices:
+        assert each.delivery is not None
+        total = total_before_payment(each.subtotal, each.charges)
+        return PaymentChoices.of(settings, each.delivery, total, has_provider=True)
+
+    cod = PaymentMethod.COD
+    if order.payment_method is cod and after.total.amount > order.settled:
+        old, new = choices(order).obstacle(cod), choices(after).obstacle(cod)
+        is_further_over = new is Obstacle.OVER_LIMIT and after.total.amount > order.total.amount
+        if new not in (None, old) or is_further_over:
+            raise choices(after).refusal(cod)
+
+
+def lapsed_discount(order: Order, after: Order) -> Money:
+    """Return the sum of the discounts whose conditions the corrected copy no longer meets."""
+    kinds = {ChargeKind.DISCOUNT}
+    if any(each.kind is ChargeKind.SHIPPING for each in after.charges):
+        kinds.add(ChargeKind.SHIPPING_DISCOUNT)
+    kept = {(each.kind, each.label) for each in after.charges}
+    lost = (e for e in order.charges if e.kind in kinds and (e.kind, e.label) not in kept)
+    return Money(-sum(each.amount.amount for each in lost), order.currency)
 
 
 def changed_parts(order: Order, after: Order) -> tuple[str, ...]:

@@ -154,7 +154,8 @@ def price_return(
         exchange_of=order.number or "",
         carried=credit,
     )
-    quote = draft.delivery.quote
+    if (quote := draft.delivery.quote) and shipping_fee:  # it still names the service to book
+        draft.delivery = replace(draft.delivery, quote=replace(quote, fee=shipping_fee))
     bill = draft.bill(
         ShippingRule(), PriceTerms(tax=tax, shipping_label=quote.name if quote else "")
     )

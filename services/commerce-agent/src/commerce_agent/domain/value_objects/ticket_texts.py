@@ -229,7 +229,7 @@ TEXTS: Final[Mapping[str, tuple[str, str]]] = {
 """The subject and the advice, by code. Payment codes are the values of `PaymentIssue`."""
 
 DETAILS: Final = (
-    "Received %(received)s; the order's total is %(total)s.",
+    "Received %(received)s; %(total)s was due.",
     "Amount to refund: %(refund)s",
     "Payment reference: %(reference)s",
     "Provider's transaction: %(transaction)s",

@@ -145,9 +145,8 @@ class OrderNotifier:
             values["money_note"] = values["money_note"] or parts
         if occasion is NotificationKind.CORRECTED:
             surplus = _amount(claim, occasion, order, receipts)
-            values["money_note"] = (
-                standing_note("surplus", surplus, language) if surplus.amount else ""
-            )
+            lapsed = Money(claim.payload.get("lapsed", 0), order.currency)
+            values["money_note"] = _correction_note(order, surplus, lapsed, language)
         is_declined = occasion is NotificationKind.CORRECTION_DECLINED
         values["reason"] = order.requested.reason if order.requested and is_declined else ""
         if occasion is NotificationKind.PROOF_REJECTED:
@@ -307,6 +306,17 @@ def order_values(
         "replaces": order.replaces_number,
         "money_note": _money_note(order, payments, language),
     }
+
+
+def _correction_note(order: Order, surplus: Money, lapsed: Money, language: str) -> str:
+    """Explain what the summary of a corrected order leaves out."""
+    lines = [standing_note("lapsed", lapsed, language)] if lapsed.amount else []
+    if refunded := sum(each.amount for each in order.refunds.done):
+        lines.append(standing_note("refunded", Money(refunded, order.currency), language))
+        lines += [f"{e.quantity} × {e.label}" for e in order.refunds.remaining(order.lines)]
+    if surplus.amount:
+        lines.append(standing_note("surplus", surplus, language))
+    return "\n".join(lines)
 
 
 def _money_note(order: Order, payments: Sequence[Payment], language: str) -> str | None:

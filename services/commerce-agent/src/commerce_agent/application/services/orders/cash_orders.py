@@ -25,7 +25,7 @@ class CashOrderService:
         Only what is still due is booked.
 
         Raises:
-            OrderNotFound, AlreadyPaid: nothing is changed.
+            OrderNotFound, AlreadyPaid, CorrectionWaiting: nothing is changed.
             IllegalOrderTransition: it is not an open cash, COD or part-paid order.
         """
         async with self.uow(tenant_id) as uow:

@@ -15,6 +15,7 @@ from commerce_agent.domain.services.delivery.routes import (
     PlaceUnclear,
     courier_destination,
     find_route,
+    is_out_of_town,
     with_home_city,
 )
 from commerce_agent.domain.services.delivery.schedule import check_time, opening_hours
@@ -97,7 +98,8 @@ def quote_from(
 
 async def _unpriced(uow: UnitOfWork, order: Order, request: CorrectionRequest) -> Order:
     tenant, delivery = await uow.tenants.get(order.tenant_id), corrected_delivery(order, request)
-    if order.delivery and delivery.address != order.delivery.address:
+    old = order.delivery.address if order.delivery else ""
+    if delivery.address != old and (delivery.location or not is_out_of_town(old, tenant.delivery)):
         address = with_home_city(delivery, tenant.delivery, tenant.selling.shipping).address
         delivery = corrected_delivery(order, replace(request, address=address))
     after = replace(

@@ -13,10 +13,15 @@ from commerce_agent.application.services.orders.correction_pricing import (
     unpriced_parcel,
 )
 from commerce_agent.application.services.orders.correction_requests import resolve_request_ticket
-from commerce_agent.application.services.payments.applications import complete_sale, take_off
+from commerce_agent.application.services.payments.applications import (
+    carry_receipts,
+    complete_sale,
+    take_off,
+)
 from commerce_agent.application.services.payments.escalations import (
     escalate_unapplied,
     resolve_overdue,
+    resolve_unapplied,
 )
 from commerce_agent.application.services.payments.rest import follow_rest
 from commerce_agent.application.tasks import check_task, correction_task
@@ -30,6 +35,8 @@ from commerce_agent.domain.services.order_corrections import (
     NothingToCorrect,
     OrderNotCorrectable,
     changed_parts,
+    lapsed_discount,
+    require_cod_allowed,
     require_correctable,
     require_repriceable,
 )
@@ -74,6 +81,10 @@ class CorrectedOrder:
     def previous_total(self) -> Money:
         return self.before.total
 
+    @property
+    def lapsed(self) -> Money:
+        return lapsed_discount(self.before, self.order)
+
 
 @dataclass(frozen=True, slots=True)
 class CorrectionService:
@@ -89,6 +100,7 @@ class CorrectionService:
 
         Raises:
             OrderNotFound, OrderNotCorrectable, NoRequestWaiting, NothingToCorrect, OutOfStock.
+            PaymentMethodUnavailable: a COD order would break the shop's rules for COD.
             VersionConflict, RecapOutdated: the order or its new total is not the expected one.
             And as `corrected_order` and `DeliveryService.offer` do.
         """
@@ -128,7 +140,8 @@ class CorrectionService:
                 await resolve_request_ticket(uow, order, actor=wanted.actor, at=at)
             money = Money(surplus, order.currency)
             if wanted.notify and (changed or is_answer):
-                await uow.tx.enqueue(correction_task(order.id, money))
+                lapsed = lapsed_discount(before, order)
+                await uow.tx.enqueue(correction_task(order.id, money, lapsed))
             if not is_trial:
                 await uow.commit()
         return CorrectedOrder(order=order, before=before, changed=changed, surplus=money)
@@ -182,6 +195,7 @@ async def _apply(
     """Make the order like ``after``, and return the money that it no longer needs."""
     before, tenant = replace(order), await uow.tenants.get(order.tenant_id)
     await uow.stock.lock(order, after)
+    require_cod_allowed(order, after, tenant.payment_settings)
     term = tenant.payment_settings.deposits.term
     surplus = order.correct(after, changed=tuple(changed), actor=actor, at=at, term=term)
     if (order.lines, order.charges) != (before.lines, before.charges):
@@ -200,8 +214,24 @@ async def _apply(
         await complete_sale(uow, order, at=at)
     elif order.expires_at and order.reservation_start(at) > before.reservation_start(at):
         order.hold_until(order.reservation_start(at) + hold_for(tenant, order, at), at=at)
+    if order.is_part_paid and order.total.amount > before.total.amount:
+        await _use_surplus(uow, order, actor=actor, at=at)
     await follow_rest(uow, order, at=at)
     return surplus
+
+
+async def _use_surplus(uow: UnitOfWork, order: Order, *, actor: str, at: datetime) -> None:
+    """Pay a dearer order with the unapplied money of its own receipts."""
+    held = [
+        (each, each.balance.unapplied)
+        for each in await uow.payments.receipts_of(order.id)
+        if each.balance.currency == order.currency
+        and not (each.refund_due or each.status is PaymentStatus.DISPUTED)
+    ]
+    await uow.flush()  # the database follows the statuses one at a time
+    await carry_receipts(uow, held, order, actor=actor, at=at)
+    for receipt in (each for each, amount in held if amount):
+        await resolve_unapplied(uow, receipt, at=at)
 
 
 async def _move_stock(uow: UnitOfWork, before: Order, after: Order) -> None:

@@ -27,6 +27,7 @@ from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import CancellationRequest, Order, RecapOutdated
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
+from commerce_agent.domain.services.packing import CorrectionWaiting
 from commerce_agent.domain.services.payment_deadlines import hold_for
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from commerce_agent.domain.value_objects.ready_day import not_before
@@ -131,13 +132,17 @@ def _carry_credit(replaced: Order, order: Order, *, in_chat: bool, at: datetime)
         order.due_at = due_at
 
 
-async def ship_order(uow: UnitOfWork, order: Order, *, tracking: str = "", at: datetime) -> None:
+async def ship_order(
+    uow: UnitOfWork, order: Order, *, tracking: str = "", at: datetime, has_left: bool = False
+) -> None:
     """Mark the order shipped, and deduct its stock unless its payment already has.
 
-    Raises `IllegalOrderTransition`, `BadText`.
+    Raises `IllegalOrderTransition`, `BadText`, and `CorrectionWaiting` unless the parcel has left.
     """
     held = order.holds_stock
     order.ship(tracking=tracking, at=at)
+    if order.waiting_request is not None and not has_left:
+        raise CorrectionWaiting
     if held:
         await uow.stock.consume(order)
 

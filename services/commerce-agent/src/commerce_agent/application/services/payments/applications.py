@@ -100,7 +100,7 @@ async def carry_receipts(
     actor: str,
     at: datetime,
 ) -> None:
-    """Pay a replacement with what was taken off the original. A surplus gets a ticket."""
+    """Pay an order with these unapplied amounts, as no new payment. A surplus gets a ticket."""
     carried = 0
     for receipt, amount in shares:
         if part := min(amount, order.outstanding.amount - carried):

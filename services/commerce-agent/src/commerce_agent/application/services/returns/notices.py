@@ -76,7 +76,9 @@ async def tell_customer(
         if replacement.needs_link:
             await uow.tx.enqueue(instructions_task(replacement.id))
     number = replacement.number if replacement else None
-    step = return_text(order_return, order, language, replacement=number or "")
+    step = return_text(
+        order_return, order, language, replacement=number or "", address=tenant.profile.address
+    )
     values = order_values(tenant, customer, order, (), language, at)
     values |= {"return_step": step, "how_to_pay": how.text if how else None}
     custom = await uow.notices.find(kind, language)

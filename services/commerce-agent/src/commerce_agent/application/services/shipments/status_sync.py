@@ -235,7 +235,7 @@ async def _move_order(uow: UnitOfWork, order: Order, shipment: Shipment, at: dat
         if order.called_off is not None and not order.status.is_paid:
             await report(uow, order, shipment, Problem.ORDER_DIFFERS)
             return
-        await ship_order(uow, order, at=at)
+        await ship_order(uow, order, at=at, has_left=True)
         await follow_rest(uow, order, at=at)
         await uow.flush()  # the database checks each change of status
     if shipment.status is Status.DELIVERED and order.fulfilment_status is FulfilmentStatus.SHIPPED:

@@ -183,9 +183,9 @@ DEFAULT_TEMPLATES: Final[Mapping[NotificationKind, Mapping[str, str]]] = {
     },
     NotificationKind.CORRECTED: {
         "id": "Halo {{ name }}, pesanan {{ number }} sudah kami perbarui:\n\n{{ summary }}\n"
-        "Yang perlu dibayar: *{{ amount_due? }}*\n{{ money_note? }}\n\n{{ how_to_pay? }}",
+        "{{ money_note? }}\n\n{{ how_to_pay? }}",
         "en": "Hi {{ name }}, we have updated order {{ number }}:\n\n{{ summary }}\n"
-        "To pay: *{{ amount_due? }}*\n{{ money_note? }}\n\n{{ how_to_pay? }}",
+        "{{ money_note? }}\n\n{{ how_to_pay? }}",
     },
     NotificationKind.CORRECTION_DECLINED: {
         "id": "Maaf {{ name }}, perubahan yang diminta untuk pesanan *{{ number }}* tidak bisa "
@@ -227,6 +227,8 @@ _MONEY_NOTES: Final = {
         "owed": "Dana *{owed}* yang sudah kami terima akan kami kembalikan.",
         "surplus": "Kelebihan bayar *{surplus}* akan kami kembalikan.",
         "rest": "Sisa yang perlu dibayar: *{rest}*.",
+        "lapsed": "Potongan *{lapsed}* tidak berlaku lagi, karena syaratnya tidak terpenuhi.",
+        "refunded": "Dana *{refunded}* sudah kami kembalikan. Barang yang tersisa:",
         "parts": "Jumlah ini sudah termasuk pembayaran sebelumnya.",
         "ended": "Pesanan ini tidak dilanjutkan.",
         "none": "Mohon jangan dibayar. Kalau sudah terlanjur membayar, kirim buktinya di sini ya.",
@@ -236,6 +238,8 @@ _MONEY_NOTES: Final = {
         "owed": "We will refund the *{owed}* that we have received.",
         "surplus": "We will refund the *{surplus}* that you paid above the new total.",
         "rest": "Still to pay: *{rest}*.",
+        "lapsed": "The discount of *{lapsed}* has lapsed, as its conditions are no longer met.",
+        "refunded": "We have refunded *{refunded}*. These items remain:",
         "parts": "This includes what you paid earlier.",
         "ended": "This order will not go ahead.",
         "none": "Please do not pay it. If you already have, send the receipt here.",
@@ -259,7 +263,9 @@ def money_note(kept: Money, owed: Money, language: str, *, is_prepaid: bool) -> 
 
 
 def standing_note(
-    kind: Literal["surplus", "rest", "parts", "ended"], amount: Money, language: str
+    kind: Literal["surplus", "rest", "parts", "ended", "lapsed", "refunded"],
+    amount: Money,
+    language: str,
 ) -> str:
     """Say where the money of an order that is not cancelled stands."""
     return _MONEY_NOTES[language][kind].format(**{kind: format_money(amount, language)})

@@ -11,7 +11,8 @@ from commerce_agent.domain.value_objects.corrections import CorrectionRequest
 from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 
-VariantNames: TypeAlias = Mapping[VariantId, str]
+VariantNames: TypeAlias = Mapping[VariantId, tuple[str, bool]]
+"""Each variant's name, and whether it is in stock."""
 
 _TEXTS: Final = {
     "id": {
@@ -19,6 +20,7 @@ _TEXTS: Final = {
         "address": "Alamat: {text}",
         "note": "Catatan: {text}",
         "removed": "dihapus",
+        "sold_out": " (stoknya sedang habis)",
         "unchanged": "Pesanan belum berubah. Keputusannya kami kabari di sini, termasuk kalau "
         "ada selisih biaya.",
         "return": "📝 Permintaan retur pesanan *{number}* sudah diteruskan ke tim kami.",
@@ -34,6 +36,7 @@ _TEXTS: Final = {
         "address": "Address: {text}",
         "note": "Note: {text}",
         "removed": "removed",
+        "sold_out": " (sold out at present)",
         "unchanged": "The order is unchanged so far. We will tell you the decision and any "
         "difference in price here.",
         "return": "📝 Your return request for order *{number}* is with our team.",
@@ -63,7 +66,10 @@ def change_requested_text(order: Order, names: VariantNames, language: str) -> s
     for item in request.items:
         line = order.line(item.line_id) if item.line_id else None
         units = (line.quantity if line else 1) if item.quantity is None else item.quantity
-        name = names.get(item.variant_id, "…") if item.variant_id else line and line.name
+        name = line.name if line else "…"
+        if item.variant_id and not (line and line.variant_id == item.variant_id):
+            name, in_stock = names.get(item.variant_id, ("…", True))
+            name += "" if in_stock else words["sold_out"]
         before = f"{line.quantity} × {line.name} → " if line else "+ "
         lines.append(before + (f"{units} × {name}" if units else words["removed"]))
     for key, text in (("address", request.address), ("note", request.note)):

@@ -14,6 +14,8 @@ _WORDS: Final = {
         "cancelled": "Retur untuk pesanan *{number}* dibatalkan.",
         "received": "📦 Barang retur pesanan *{number}* sudah kami terima.",
         "completed": "🔁 Pengganti untuk pesanan *{number}* sudah dibuat: pesanan *{replacement}*.",
+        "wanted": " (ditukar dengan {name})",
+        "address": "Kirim ke: {address}",
         "shipping_fee": "Ongkir barang pengganti: {amount}",
         "due": "Kekurangan yang perlu dibayar: *{amount}*",
         "surplus": "Dana yang akan kami kembalikan: *{amount}*",
@@ -25,6 +27,8 @@ _WORDS: Final = {
         "cancelled": "The return for order *{number}* is cancelled.",
         "received": "📦 We have received the items that you returned from order *{number}*.",
         "completed": "🔁 The replacement for order *{number}* is placed: order *{replacement}*.",
+        "wanted": " (in exchange for {name})",
+        "address": "Send them to: {address}",
         "shipping_fee": "Shipping of the replacement: {amount}",
         "due": "Left to pay: *{amount}*",
         "surplus": "We will refund: *{amount}*",
@@ -33,13 +37,19 @@ _WORDS: Final = {
 }
 
 
-def return_text(order_return: Return, order: Order, language: str, *, replacement: str = "") -> str:
-    """Format the message about a return's latest step. ``replacement`` is that order's number."""
+def return_text(
+    order_return: Return, order: Order, language: str, *, replacement: str = "", address: str = ""
+) -> str:
+    """Format the message about a return's latest step. ``replacement`` is that order's number.
+
+    An approval without an answer of staff names the shop's ``address``.
+    """
     words, status = _WORDS[language], order_return.status
     lines = [words[status].format(number=order.number, replacement=replacement)]
     if status in (ReturnStatus.APPROVED, ReturnStatus.COMPLETED):
         lines += [
-            f"{each.quantity} × {each.name}" + (f" → {each.wanted.name}" if each.wanted else "")
+            f"{each.quantity} × {each.name}"
+            + (words["wanted"].format(name=each.wanted.name) if each.wanted else "")
             for each in order_return.lines
         ]
         amounts = order_return.amounts or ReturnAmounts()
@@ -50,4 +60,6 @@ def return_text(order_return: Return, order: Order, language: str, *, replacemen
         ] or [words["even"]]
     if status not in (ReturnStatus.RECEIVED, ReturnStatus.COMPLETED) and order_return.answer:
         lines += ["", order_return.answer]
+    elif status is ReturnStatus.APPROVED and address:
+        lines += ["", words["address"].format(address=address)]
     return "\n".join(lines)

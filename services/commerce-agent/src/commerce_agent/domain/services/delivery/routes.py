@@ -39,6 +39,12 @@ class Route:
     by_courier: bool = False
 
 
+def is_out_of_town(address: str, rules: DeliveryRules) -> bool:
+    """Check that the address names places, and none in the shop's home city."""
+    places, homes = find_places(address), find_places(rules.home_city)
+    return bool(places) and not any(h.region.contains(e.region) for h in homes for e in places)
+
+
 def find_route(address: str, rules: DeliveryRules, basic: ShippingRule) -> Route:
     """Decide for an address. It may be ambiguous, as long as that makes no difference.
 

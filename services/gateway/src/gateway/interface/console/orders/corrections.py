@@ -1,6 +1,6 @@
 """Correcting a placed order, and deciding a customer's request for it."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Annotated, Any, Final, Literal
 
@@ -45,6 +45,8 @@ class Decision(FormModel):
     version: int
     """The order's version when the form was drawn."""
     reason: str = Field(default="", max_length=MAX_REASON)
+    total: int = -1
+    """The total that staff saw."""
 
 
 class CorrectionForm(Decision, ItemsForm):
@@ -59,8 +61,6 @@ class CorrectionForm(Decision, ItemsForm):
     courier: str = Field(default="", max_length=100)
     shipping_fee: str = Field(default="", max_length=30)
     keep_fee: bool = False
-    total: int = -1
-    """The total that staff saw."""
     answers_request: bool = False
     notify: bool = False
 
@@ -166,11 +166,21 @@ async def correct(
     return done(_outcome(corrected), go_to=f"/console/orders/{order_id}")
 
 
+@router.get("/approve-request")
+async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
+    """Show what the request would cost, or why it cannot be approved."""
+    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    priced = await _trial(view, order, lambda: Correction(actor=view.caller.name))
+    return view.fragment("console/corrections/approve.html", **priced)
+
+
 @router.post("/approve-request")
 async def approve(
     view: CurrentView, order_id: OrderId, form: Annotated[Decision, Form()]
 ) -> Response:
-    wanted = Correction(actor=view.caller.name, expected_version=form.version)
+    wanted = Correction(
+        actor=view.caller.name, expected_version=form.version, expected_total=form.total
+    )
     return done(_outcome(await _correct(view, order_id, wanted)))
 
 
@@ -245,16 +255,20 @@ async def _summary(
     view: View, order: Order, form: CorrectionForm, rows: Sequence[ItemChange]
 ) -> dict[str, Any]:
     """Return the rows with their products, and the priced order or why it cannot be priced."""
+    form = form.model_copy(update={"reason": "-"})
+    priced = await _trial(view, order, lambda: form.correction(view, order, rows))
+    return priced | {"rows": rows, "named": await products_of(view, rows)}
+
+
+async def _trial(view: View, order: Order, wanted: Callable[[], Correction]) -> dict[str, Any]:
     trial, problem = None, ""
     try:
-        wanted = form.model_copy(update={"reason": "-"}).correction(view, order, rows)
-        trial = await _correct(view, order.id, wanted, is_trial=True)
+        trial = await _correct(view, order.id, wanted(), is_trial=True)
     except FieldError as error:
         problem = error.message
     except DomainError as error:
         problem = error_message(error)
-    named = await products_of(view, rows)
-    return {"order": order, "rows": rows, "named": named, "trial": trial, "problem": problem}
+    return {"order": order, "trial": trial, "problem": problem}
 
 
 def _outcome(corrected: CorrectedOrder) -> str:

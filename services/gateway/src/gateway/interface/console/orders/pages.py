@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Annotated, Final, Literal
+from uuid import UUID
 
 from fastapi import Depends, Query
 from starlette.responses import Response
@@ -112,6 +113,8 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     is_payable = awaits_money(order) and replacement is None
     credit = await _unapplied_money(view, order) if is_payable else []
     linked = {key for each in (*payments, *credit) for key in (each.order_id, *each.applied)}
+    timeline = await overviews.timeline(view.tenant_id, order_id)
+    linked |= {OrderId(UUID(key)) for each in timeline if (key := each.body.get("applied_to"))}
     others = await overviews.get_many(view.tenant_id, list(linked - {order_id}))
     settings = await view.container.payment_settings.get(view.tenant_id)
     theirs = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
@@ -135,7 +138,7 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         requested_items=(requested := requested_items(order)),
         requested_products=await products_of(view, requested),
         replacement=replacement,
-        timeline=await overviews.timeline(view.tenant_id, order_id),
+        timeline=timeline,
         may_refund=view.caller.has_right(Right.REFUND),
         can_reverse=can_reverse,
         **await booking_panel(view, order),

@@ -280,7 +280,8 @@ async def ship_order(
 ) -> Order:
     """Mark an order as shipped.
 
-    Returns 409 `illegal_order_transition` if the order's status does not allow it.
+    Returns 409 `illegal_order_transition` if the order's status does not allow it, and
+    `correction_waiting` until the customer's request for a change is approved or declined.
     """
     return await orders.ship(tenant, order_id, tracking=body.tracking)
 
