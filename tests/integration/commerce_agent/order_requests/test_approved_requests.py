@@ -30,7 +30,7 @@ async def test_an_approved_request_corrects_the_order_and_the_agent_knows(shop_c
 
     assert [(each.sku, each.quantity) for each in done.lines] == [(L, 1), (S, 1)]
     assert (done.delivery.recipient_name, done.amount_due.amount) == ("Rina", 189_000)
-    assert "Yang perlu dibayar: *Rp189.000*" in (await env.bubbles())[before]
+    assert "Sisa yang perlu dibayar: Rp189.000" in (await env.bubbles())[before]
     assert await unsolved(staff.shop) == []
     await shop_chat.say("mau ubah lagi", asks(("change_order", {})), OK)
     assert "request_order_change" in shop_chat.error["message"]

@@ -48,7 +48,7 @@ async def test_included_tax_stays_included_at_its_rate(clothes):
 async def test_profit_follows_a_correction_on_its_own_day(clothes, gateway_db):
     start = utc_now() - timedelta(days=4)
     await clothes.set_variant(M, cost=rupiah(60_000))
-    await clothes.set_variant(L, cost=rupiah(70_000), price=rupiah(130_000))
+    await clothes.set_variant(L, cost=rupiah(70_000), price=rupiah(230_000))
     await gateway_db.freeze(start)
     order = await clothes.paid((M, 3))
     await clothes.set_variant(M, cost=rupiah(99_000))
@@ -58,7 +58,7 @@ async def test_profit_follows_a_correction_on_its_own_day(clothes, gateway_db):
     await gateway_db.freeze(start + timedelta(days=2))
     await clothes.correct(order, clothes.line(M, 1), clothes.item(L))
     await gateway_db.freeze(start + timedelta(days=3))
-    await clothes.pay(order, 30_000)
+    await clothes.pay(order, 30_000)  # the first correction's surplus pays the other 100,000
 
     rows = (await clothes.must("GET", "/reports/gross-profit"))["data"]
     days = [(each["gross_profit"]["amount"], each["cost"]["amount"]) for each in rows]
@@ -66,7 +66,7 @@ async def test_profit_follows_a_correction_on_its_own_day(clothes, gateway_db):
         (120_000, 180_000),  # three M
         (-40_000, -60_000),  # one less
         (-80_000, -120_000),  # unpaid again
-        (100_000, 130_000),  # one M and one L
+        (200_000, 130_000),  # one M and one L
     ]
 
 
