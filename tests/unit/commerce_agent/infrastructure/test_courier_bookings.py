@@ -117,7 +117,7 @@ async def test_no_answer_in_time_is_an_unknown_outcome(client, biteship):
     biteship.outage = Hang()
 
     with pytest.raises(BookingOutcomeUnknown):
-        await replace(client, booking_timeout=timedelta(milliseconds=50)).book(a_request())
+        await replace(client, booking_timeout=timedelta(seconds=1)).book(a_request())
 
 
 async def test_an_earlier_booking_is_returned_even_if_it_cannot_be_read(client, biteship):
