@@ -135,7 +135,7 @@ class Approval(CorrectionTerms):
     preview: bool = Field(default=False, description="Check and price it, and change nothing.")
 
 
-class Refusal(RequestBody):
+class DeclineRequest(RequestBody):
     reason: str = Field(max_length=500, description="The customer reads it.")
     notify: bool = True
 
@@ -213,7 +213,7 @@ async def approve_correction_request(
 )
 async def decline_correction_request(
     order_id: OrderId,
-    body: Refusal,
+    body: DeclineRequest,
     tenant: Writer,
     caller: CurrentCaller,
     expected: ExpectedVersion,
