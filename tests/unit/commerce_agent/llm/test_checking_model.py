@@ -26,6 +26,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
 from commerce_agent.domain.value_objects.replies import TurnFacts
 from commerce_agent.infrastructure.llm.draft_check import read_verdict
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.llm.circuit_breaker import CircuitOpenError
 from llm_worker.infrastructure.llm.errors import ModelUnavailable
 from tests.support.commerce.agent_shop import (
     CONFIG,
@@ -259,3 +260,15 @@ async def test_the_prompt_has_the_earlier_lookups_that_bear_on_the_draft() -> No
     facts = orjson.loads(shop.model.checks[0][1].content)["facts"]
     assert (facts["knowledge"], facts["looked_up_earlier"]) == ([passages[0]], [rates])
     assert (facts["categories"], facts["done"]) == (["Gamis"], "nothing")
+
+
+async def test_a_check_waits_while_another_chat_probes_the_recovering_model() -> None:
+    paused = CircuitOpenError(CONFIG.name, retry_after=timedelta(0), cause="model_unavailable")
+    shop = checked_shop("Buka, Kak.", verdicts=[paused], checker=CONFIG.name)
+    journal = shop.journal("buka?")
+
+    with pytest.raises(AgentUnavailable) as raised:
+        await shop.run(journal)
+
+    assert raised.value.data["cause"] == "model_circuit_open"
+    assert isinstance(await shop.run(journal), Draft)

@@ -24,6 +24,7 @@ from llm_worker.domain.entities.llm_config import LLMConfig
 from llm_worker.domain.repositories.llm_config_repository import LLMConfigNotFound
 from llm_worker.domain.services.llm_selector import estimated_tokens
 from llm_worker.domain.value_objects.provider import ProviderType
+from llm_worker.infrastructure.llm.circuit_breaker import CircuitOpenError
 from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.timeout import DeadlineExceeded, LLMTimeoutError
 from shared.kernel.errors import DomainError
@@ -111,7 +112,7 @@ class CheckingModel:
 
         Raises:
             AgentUnavailable: with ``may_defer``, if the turn had too little time left for the
-                model. The resumed turn asks again with all of its time.
+                model, or every model's breaker was open. The resumed turn asks again.
         """
         steps = self._journal.steps
         heard = [(str(each.message_id), each.text) for each in view.customer_messages(steps)]
@@ -120,12 +121,19 @@ class CheckingModel:
             if isinstance(step, ModelResponseStep) and step.subject == digest:
                 return read(step.text)
         step = await self._ask(messages, read, left * (1 - _RESERVE))
-        is_late = any(each.endswith(_TIMEOUTS) for each in step.failures)
-        if may_defer and is_late and left < self._turn.deadline / 2 and read(step.text) is None:
+        if may_defer and read(step.text) is None and (cause := self._passing_cause(step, left)):
             await self._journal.spoken(step)
-            raise AgentUnavailable(cause="turn_deadline")
+            raise AgentUnavailable(cause=cause)
         await self._journal.spoken(replace(step, subject=digest))
         return read(step.text)
+
+    def _passing_cause(self, step: ModelResponseStep, left: timedelta) -> str | None:
+        """Return the cause of a missing verdict if a resumed turn can expect to get one."""
+        # A recovering model admits one call at a time, which may be another chat's.
+        if step.failures and all(each.endswith(CircuitOpenError.code) for each in step.failures):
+            return CircuitOpenError.code
+        is_late = any(each.endswith(_TIMEOUTS) for each in step.failures)
+        return "turn_deadline" if is_late and left < self._turn.deadline / 2 else None
 
     async def _ask(
         self, messages: Sequence[BaseMessage], read: Callable[[str], object], left: timedelta
