@@ -62,7 +62,7 @@ def require_repriceable(order: Order, after: Order) -> None:
 
 
 def require_cod_allowed(order: Order, after: Order, settings: PaymentSettings) -> None:
-    """Raise `PaymentMethodUnavailable` if a COD order would break a rule of the shop anew."""
+    """Raise `PaymentMethodUnavailable` if the correction breaks a COD rule that the order met."""
 
     def choices(each: Order) -> PaymentChoices:
         assert each.delivery is not None
