@@ -10,18 +10,17 @@ from rich.table import Table
 
 from tests.mutants.hunt import NotClean, Result, Verdict, hunt
 from tests.mutants.mutant import Mutant
-from tests.mutants.page import PAGE, page
-from tests.mutants.planted import PLANTED
+from tests.mutants.planted import AREAS, PLANTED
 
 console = Console(soft_wrap=True)
 
 
-def main() -> int:
-    options = _options()
-    if options.table:
-        PAGE.write_text(page())
-        return 0
+def main(arguments: Sequence[str] | None = None) -> int:
+    options = _options(arguments)
     mutants = _chosen(options.names)
+    if options.list:
+        _list(mutants)
+        return 0
     try:
         results = asyncio.run(hunt(mutants, at_once=options.jobs, tell=console.print))
     except NotClean as error:
@@ -33,12 +32,12 @@ def main() -> int:
     return 0 if caught == len(results) else 1
 
 
-def _options() -> argparse.Namespace:
+def _options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.mutants", description=__doc__)
     parser.add_argument("names", nargs="*", help="mutants or rules to plant; all without")
     parser.add_argument("--jobs", type=int, default=2, help="copies at work at once")
-    parser.add_argument("--table", action="store_true", help=f"only write {PAGE.name} anew")
-    return parser.parse_args()
+    parser.add_argument("--list", action="store_true", help="print the mutants; run nothing")
+    return parser.parse_args(arguments)
 
 
 def _chosen(names: Sequence[str]) -> list[Mutant]:
@@ -47,6 +46,15 @@ def _chosen(names: Sequence[str]) -> list[Mutant]:
     if unknown:
         raise SystemExit(f"no such mutant or rule: {', '.join(unknown)}")
     return [each for each in PLANTED if not names or {each.name, each.rule} & set(names)]
+
+
+def _list(mutants: Sequence[Mutant]) -> None:
+    """Print each mutant's area, bug and rule, and the tests that catch it."""
+    areas = {mutant.name: area for area, members in AREAS for mutant in members}
+    for mutant in mutants:
+        rule = f", rule {mutant.rule}" if mutant.rule else ""
+        sys.stdout.write(f"{mutant.name} ({areas[mutant.name]}{rule}): {mutant.breaks}\n")
+        sys.stdout.writelines(f"    {test}\n" for test in mutant.tests)
 
 
 def _show(results: Sequence[Result]) -> None:

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.mutants.__main__ import main
 from tests.mutants.mutant import DID_NOT_RAISE, Mutant
-from tests.mutants.page import PAGE, page
 from tests.mutants.planted import PLANTED
 from tests.mutants.scratch import ROOT, Failure, Stale, plant
 
@@ -36,8 +36,22 @@ def test_names_are_given_once() -> None:
     assert [name for name, n in Counter(mutant.name for mutant in PLANTED).items() if n > 1] == []
 
 
-def test_the_page_is_written_from_the_list() -> None:
-    assert PAGE.read_text() == page(), "write it anew: python -m tests.mutants --table"
+def test_the_list_names_every_mutant(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["--list"]) == 0
+
+    names = re.findall(r"^\S+", capsys.readouterr().out, re.MULTILINE)
+    assert names == [mutant.name for mutant in PLANTED]
+
+
+def test_the_list_gives_a_chosen_mutants_bug_and_tests(capsys: pytest.CaptureFixture[str]) -> None:
+    [mutant] = [mutant for mutant in PLANTED if mutant.name == "generation-ignored"]
+
+    assert main(["--list", mutant.name]) == 0
+
+    assert capsys.readouterr().out.splitlines() == [
+        f"generation-ignored (The work queue, rule NOGEN): {mutant.breaks}",
+        *(f"    {test}" for test in mutant.tests),
+    ]
 
 
 @pytest.mark.parametrize("text", ["", "x = 1\nx = 1\n"], ids=["gone", "ambiguous"])

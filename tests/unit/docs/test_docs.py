@@ -51,10 +51,10 @@ def test_named_places_exist(page: Path) -> None:
 
 
 def test_the_contents_list_every_page() -> None:
-    """They are also the site's navigation. The audit command of 0.1.0 prints ``docs/audit.md``."""
+    """They are also the site's navigation."""
     docs = ROOT / "docs"
     listed = {docs / path for path in LINK.findall((docs / "contents.md").read_text())}
-    assert set(docs.rglob("*.md")) - listed == {docs / "contents.md", docs / "audit.md"}
+    assert set(docs.rglob("*.md")) - listed == {docs / "contents.md"}
 
 
 def test_the_changelog_the_checklist_and_the_chart_have_the_current_version() -> None:
