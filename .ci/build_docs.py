@@ -24,6 +24,7 @@ ROOT_PAGES = {
     ROOT / "README.md": PAGES / "index.md",
     ROOT / "CHANGELOG.md": PAGES / "changelog.md",
     ROOT / "CONTRIBUTING.md": PAGES / "contributing.md",
+    ROOT / "bench" / "README.md": PAGES / "benchmarks.md",
 }
 # The theme breaks long variable names and routes in the middle of a word.
 EXTRA_CSS = ".md-grid { max-width: 80rem } .md-typeset td code { word-break: normal }\n"
