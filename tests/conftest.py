@@ -18,6 +18,7 @@ from shared.persistence.database import Database, open_database
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
 from tests.support.servers.redis import RedisForTests
+from tests.support.servers.reused_database import make_or_borrow_engine
 
 _QUICK_FOLDERS = ("tests/compat/", "tests/integration/", "tests/live/", "tests/unit/")
 """Their tests are marked `quick`, unless they have one of `_SLOW`. Others are marked by hand."""
@@ -103,6 +104,14 @@ def shop_nights(always_daytime: Callable[..., datetime], monkeypatch: pytest.Mon
     monkeypatch.setattr(payment_deadlines, "next_daytime", always_daytime)
 
 
+@pytest.fixture(scope="session", autouse=True)
+def reused_engines() -> Iterator[None]:
+    """Let `open_database` keep the engine of a reused database, wherever it is called."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("shared.persistence.database.make_engine", make_or_borrow_engine)
+        yield
+
+
 @pytest_asyncio.fixture(scope="session", loop_scope="session")
 async def postgres() -> AsyncIterator[PostgresForTests]:
     """The shared PostgreSQL. Never restarted: a test that wants that makes its own."""
@@ -118,11 +127,13 @@ async def embedded_postgres() -> AsyncIterator[PostgresForTests]:
 
 
 @pytest_asyncio.fixture(loop_scope="session")
-async def test_database(postgres: PostgresForTests) -> AsyncIterator[TestDatabase]:
-    """A migrated database of this test's own."""
-    made = await postgres.database()
-    yield made
-    await postgres.drop(made)
+async def test_database(
+    postgres: PostgresForTests, request: pytest.FixtureRequest
+) -> AsyncIterator[TestDatabase]:
+    """A migrated database without rows of other tests; a new one for a `private_database` test."""
+    is_private = request.node.get_closest_marker("private_database") is not None
+    async with postgres.borrow(private=is_private) as database:
+        yield database
 
 
 @pytest_asyncio.fixture(loop_scope="session")

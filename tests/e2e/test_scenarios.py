@@ -30,10 +30,8 @@ _numbers = count()
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def scenario_env(postgres: PostgresForTests) -> AsyncIterator[ScenarioEnvironment]:
-    made = await postgres.database()
-    async with open_environment(made.settings) as opened:
+    async with postgres.borrow() as made, open_environment(made.settings) as opened:
         yield opened
-    await postgres.drop(made)
 
 
 async def _play(scenario_env: ScenarioEnvironment, filed: LoadedScenario) -> Result:

@@ -25,9 +25,9 @@ REPAIR = "channel.repair"
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_path(postgres: PostgresForTests) -> AsyncIterator[WholePath]:
     """Bubbles are collected as ever."""
-    database = await postgres.database()
     buffer = {"message_buffer_initial_delay": 2, "message_buffer_max_delay": 10}
     async with (
+        postgres.borrow() as database,
         FakeWaha() as waha,
         open_path(database, waha, conversation=buffer) as opened,
     ):

@@ -42,10 +42,12 @@ ONE_SHAPE = pytest.mark.parametrize(
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_job_path(postgres: PostgresForTests) -> AsyncIterator[JobPath]:
-    database = await postgres.database()
-    async with FakeLlm() as llm, open_job_path(database, llm) as opened:
+    async with (
+        postgres.borrow() as database,
+        FakeLlm() as llm,
+        open_job_path(database, llm) as opened,
+    ):
         yield opened
-    await postgres.drop(database)
 
 
 @pytest_asyncio.fixture(loop_scope="session", params=["openai", "anthropic"])
@@ -92,12 +94,14 @@ class Line:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_line(postgres: PostgresForTests) -> AsyncIterator[Line]:
-    database = await postgres.database()
-    async with FaultProxy.before(database.url) as proxy, FakeLlm() as llm:
+    async with (
+        postgres.borrow() as database,
+        FaultProxy.before(database.url) as proxy,
+        FakeLlm() as llm,
+    ):
         through = replace(database, url=proxy.address(database.url))
         async with open_job_path(through, llm) as opened:
             yield Line(opened, proxy)
-    await postgres.drop(database)
 
 
 @pytest_asyncio.fixture(loop_scope="session")

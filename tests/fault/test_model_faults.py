@@ -52,8 +52,8 @@ FIRST_AND_RETRIES = 4
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_path(postgres: PostgresForTests) -> AsyncIterator[WholePath]:
-    database = await postgres.database()
     async with (
+        postgres.borrow() as database,
         FakeWaha() as waha,
         FakeLlm() as llm,
         open_path(database, waha, llm=llm) as opened,

@@ -41,13 +41,11 @@ from tests.support.faults.stepped_platform import (
     LossyBroker,
     PowerCut,
     SteppedPlatform,
-    empty,
     open_stepped_platform,
-    pooled,
     power_cut,
 )
 from tests.support.locks import until_blocked
-from tests.support.servers.postgres import PostgresForTests, TestDatabase
+from tests.support.servers.postgres import TestDatabase
 
 TURN = "conversation.turn"
 TOOL = "update_customer_profile"
@@ -55,24 +53,9 @@ CRM = Queue.CRM_TASKS
 BUBBLES = Queue.WA_MESSAGES
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def one_database(postgres: PostgresForTests) -> AsyncIterator[TestDatabase]:
-    made = await postgres.database()
-    async with pooled(made) as kept:
-        yield kept
-    await postgres.drop(made)
-
-
 @pytest_asyncio.fixture(loop_scope="session")
-async def database(one_database: TestDatabase) -> TestDatabase:
-    """The tests share a database; each finds it empty."""
-    await empty(one_database)
-    return one_database
-
-
-@pytest_asyncio.fixture(loop_scope="session")
-async def platform(database: TestDatabase) -> AsyncIterator[SteppedPlatform]:
-    async with open_stepped_platform(database) as opened:
+async def platform(test_database: TestDatabase) -> AsyncIterator[SteppedPlatform]:
+    async with open_stepped_platform(test_database) as opened:
         yield opened
 
 
@@ -280,10 +263,10 @@ async def test_repost_a_lost_hint_is_given_again(platform: SteppedPlatform) -> N
     assert await platform.bubbles() == ["Jawaban untuk: halo"]
 
 
-async def test_pub_moving_the_due_time_clears_the_mark(database: TestDatabase) -> None:
+async def test_pub_moving_the_due_time_clears_the_mark(test_database: TestDatabase) -> None:
     """PUB: the hint of the first due time came too early for the second and was used up."""
     chat = {"message_buffer_initial_delay": 2, "message_buffer_max_delay": 10}
-    async with open_stepped_platform(database, **chat) as platform:
+    async with open_stepped_platform(test_database, **chat) as platform:
         broker, relay = LossyBroker(), platform.relay(CRM)
         start = datetime.now(UTC)
         await platform.db.freeze(start)

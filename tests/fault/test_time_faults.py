@@ -31,8 +31,11 @@ PLANTS = plants.__name__
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_path(postgres: PostgresForTests) -> AsyncIterator[WholePath]:
-    database = await postgres.database()
-    async with FakeWaha() as waha, open_path(database, waha) as opened:
+    async with (
+        postgres.borrow() as database,
+        FakeWaha() as waha,
+        open_path(database, waha) as opened,
+    ):
         yield opened
 
 

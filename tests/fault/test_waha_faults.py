@@ -24,8 +24,8 @@ LID = "99887766554433@lid"
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_path(postgres: PostgresForTests) -> AsyncIterator[WholePath]:
-    database = await postgres.database()
     async with (
+        postgres.borrow() as database,
         FakeWaha() as waha,
         open_path(
             database,

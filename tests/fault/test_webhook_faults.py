@@ -27,8 +27,11 @@ DAYS = 86_400.0
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def opened_path(postgres: PostgresForTests) -> AsyncIterator[WholePath]:
-    database = await postgres.database()
-    async with FakeWaha() as waha, open_path(database, waha) as opened:
+    async with (
+        postgres.borrow() as database,
+        FakeWaha() as waha,
+        open_path(database, waha) as opened,
+    ):
         yield opened
 
 

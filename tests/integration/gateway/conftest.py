@@ -1,8 +1,9 @@
-"""A gateway in this process over a database of the test's own."""
+"""A gateway in this process over a database that one test module uses."""
 
 from collections.abc import AsyncIterator
 
 import httpx2
+import pytest
 import pytest_asyncio
 
 from tests.support.gateway.app import Shop, a_shop, running, settings_for
@@ -10,11 +11,13 @@ from tests.support.servers.postgres import PostgresForTests, TestDatabase
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def gateway_db(postgres: PostgresForTests) -> AsyncIterator[TestDatabase]:
+async def gateway_db(
+    postgres: PostgresForTests, request: pytest.FixtureRequest
+) -> AsyncIterator[TestDatabase]:
     """One database for all tests of a module: each makes a tenant of its own and looks at that."""
-    made = await postgres.database()
-    yield made
-    await postgres.drop(made)
+    is_private = request.node.get_closest_marker("private_database") is not None
+    async with postgres.borrow(private=is_private) as made:
+        yield made
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")

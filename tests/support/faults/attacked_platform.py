@@ -259,10 +259,12 @@ async def open_attacked_platform(
     """The platform in a database of its own. With ``llm`` the shops are answered by that model."""
     # a deep trace drawn with all its values would take minutes
     structlog.dev.ConsoleRenderer.get_active().exception_formatter = structlog.dev.plain_traceback
-    database = await postgres.database()
-    async with FakeWaha() as waha, open_path(database, waha, llm=llm) as path:
+    async with (
+        postgres.borrow() as database,
+        FakeWaha() as waha,
+        open_path(database, waha, llm=llm) as path,
+    ):
         yield AttackedPlatform(path, await _a_tenant(path))
-    await postgres.drop(database)
 
 
 async def _a_tenant(path: WholePath, **columns: Any) -> Tenant:

@@ -38,18 +38,12 @@ from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.scripted_agent import Barrier
 from tests.support.messenger import OneRound
-from tests.support.servers.postgres import TestDatabase, plain
+from tests.support.servers.postgres import TestDatabase
 
 LEASE_OVER = 40.0
 """Seconds after which the leases of a worker that sleeps have run out."""
 CALL_OVER = 70.0
 """Seconds after a claim when no call of it can be running."""
-
-_TABLES = (
-    "queue_messages", "dead_letters", "inbox_events", "domain_events", "early_events",
-    "message_anomalies", "messages", "sends", "turn_steps", "turns", "conversations",
-    "customer_aliases", "customers", "channels", "tenants",
-)  # fmt: skip
 
 
 class PowerCut(BaseException):
@@ -252,33 +246,6 @@ class SteppedPlatform:
         note = await self.chat_env.db.fetchval("SELECT coalesce(note, '') FROM customers")
         assert isinstance(note, str)
         return len(note)
-
-
-@dataclass(frozen=True)
-class PooledDatabase(TestDatabase):
-    """A test's database that is looked at often: connections above row-level security stay open."""
-
-    __test__ = False
-
-    pool: asyncpg.Pool = None  # type: ignore[assignment]
-
-    @asynccontextmanager
-    async def admin(self) -> AsyncIterator[asyncpg.Connection]:
-        async with self.pool.acquire() as connection:
-            yield connection
-
-
-@asynccontextmanager
-async def pooled(db: TestDatabase) -> AsyncIterator[PooledDatabase]:
-    """The same database, quicker to look into."""
-    async with asyncpg.create_pool(plain(db.admin_url), min_size=1, max_size=4) as pool:
-        yield PooledDatabase(**vars(db), pool=pool)
-
-
-async def empty(db: TestDatabase) -> None:
-    """Leave nothing of an earlier test, its time included: quicker than another database."""
-    await db.execute("".join(f"DELETE FROM {table};" for table in _TABLES))
-    await db.jump(0)
 
 
 @asynccontextmanager

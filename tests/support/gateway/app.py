@@ -9,7 +9,9 @@ import secrets
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Any
+from unittest.mock import patch
 from uuid import UUID, uuid4
 
 import httpx2
@@ -17,7 +19,7 @@ import orjson
 from asgi_lifespan import LifespanManager
 from pydantic import SecretStr
 
-from gateway.main import create_app, serve
+from gateway.main import create_api, create_app, serve
 from shared.config.settings import HttpSettings, PlatformSettings, SecuritySettings
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security import api_keys
@@ -112,12 +114,23 @@ async def a_channel(
     return row
 
 
+_api = cache(create_api)
+
+
+def _reuse_api(lifespan):
+    """Replace `create_api`, whose routes are slow to build. All state comes from the lifespan."""
+    _api().router.lifespan_context = lifespan
+    return _api()
+
+
 @asynccontextmanager
 async def running(
     settings: PlatformSettings, *, client: tuple[str, int] = ("127.0.0.1", 5000)
 ) -> AsyncIterator[httpx2.AsyncClient]:
     """The application with its lifespan, asked in process from ``client``'s address."""
-    async with LifespanManager(create_app(settings)) as manager:
+    with patch("gateway.main.create_api", _reuse_api):
+        app = create_app(settings)
+    async with LifespanManager(app) as manager:
         transport = httpx2.ASGITransport(app=manager.app, client=client)
         async with httpx2.AsyncClient(
             transport=transport, base_url="http://localhost:8000"

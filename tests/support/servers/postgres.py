@@ -1,7 +1,8 @@
 """PostgreSQL for tests: a private server, or the one that TEST_DATABASE_URL names.
 
-Each test gets a database of its own, copied from a migrated template. A given server is only ever
-added to: roles are made when absent and stay, our databases are dropped at the end.
+Databases are copies of a migrated template: `borrow` lends one that is reset and used again, and
+`database` makes a private one. A given server is only ever added to: roles are made when absent and
+stay, our databases are dropped at the end.
 """
 
 import itertools
@@ -24,6 +25,7 @@ from ai_platform.embedded.postgres import SUPERUSER, EmbeddedPostgres
 from shared.config.settings import DatabaseSettings
 from shared.persistence.migrate import migrate
 from shared.persistence.roles import OWNER, RUNTIME, create_database, create_roles
+from tests.support.servers.reused_database import ReusedDatabase
 
 _PASSWORD = "platform-tests"
 _MEMORY = Path("/dev/shm")
@@ -158,7 +160,9 @@ class _ManyConnections(EmbeddedPostgres):
     """A server that many stacks share, each with services that hold a few connections."""
 
     def _options(self) -> list[str]:
-        return [*super()._options(), "-c", "max_connections=500"]
+        # an ANALYZE in the background would change the plans of a reused database by chance
+        autovacuum = "on" if self._durable else "off"
+        return [*super()._options(), "-c", "max_connections=500", "-c", f"autovacuum={autovacuum}"]
 
 
 def _fast_folder() -> Path | None:
@@ -204,6 +208,8 @@ class PostgresForTests:
     async def __aenter__(self) -> Self:
         self._prefix = f"aip_{uuid4().hex[:10]}"
         self._made: dict[str, TestDatabase] = {}
+        self._reused: dict[TestDatabase, ReusedDatabase] = {}
+        self._free: list[TestDatabase] = []
         self._numbers = itertools.count()
         self._server_url = self._admin.render_as_string(hide_password=False)
         if not self._private:
@@ -212,12 +218,15 @@ class PostgresForTests:
             made = await create_roles(admin)
             if self.server is None:
                 await _join_roles(admin, made)
+            self._can_reset = await admin.fetchval("SHOW is_superuser") == "on"
         self.template = await self._create(f"{self._prefix}_template")
         await migrate(self.template.owner_url)
         return self
 
     async def __aexit__(self, *_: object) -> None:
         try:
+            for reused in self._reused.values():
+                await reused.close()
             for database in self._made.values():
                 await database.leave()
             if self.server is None:
@@ -236,6 +245,32 @@ class PostgresForTests:
         if self._folder is not None:
             shutil.rmtree(self._folder, ignore_errors=True)
 
+    @asynccontextmanager
+    async def borrow(self, *, private: bool = False) -> AsyncIterator[TestDatabase]:
+        """Lend a database in the state of a newly migrated one.
+
+        It has usually served earlier tests, and its engine's connections stay open. ``private``
+        gives a new one, which is dropped afterwards.
+        """
+        if private or not self._can_reset:
+            database = await self.database()
+        else:
+            database = self._free.pop() if self._free else await self._make_reused()
+        try:
+            yield database
+        finally:
+            if database in self._reused and await self._reused[database].reset():
+                self._free.append(database)
+            else:
+                await self.drop(database)
+
+    async def _make_reused(self) -> TestDatabase:
+        database = await self.database()
+        reused = ReusedDatabase(database.url)
+        await reused.open(plain(database.admin_url))
+        self._reused[database] = reused
+        return database
+
     async def database(
         self, *, migrated: bool = True, like: TestDatabase | None = None
     ) -> TestDatabase:
@@ -247,6 +282,8 @@ class PostgresForTests:
         return await self._create(name, template=template.name if migrated else None)
 
     async def drop(self, database: TestDatabase) -> None:
+        if database in self._reused:
+            await self._reused.pop(database).close()
         await database.leave()
         _idle.pop(database.admin_url, None)
         async with _connection(self._server_url) as admin:

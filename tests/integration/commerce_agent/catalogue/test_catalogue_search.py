@@ -67,10 +67,12 @@ async def a_shop_with_a_menu(database: Database) -> AsyncIterator[Found]:
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def menu(postgres: PostgresForTests) -> AsyncIterator[Found]:
     """A shop that nobody changes."""
-    made = await postgres.database()
-    async with open_database(made.settings) as opened, a_shop_with_a_menu(opened) as found:
+    async with (
+        postgres.borrow() as made,
+        open_database(made.settings) as opened,
+        a_shop_with_a_menu(opened) as found,
+    ):
         yield found
-    await postgres.drop(made)
 
 
 @pytest.fixture

@@ -43,8 +43,7 @@ def a_variant(sku, name="", **fields):
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
 async def search(postgres):
-    made = await postgres.database()
-    async with open_database(made.settings) as database:
+    async with postgres.borrow() as made, open_database(made.settings) as database:
         shop = Shop(partial(SqlUnitOfWork, database), SqlTenantRegistry(database))
         tenant = await shop.a_tenant()
         drafts = [
@@ -55,7 +54,6 @@ async def search(postgres):
         ]
         await shop.products.create_many(tenant.id, drafts)
         yield partial(SqlCatalogueSearch(database).search, tenant.id)
-    await postgres.drop(made)
 
 
 @pytest.mark.parametrize(

@@ -54,6 +54,7 @@ def nodes(plan: Any) -> Iterator[Any]:
     ],
     ids=["all", "open", "open and the AI's", "a team's and nobody's"],
 )
+@pytest.mark.private_database
 async def test_a_page_is_read_from_the_index_in_its_order(
     database: Database,
     test_database: TestDatabase,

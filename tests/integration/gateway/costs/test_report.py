@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+import pytest
 from sqlalchemy import text
 
 from commerce_agent.infrastructure.persistence.reports.totals import MESSAGES_BY_DAY, PLAN_ANEW
@@ -11,6 +12,8 @@ from tests.support.gateway.console import owner as owner
 from tests.support.gateway.console import text_of
 from tests.support.gateway.reports import at
 from tests.support.gateway.reports import books as books
+
+pytestmark = pytest.mark.private_database
 
 PAGE = "/console/reports?from=2026-03-01&to=2026-03-31"
 

@@ -15,10 +15,12 @@ from tests.support.servers.postgres import PostgresForTests
 
 @pytest_asyncio.fixture(loop_scope="session")
 async def path(postgres: PostgresForTests) -> AsyncIterator[JobPath]:
-    database = await postgres.database()
-    async with FakeLlm() as llm, open_job_path(database, llm) as opened:
+    async with (
+        postgres.borrow() as database,
+        FakeLlm() as llm,
+        open_job_path(database, llm) as opened,
+    ):
         yield opened
-    await postgres.drop(database)
 
 
 async def test_a_redriven_job_is_done_again_as_a_new_one(path: JobPath) -> None:

@@ -19,6 +19,8 @@ from tests.support.gateway.orders import SELLING
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.payments import ACCOUNT
 
+pytestmark = pytest.mark.private_database
+
 FIRST = "TEST-0000-0001"
 
 

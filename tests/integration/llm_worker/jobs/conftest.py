@@ -12,10 +12,12 @@ from tests.support.servers.postgres import PostgresForTests
 
 @pytest_asyncio.fixture(scope="package", loop_scope="session")
 async def opened_job_path(postgres: PostgresForTests) -> AsyncIterator[JobPath]:
-    database = await postgres.database()
-    async with FakeLlm() as llm, open_job_path(database, llm) as opened:
+    async with (
+        postgres.borrow() as database,
+        FakeLlm() as llm,
+        open_job_path(database, llm) as opened,
+    ):
         yield opened
-    await postgres.drop(database)
 
 
 @pytest_asyncio.fixture(loop_scope="session")

@@ -30,6 +30,7 @@ by_either_statement = pytest.mark.parametrize("below", [None, 3], ids=["all that
 
 
 @by_either_statement
+@pytest.mark.private_database
 async def test_plans_made_while_the_queue_is_empty_never_read_all_of_it(
     test_database: TestDatabase, below: int | None
 ) -> None:
@@ -51,6 +52,7 @@ async def test_plans_made_while_the_queue_is_empty_never_read_all_of_it(
 
 
 @by_either_statement
+@pytest.mark.private_database
 async def test_claims_after_a_burst_do_not_read_its_finished_rows_again_and_again(
     test_database: TestDatabase, below: int | None
 ) -> None:
@@ -81,6 +83,7 @@ async def test_claims_after_a_burst_do_not_read_its_finished_rows_again_and_agai
     assert 0 < read < burst * claims / 2
 
 
+@pytest.mark.private_database
 async def test_a_worker_that_has_caught_up_does_not_walk_over_all_tenants(
     test_database: TestDatabase,
 ) -> None:

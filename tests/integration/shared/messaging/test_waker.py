@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator
 
 import asyncpg
+import pytest
 import pytest_asyncio
 
 from shared.config.settings import DatabaseSettings
@@ -74,6 +75,7 @@ async def test_many_wake_ups_are_few_notifications(
     assert 1 <= received.count("crm_tasks") <= 25, "500 within a fraction of a second"
 
 
+@pytest.mark.private_database
 async def test_a_lost_connection_comes_back_and_rouses_everybody(
     test_database: TestDatabase, two: tuple[PostgresWaker, PostgresWaker]
 ) -> None:

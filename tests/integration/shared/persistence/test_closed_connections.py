@@ -19,7 +19,7 @@ from shared.persistence.unit_of_work import Transaction
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import TestDatabase
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.private_database]
 
 TENANT = TenantId(new_id())
 
