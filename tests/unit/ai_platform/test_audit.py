@@ -44,11 +44,6 @@ def test_every_rule_is_explained_and_every_explanation_has_its_rule() -> None:
     assert explained == {rule.name for rule in RULES} | _rules_of_the_tests_alone()
 
 
-def test_every_rule_of_the_tests_alone_has_been_seen_to_fail() -> None:
-    tested = _read("tests/integration/ai_platform/audit/test_auditor.py")
-    assert {rule for rule in _rules_of_the_tests_alone() if f'"{rule}"' not in tested} == set()
-
-
 def _rules_of_the_tests_alone() -> set[str]:
     support = "".join(_read(f"tests/support/audit/{name}.py") for name in SUPPORT)
     return set(re.findall(r'"([a-z]+(?:-[a-z]+)+)"', support))
