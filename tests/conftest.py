@@ -71,15 +71,11 @@ def pytest_collection() -> Generator[None, object, object]:
 
 @pytest.hookimpl(tryfirst=True)  # before -m selects
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the quick folders, and move the upgrade tests to the front.
-
-    The other folders already run from long modules to short ones, so the workers end together.
-    """
+    """Mark the tests of the quick folders."""
     for item in items:
         is_slow = any(map(item.get_closest_marker, _SLOW))
         if item.nodeid.startswith(_QUICK_FOLDERS) and not is_slow:
             item.add_marker(pytest.mark.quick)
-    items.sort(key=lambda item: not item.nodeid.startswith("tests/upgrade/"))
 
 
 def pytest_report_header(config: pytest.Config) -> str:

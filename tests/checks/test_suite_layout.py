@@ -26,3 +26,9 @@ def test_nothing_imports_a_conftest_or_a_test_module() -> None:
 def test_no_folder_holds_too_many_modules() -> None:
     counts = Counter(path.parent for path in MODULES if path.stem != "__init__")
     assert {folder: n for folder, n in counts.items() if n > MAX_MODULES_PER_FOLDER} == {}
+
+
+def test_every_folder_with_tests_is_run(pytestconfig) -> None:
+    folders = {path.relative_to(TESTS).parts[0] for path in MODULES if path.match("test_*")}
+    listed = {Path(path).name for path in pytestconfig.getini("testpaths")}
+    assert folders == listed | {"checks"}, "list it under testpaths in pyproject.toml"
