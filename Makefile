@@ -22,8 +22,10 @@ BIOME := .tools/biome/.installed-$(BIOME_VERSION)
 # Two workers take whole modules, in the order that tests/conftest.py gives them. Without cached
 # bytecode, every process that a test starts would compile its imports again.
 PYTEST := env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest -n 2 --dist loadfile --no-loadscope-reorder
+# Collecting a folder takes time even if none of its tests is selected.
+QUICK_FOLDERS := tests/e2e tests/integration tests/compat tests/live tests/unit
 
-.PHONY: help setup run deploy test test-all test-live screenshots scenarios fault mutants bench check format docs images-check lock
+.PHONY: help setup run deploy test test-changed test-all test-live screenshots scenarios fault mutants bench check format docs images-check lock
 
 help: ## Show this
 	@grep -hE '^[.a-z-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-12s %s\n", $$1, $$2}'
@@ -40,7 +42,13 @@ deploy: ## Install or upgrade on this server with Docker: make deploy DOMAIN=tok
 	@sh infra/deploy/deploy.sh
 
 test: $(ENVIRONMENT) ## Run the tests marked quick: unit, integration, ten end-to-end; ARGS goes to pytest
-	$(PYTEST) -m "quick and not whole" $(ARGS)
+	$(PYTEST) -o testpaths="$(QUICK_FOLDERS)" -m "quick and not whole" $(ARGS)
+
+SINCE ?= HEAD
+test-changed: $(ENVIRONMENT) ## Run every test that the changes since a commit can affect: SINCE=main
+	@mkdir -p build
+	@$(BIN)/python -m tests.changed '$(SINCE)' > build/changed-tests.txt
+	@test ! -s build/changed-tests.txt || $(PYTEST) @build/changed-tests.txt $(ARGS)
 
 test-all: $(ENVIRONMENT) ## Run those and the RabbitMQ, end-to-end, fault and upgrade tests
 	$(PYTEST) $(ARGS)
@@ -63,7 +71,7 @@ mutants: $(ENVIRONMENT) ## Plant faults in scratch copies and see that the tests
 bench: $(BENCH_ENVIRONMENT) ## Measure against limits and peers; ARGS=ingest runs one scenario
 	$(BIN)/python -m bench $(ARGS)
 
-check: $(ENVIRONMENT) $(BIOME) ## Format, lint, types, import directions, dependency hygiene, OpenAPI, containers, workflows
+check: $(ENVIRONMENT) $(BIOME) ## Format, lint, types, import directions, dependencies, OpenAPI, docs, containers, workflows
 	$(BIN)/ruff check
 	$(BIN)/ruff format --check
 	$(BIN)/python .ci/web_files.py check
@@ -71,6 +79,7 @@ check: $(ENVIRONMENT) $(BIOME) ## Format, lint, types, import directions, depend
 	$(BIN)/lint-imports
 	$(BIN)/deptry shared cli/src $(wildcard services/*/src)
 	$(BIN)/python .ci/check_openapi.py
+	$(BIN)/pytest --quiet tests/checks
 	$(BIN)/hadolint Dockerfile
 	@PATH="$$PATH:.tools/programs/bin"; if command -v shellcheck >/dev/null; \
 		then shellcheck -x infra/deploy/*.sh infra/docker/serve; \

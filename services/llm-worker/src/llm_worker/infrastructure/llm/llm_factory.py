@@ -30,11 +30,10 @@ _MAX_MODELS_PER_ACCOUNT = 32
 _NO_KEY = "not-needed"
 """A dummy key for servers that need none; the SDKs require one."""
 
-_PROVIDERS = "llm_worker.infrastructure.llm.providers"
 _MODULES = {
-    ProviderType.OPENAI: f"{_PROVIDERS}.openai_chat",
-    ProviderType.OPENAI_COMPATIBLE: f"{_PROVIDERS}.openai_chat",
-    ProviderType.ANTHROPIC: f"{_PROVIDERS}.anthropic_chat",
+    ProviderType.OPENAI: "llm_worker.infrastructure.llm.providers.openai_chat",
+    ProviderType.OPENAI_COMPATIBLE: "llm_worker.infrastructure.llm.providers.openai_chat",
+    ProviderType.ANTHROPIC: "llm_worker.infrastructure.llm.providers.anthropic_chat",
     ProviderType.OFFLINE: "llm_worker.infrastructure.llm.offline_model",
 }
 """The adapter module of each provider. Those of remote providers implement `ProviderModule`."""
