@@ -12,6 +12,7 @@ from fastapi.routing import iter_route_contexts
 from gateway.domain.entities.api_key import Scope
 from gateway.interface import errors
 from gateway.interface.http.api_route import ApiRoute
+from shared.kernel import limits
 
 DESCRIPTION = """\
 **Authentication.** Send an API key (`aip_…`) or a session token from `POST /v1/sessions` as
@@ -73,7 +74,7 @@ _IDEMPOTENCY_KEY: dict[str, Any] = {
         "Repeating a request with the same key returns the first response without repeating the "
         "work. Keys expire after a day."
     ),
-    "schema": {"type": "string", "maxLength": 200},
+    "schema": {"type": "string", "maxLength": limits.IDEMPOTENCY_KEY},
 }
 _SENTENCE_END: Final = re.compile(r"\.(?:\s|\Z)")
 _BINARY: Final = {"type": "string", "format": "binary"}

@@ -15,9 +15,10 @@ from commerce_agent.domain.services.delivery.couriers import (
     Stop,
     Tracking,
 )
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound, Unavailable
 
-BOOKING_ID: Final = re.compile(r"[A-Za-z0-9_-]{1,100}")
+BOOKING_ID: Final = re.compile(rf"[A-Za-z0-9_-]{{1,{limits.PROVIDER_ID}}}")
 """A provider's id that is safe to store and to put into a URL."""
 
 

@@ -26,6 +26,7 @@ from commerce_agent.domain.value_objects.custom_tool import (
     ToolDefinition,
 )
 from commerce_agent.domain.value_objects.ids import CustomerId
+from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 from shared.security.addresses import is_plain_url
 from shared.security.crypto import KeyRing
@@ -33,7 +34,7 @@ from shared.security.signatures import new_standard_secret, standard_signature
 
 SECRET_COLUMN: Final = {"table": "tenants", "column": "custom_tools.secret"}
 AUTH_COLUMN: Final = {"table": "tenants", "column": "custom_tools.auth"}
-_HEADER_VALUE: Final = re.compile(r"[!-~](?:[ -~]{0,1998}[!-~])?")
+_HEADER_VALUE: Final = re.compile(rf"[!-~](?:[ -~]{{0,{limits.TOOL_CREDENTIAL - 2}}}[!-~])?")
 
 
 @dataclass(frozen=True, slots=True)

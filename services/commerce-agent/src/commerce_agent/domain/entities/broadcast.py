@@ -11,6 +11,7 @@ from commerce_agent.domain.services.broadcasts.texts import validate_text
 from commerce_agent.domain.value_objects.audience import Audience
 from commerce_agent.domain.value_objects.ids import BroadcastId, ProductId, WhatsAppTemplateId
 from commerce_agent.domain.value_objects.text import line, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -120,10 +121,10 @@ class BroadcastDraft:
             raise BadBroadcastMessage
         validate_text(text)
         values = {
-            name: line(value, field=name, longest=500)
+            name: line(value, field=name, longest=limits.BROADCAST_VALUE)
             for name, value in self.template_values.items()
         }
-        name = line(self.name, field="name", longest=100)
+        name = line(self.name, field="name", longest=limits.BROADCAST_NAME)
         return replace(self, name=name, text=text, template_values=values)
 
 

@@ -18,6 +18,7 @@ from commerce_agent.domain.value_objects.phone import Phone
 from commerce_agent.domain.value_objects.text import line
 from shared.channels.capabilities import Capabilities, capabilities_of
 from shared.channels.capabilities import ChannelKind as ChannelKind
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId
@@ -130,7 +131,7 @@ class Channel(Aggregate):
             id=channel_id,
             tenant_id=tenant_id,
             kind=kind,
-            name=line(name, field="name", longest=100),
+            name=line(name, field="name", longest=limits.CHANNEL_NAME),
             session=_session(session),
             webhook_secret_ciphertext=webhook_secret_ciphertext,
             api_key_ciphertext=api_key_ciphertext,
@@ -177,7 +178,7 @@ class Channel(Aggregate):
     ) -> None:
         """Update the given fields; ``None`` leaves a field unchanged. Raises `BadChannel`."""
         wanted = {
-            "name": None if name is None else line(name, field="name", longest=100),
+            "name": None if name is None else line(name, field="name", longest=limits.CHANNEL_NAME),
             "session": None if session is None else _session(session),
             "base_url": None if base_url is None else _base_url(base_url),
             "api_key_ciphertext": api_key_ciphertext,
@@ -315,16 +316,21 @@ def was_made_by_setup(channels: Iterable[Channel]) -> bool:
 
 _ADDRESS_FIELDS = frozenset({"session", "base_url"})
 _META_ID = re.compile(r"[0-9]{1,32}")
-_SESSION = re.compile(r"[A-Za-z0-9_-]{1,54}")
+_SESSION = re.compile(rf"[A-Za-z0-9_-]{{1,{limits.SESSION_NAME}}}")
 
 
 def _session(name: str) -> str:
     if not _SESSION.fullmatch(name):
-        raise BadChannel("a session name must be 1 to 54 letters, digits, hyphens or underscores")
+        raise BadChannel(
+            Detail(
+                "a session name must be 1 to %(limit)s letters, digits, hyphens or underscores",
+                limit=limits.SESSION_NAME,
+            )
+        )
     return name
 
 
-_PLAIN_ADDRESS = re.compile(r"[!-~]{1,500}")
+_PLAIN_ADDRESS = re.compile(rf"[!-~]{{1,{limits.BASE_URL}}}")
 _HOST_NAME = re.compile(r"[a-z0-9_](?:[a-z0-9_-]{0,61}[a-z0-9_])?(?:\.[a-z0-9_-]{1,63})*\.?")
 _NUMBER = re.compile(r"[0-9]+|0x[0-9a-f]*")
 
@@ -332,7 +338,12 @@ _NUMBER = re.compile(r"[0-9]+|0x[0-9a-f]*")
 def _base_url(address: str) -> str:
     """Validate a base URL, accepting only forms that all URL parsers read the same way."""
     if not _PLAIN_ADDRESS.fullmatch(address):
-        raise BadChannel("base_url must be 1 to 500 printable ASCII characters without spaces")
+        raise BadChannel(
+            Detail(
+                "base_url must be 1 to %(limit)s printable ASCII characters without spaces",
+                limit=limits.BASE_URL,
+            )
+        )
     try:
         parts = urlsplit(address)
         host, _ = parts.hostname, parts.port

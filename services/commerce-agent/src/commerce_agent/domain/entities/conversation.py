@@ -25,6 +25,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, ReplyId, TurnId,
 from commerce_agent.domain.value_objects.text import optional_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from shared.channels.attention import Attention
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
@@ -293,7 +294,7 @@ class Conversation(Aggregate):
 
     def assign(self, assignee: UserId | None, team: str, *, actor: str, at: datetime) -> None:
         """Set or clear the assignee and the team. Raises `BadText`."""
-        wanted = (assignee, optional_line(team, field="team", longest=80))
+        wanted = (assignee, optional_line(team, field="team", longest=limits.TEAM))
         if wanted == (self.assignee, self.team):
             return
         self.assignee, self.team = wanted

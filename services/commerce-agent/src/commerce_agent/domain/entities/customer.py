@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.phone import Phone, parse_phone
 from commerce_agent.domain.value_objects.text import optional_line, paragraph, tidy_line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
@@ -308,11 +309,11 @@ class Customer(Aggregate):
 
 
 def _address(text: str) -> str:
-    return paragraph(text, field="address", longest=500)
+    return paragraph(text, field="address", longest=limits.ADDRESS)
 
 
 def _note(text: str) -> str:
-    return paragraph(text, field="note", longest=2000)
+    return paragraph(text, field="note", longest=limits.CUSTOMER_NOTE)
 
 
 def _is_whatsapp_address(text: str) -> bool:

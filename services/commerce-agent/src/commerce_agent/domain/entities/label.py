@@ -7,6 +7,7 @@ from enum import StrEnum
 
 from commerce_agent.domain.value_objects.ids import LabelId
 from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id
@@ -61,9 +62,9 @@ class Label(Aggregate):
         return cls(
             id=LabelId(new_id()),
             tenant_id=tenant_id,
-            name=line(name, field="name", longest=60),
+            name=line(name, field="name", longest=limits.LABEL_NAME),
             color=_color(color),
-            description=optional_line(description, field="description", longest=300),
+            description=optional_line(description, field="description", longest=limits.LABEL_TEXT),
         )
 
     def change(
@@ -76,11 +77,11 @@ class Label(Aggregate):
     ) -> None:
         """Update the given fields, skipping ``None``. Raises `BadText`, `BadColor`."""
         self.name, self.color, self.description, self.active = (
-            self.name if name is None else line(name, field="name", longest=60),
+            self.name if name is None else line(name, field="name", longest=limits.LABEL_NAME),
             self.color if color is None else _color(color),
             self.description
             if description is None
-            else optional_line(description, field="description", longest=300),
+            else optional_line(description, field="description", longest=limits.LABEL_TEXT),
             self.active if active is None else active,
         )
 
@@ -135,7 +136,7 @@ class ConversationLabel:
             tenant_id=tenant_id,
             applied_by=by,
             actor=actor or by.value,
-            reason=optional_line(reason, field="reason", longest=300),
+            reason=optional_line(reason, field="reason", longest=limits.LABEL_TEXT),
             confidence=confidence,
         )
 

@@ -9,6 +9,7 @@ from commerce_agent.domain.events.tenant_events import MemberAdded, MemberChange
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Role, Visibility
 from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
@@ -82,10 +83,10 @@ class Member(Aggregate):
         member = cls(
             id=user_id,
             tenant_id=tenant_id,
-            name=line(name, field="name", longest=80),
+            name=line(name, field="name", longest=limits.MEMBER_NAME),
             email=normalize_email(email),
             role=role,
-            team=optional_line(team, field="team", longest=80),
+            team=optional_line(team, field="team", longest=limits.TEAM),
             sees=sees,
             password_hash=password_hash,
         )
@@ -120,9 +121,11 @@ class Member(Aggregate):
     ) -> None:
         """Update the given fields; ``None`` leaves a field unchanged. Raises `BadText`."""
         wanted = {
-            "name": None if name is None else line(name, field="name", longest=80),
+            "name": None if name is None else line(name, field="name", longest=limits.MEMBER_NAME),
             "role": role,
-            "team": None if team is None else optional_line(team, field="team", longest=80),
+            "team": None
+            if team is None
+            else optional_line(team, field="team", longest=limits.TEAM),
             "sees": sees,
             "available": available,
             "active": active,
@@ -168,7 +171,7 @@ def email_key(text: str) -> str:
     Raises `BadEmail`.
     """
     address = text.strip().lower()
-    if len(address) > 254 or "@" not in address or re.search("[\0\ud800-\udfff]", address):
+    if len(address) > limits.EMAIL or "@" not in address or re.search("[\0\ud800-\udfff]", address):
         raise BadEmail
     return address
 

@@ -88,6 +88,7 @@ from commerce_agent.domain.value_objects.pricing import Adjustments, AppliedVouc
 from commerce_agent.domain.value_objects.ready_day import ReadyDay, not_before
 from commerce_agent.domain.value_objects.selling import Recap
 from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
@@ -594,7 +595,7 @@ class Order(Aggregate):
             notes = "; ".join(filter(None, (self.note, note)))
             self.note = optional_line(notes[:MAX_NOTE], field="note", longest=MAX_NOTE)
         self.status = OrderStatus.CONFIRMED
-        self.number = line(number, field="number", longest=30)
+        self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
         self.confirmed_at, self.expires_at = at, self.reservation_start(at) + hold
         self._record(
             OrderConfirmed(
@@ -683,7 +684,7 @@ class Order(Aggregate):
         """
         self._require_cancellable()
         if self.called_off is None:
-            cleaned_reason = optional_line(reason, field="reason", longest=500)
+            cleaned_reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
             self.called_off = CancellationRequest(
                 actor=actor, reason=cleaned_reason, at=at, notify=notify, keep_deposit=keep_deposit
             )
@@ -692,7 +693,7 @@ class Order(Aggregate):
     def cancel(self, *, actor: str, reason: str, at: datetime) -> None:
         """Cancel an unpaid order. Raises `IllegalOrderTransition`, `BadText`."""
         self._require_cancellable()
-        cleaned_reason = optional_line(reason, field="reason", longest=500)
+        cleaned_reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
         self.status = OrderStatus.CANCELLED  # a waiting proof stays: its money may have arrived
         self._record(OrderCancelled(**self._event_fields(at), actor=actor, reason=cleaned_reason))
 
@@ -734,7 +735,7 @@ class Order(Aggregate):
     ) -> None:
         """Give up a part of the total. Raises `BadText`, and as `receive` does."""
         self._require_settles(amount)
-        reason = optional_line(reason, field="reason", longest=500)
+        reason = optional_line(reason, field="reason", longest=limits.ORDER_REASON)
         self.write_offs += (WriteOff(kind=kind, amount=amount, reason=reason, actor=actor, at=at),)
         self._record(
             OrderWrittenOff(
@@ -882,7 +883,7 @@ class Order(Aggregate):
 
         Raises `IllegalOrderTransition`, `BadText`.
         """
-        cleaned_tracking = optional_line(tracking, field="tracking", longest=100)
+        cleaned_tracking = optional_line(tracking, field="tracking", longest=limits.TRACKING_NUMBER)
         self._fulfil(FulfilmentStatus.SHIPPED)
         self.tracking = cleaned_tracking or self.tracking
         self._record(
@@ -891,7 +892,7 @@ class Order(Aggregate):
 
     def set_tracking(self, tracking: str, *, at: datetime) -> None:
         """Set or clear the tracking number, before or after shipping. Raises `BadText`."""
-        cleaned = optional_line(tracking, field="tracking", longest=100)
+        cleaned = optional_line(tracking, field="tracking", longest=limits.TRACKING_NUMBER)
         if cleaned != self.tracking:
             self.tracking = cleaned
             self._record(

@@ -7,6 +7,7 @@ from commerce_agent.domain.events.payment_events import PaymentAccountAdded, Pay
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
 from commerce_agent.domain.value_objects.text import line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
@@ -91,7 +92,7 @@ class PaymentAccount(Aggregate):
             id=account_id,
             tenant_id=tenant_id,
             provider=provider,
-            name=line(name, field="name", longest=100),
+            name=line(name, field="name", longest=limits.PAYMENT_ACCOUNT_NAME),
             is_production=is_production,
             secret_key_ciphertext=secret_key_ciphertext,
             webhook_secret_ciphertext=webhook_secret_ciphertext,
@@ -137,7 +138,9 @@ class PaymentAccount(Aggregate):
         if is_default and not will_be_active:
             raise PaymentAccountOff
         wanted = {
-            "name": None if name is None else line(name, field="name", longest=100),
+            "name": None
+            if name is None
+            else line(name, field="name", longest=limits.PAYMENT_ACCOUNT_NAME),
             "secret_key_ciphertext": secret_key_ciphertext,
             "webhook_secret_ciphertext": webhook_secret_ciphertext,
             "active": active,

@@ -34,6 +34,7 @@ from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import OptionGroup, validate_option_groups
 from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from commerce_agent.domain.value_objects.text import line, lines, optional_line, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
@@ -105,7 +106,7 @@ class Product(Aggregate):
             tenant_id=tenant_id,
             name=line(draft.name, field="name"),
             variants=(),
-            category=optional_line(draft.category, field="category", longest=100),
+            category=optional_line(draft.category, field="category", longest=limits.CATEGORY),
             description=paragraph(draft.description, field="description"),
             images=_images(draft.images, tenant_id),
             active=draft.active,
@@ -137,7 +138,7 @@ class Product(Aggregate):
         """Update category and description; ``None`` skips a field and ``""`` clears it."""
         changes = {}
         if category is not None:
-            changes["category"] = optional_line(category, field="category", longest=100)
+            changes["category"] = optional_line(category, field="category", longest=limits.CATEGORY)
         if description is not None:
             changes["description"] = paragraph(description, field="description")
         self._change(at, **changes)
@@ -378,7 +379,7 @@ def _min_quantity(units: int) -> int:
 def _images(
     paths: Iterable[str], tenant_id: TenantId, current: Sequence[str] = ()
 ) -> tuple[str, ...]:
-    cleaned = lines(paths, field="images", most=MAX_IMAGES, longest=300)
+    cleaned = lines(paths, field="images", most=MAX_IMAGES, longest=limits.IMAGE_PATH)
     if not all(path in current or may_choose(tenant_id, path) for path in cleaned):
         raise BadProduct("an image must be one that this shop has uploaded", field="images")
     return cleaned

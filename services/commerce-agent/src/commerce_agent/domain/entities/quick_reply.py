@@ -7,14 +7,15 @@ from typing import Final
 from commerce_agent.domain.services.text import template_variables as variables
 from commerce_agent.domain.value_objects.ids import QuickReplyId
 from commerce_agent.domain.value_objects.text import BadText, lines, optional_line, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
 from shared.media.shop import may_choose
 
-_SHORTCUT: Final = re.compile(r"/[a-z0-9][a-z0-9_-]{0,31}")
+_SHORTCUT: Final = re.compile(rf"/[a-z0-9][a-z0-9_-]{{0,{limits.SHORTCUT - 2}}}")
 _SHORTCUT_AND_TEXT: Final = re.compile(
-    r"(/[a-z0-9][a-z0-9_-]{0,31})(?:\s+(.*))?", re.DOTALL | re.IGNORECASE
+    rf"({_SHORTCUT.pattern})(?:\s+(.*))?", re.DOTALL | re.IGNORECASE
 )
 
 
@@ -56,9 +57,11 @@ class ReplyDraft:
         cleaned = {
             "shortcut": normalize_shortcut(self.shortcut),
             "content": variables.validate_variables(paragraph(self.content, field="content")),
-            "category": optional_line(self.category, field="category", longest=60),
-            "team": optional_line(self.team, field="team", longest=80),
-            "image": "".join(lines([self.image], field="image", most=1, longest=300))
+            "category": optional_line(
+                self.category, field="category", longest=limits.QUICK_REPLY_CATEGORY
+            ),
+            "team": optional_line(self.team, field="team", longest=limits.TEAM),
+            "image": "".join(lines([self.image], field="image", most=1, longest=limits.IMAGE_PATH))
             if self.image
             else "",
         }

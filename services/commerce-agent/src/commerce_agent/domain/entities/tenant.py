@@ -38,6 +38,7 @@ from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.selling import SellingRules, initials
 from commerce_agent.domain.value_objects.service_rules import BusinessHours, ServiceRules
 from commerce_agent.domain.value_objects.text import line, lines, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
@@ -115,18 +116,29 @@ class ShopProfile:
 
     def __post_init__(self) -> None:
         checked = {
-            "about": paragraph(self.about, field="about", longest=2000),
-            "address": paragraph(self.address, field="address", longest=500),
-            "hours": paragraph(self.hours, field="hours", longest=500),
-            "persona": paragraph(self.persona, field="persona", longest=1000),
-            "policies": lines(self.policies, field="policies", most=30, longest=500),
+            "about": paragraph(self.about, field="about", longest=limits.SHOP_ABOUT),
+            "address": paragraph(self.address, field="address", longest=limits.PROFILE_LINE),
+            "hours": paragraph(self.hours, field="hours", longest=limits.PROFILE_LINE),
+            "persona": paragraph(self.persona, field="persona", longest=limits.PERSONA),
+            "policies": lines(
+                self.policies,
+                field="policies",
+                most=limits.SHOP_POLICIES,
+                longest=limits.PROFILE_LINE,
+            ),
             "links": _links(self.links),
             "tone": Tone(self.tone),
             "hand_over_rules": lines(
-                self.hand_over_rules, field="hand_over_rules", most=20, longest=200
+                self.hand_over_rules,
+                field="hand_over_rules",
+                most=limits.HAND_OVER_RULES,
+                longest=limits.HAND_OVER_RULE,
             ),
             "hand_over_words": lines(
-                self.hand_over_words, field="hand_over_words", most=50, longest=50
+                self.hand_over_words,
+                field="hand_over_words",
+                most=limits.HAND_OVER_WORDS,
+                longest=limits.HAND_OVER_WORD,
             ),
         }
         for name, value in checked.items():
@@ -201,7 +213,9 @@ class Tenant(Aggregate):
             timezone=_timezone(timezone),
             language=Language.of(language),
             profile=profile or ShopProfile(),
-            llm_config_name=line(llm_config_name, field="llm_config_name", longest=100),
+            llm_config_name=line(
+                llm_config_name, field="llm_config_name", longest=limits.CONFIG_NAME
+            ),
         )
         tenant._record(TenantCreated(tenant_id=tenant.id, occurred_at=at, slug=tenant.slug))
         return tenant
@@ -232,7 +246,7 @@ class Tenant(Aggregate):
             self.profile if profile is None else profile,
             self.llm_config_name
             if llm_config_name is None
-            else line(llm_config_name, field="llm_config_name", longest=100),
+            else line(llm_config_name, field="llm_config_name", longest=limits.CONFIG_NAME),
         )
         self.name, self.timezone, self.language, self.profile, self.llm_config_name = after
         names = ("name", "timezone", "language", "profile", "llm_config_name")
@@ -401,7 +415,7 @@ class Tenant(Aggregate):
             self._record(TenantResumed(tenant_id=self.id, occurred_at=at))
 
 
-_SLUG = re.compile(r"[a-z0-9][a-z0-9-]{0,62}")
+_SLUG = re.compile(rf"[a-z0-9][a-z0-9-]{{0,{limits.SLUG - 1}}}")
 
 
 def _slug(text: str) -> str:
@@ -418,7 +432,7 @@ def _timezone(name: str) -> str:
 
 
 def _links(addresses: Iterable[str]) -> tuple[str, ...]:
-    cleaned = lines(addresses, field="links", most=20, longest=500)
+    cleaned = lines(addresses, field="links", most=limits.SHOP_LINKS, longest=limits.PROFILE_LINE)
     for address in cleaned:
         try:
             parts = urlsplit(address)

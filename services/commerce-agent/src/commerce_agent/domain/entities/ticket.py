@@ -27,6 +27,7 @@ from commerce_agent.domain.value_objects.ids import (
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ConversationId, TenantId, new_id
@@ -71,7 +72,7 @@ class ChecklistItem:
     done: bool = False
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "text", line(self.text, field="checklist"))
+        object.__setattr__(self, "text", _subject(self.text, field="checklist"))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,7 +92,7 @@ class TicketDraft:
     system_text: SystemText | None = None
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "subject", line(self.subject, field="subject"))
+        object.__setattr__(self, "subject", _subject(self.subject))
         object.__setattr__(self, "description", paragraph(self.description, field="description"))
         _check_count(self.checklist, MAX_CHECKLIST_ITEMS, "checklist")
 
@@ -248,7 +249,7 @@ class Ticket(Aggregate):
             TicketClosed, BadText: nothing is changed.
         """
         wanted = {
-            "subject": None if subject is None else line(subject, field="subject"),
+            "subject": None if subject is None else _subject(subject),
             "description": None
             if description is None
             else paragraph(description, field="description"),
@@ -406,3 +407,7 @@ def _to_json(value: Any) -> Any:
     if isinstance(value, ChecklistItem):
         return {"text": value.text, "done": value.done}
     return str(value) if isinstance(value, UUID) else value
+
+
+def _subject(text: str, *, field: str = "subject") -> str:
+    return line(text, field=field, longest=limits.TICKET_SUBJECT)

@@ -8,6 +8,7 @@ from datetime import datetime
 from commerce_agent.domain.value_objects.ids import BoardId
 from commerce_agent.domain.value_objects.text import line
 from commerce_agent.domain.value_objects.ticket_status import TicketStatus
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
@@ -87,7 +88,7 @@ class TicketBoard(Aggregate):
         return cls(
             id=BoardId(new_id()),
             tenant_id=tenant_id,
-            name=line(name, field="name", longest=80),
+            name=line(name, field="name", longest=limits.BOARD_NAME),
             columns=_validate_columns(columns),
             created_at=at,
             is_default=is_default,
@@ -95,7 +96,9 @@ class TicketBoard(Aggregate):
 
     def change(self, *, name: str | None = None, columns: Iterable[Column] | None = None) -> None:
         """Update the given fields, skipping ``None``. Raises `BadBoard`, `BadText`."""
-        new_name = self.name if name is None else line(name, field="name", longest=80)
+        new_name = (
+            self.name if name is None else line(name, field="name", longest=limits.BOARD_NAME)
+        )
         self.columns = self.columns if columns is None else _validate_columns(columns)
         self.name = new_name
 
@@ -121,7 +124,7 @@ class TicketBoard(Aggregate):
 
 def _validate_columns(columns: Iterable[Column]) -> tuple[Column, ...]:
     cleaned = tuple(
-        Column(line(each.name, field="columns", longest=80), tuple(each.statuses))
+        Column(line(each.name, field="columns", longest=limits.BOARD_NAME), tuple(each.statuses))
         for each in columns
     )
     status_counts = Counter(status for each in cleaned for status in each.statuses)

@@ -7,8 +7,9 @@ from datetime import datetime
 from commerce_agent.domain.entities.ticket import ChecklistItem, TicketDraft, TicketLinks
 from commerce_agent.domain.services.text import template_variables as variables
 from commerce_agent.domain.value_objects.ids import BoardId, TicketTemplateId
-from commerce_agent.domain.value_objects.text import NAME_LENGTH, line, paragraph, tidy_line
+from commerce_agent.domain.value_objects.text import line, paragraph, tidy_line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId, new_id
@@ -41,8 +42,10 @@ class TemplateDraft:
 
     def __post_init__(self) -> None:
         cleaned = {
-            "name": line(self.name, field="name", longest=80),
-            "subject": variables.validate_variables(line(self.subject, field="subject")),
+            "name": line(self.name, field="name", longest=limits.BOARD_NAME),
+            "subject": variables.validate_variables(
+                line(self.subject, field="subject", longest=limits.TICKET_SUBJECT)
+            ),
             "description": variables.validate_variables(
                 paragraph(self.description, field="description")
             ),
@@ -75,7 +78,7 @@ class TicketTemplate(Aggregate):
         subject = variables.fill(content.subject, values)
         description = variables.fill(content.description, values)
         draft = TicketDraft(
-            subject=tidy_line(subject.text, longest=NAME_LENGTH) or content.name,
+            subject=tidy_line(subject.text, longest=limits.TICKET_SUBJECT) or content.name,
             description=description.text,
             priority=content.priority,
             links=links,

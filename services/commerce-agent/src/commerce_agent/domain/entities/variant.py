@@ -10,6 +10,7 @@ from commerce_agent.domain.value_objects.ids import VariantId
 from commerce_agent.domain.value_objects.locale import currency as read_currency
 from commerce_agent.domain.value_objects.quantity_prices import MAX_QUANTITY_PRICES, QuantityPrice
 from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.ids import new_id
 from shared.kernel.money import CurrencyMismatch, Money
@@ -84,7 +85,7 @@ class Variant:
         currency = self.price.currency
         return replace(
             self,
-            name=optional_line(self.name, field="variant name", longest=100),
+            name=optional_line(self.name, field="variant name", longest=limits.VARIANT_NAME),
             attributes=_attributes(self.attributes),
             weight_grams=_weight(self.weight_grams),
             low_stock_at=self.low_stock_at and validate_stock(self.low_stock_at),
@@ -132,13 +133,15 @@ class Variant:
             )
 
 
-_SKU = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]{0,63}")
+_SKU = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]*")
 
 
 def _sku(text: str) -> str:
     sku = text.strip()
-    if not _SKU.fullmatch(sku):
-        raise BadProduct("a SKU must be 1 to 64 letters, digits or . _ / -")
+    if len(sku) > limits.SKU or not _SKU.fullmatch(sku):
+        raise BadProduct(
+            Detail("a SKU must be 1 to %(limit)s letters, digits or . _ / -", limit=limits.SKU)
+        )
     return sku
 
 
@@ -169,11 +172,13 @@ def _weight(grams: int) -> int:
 
 
 def _attributes(given: Mapping[str, str]) -> dict[str, str]:
-    if len(given) > 20:
-        raise BadProduct("a variant has at most 20 attributes")
+    if len(given) > limits.ATTRIBUTES:
+        raise BadProduct(
+            Detail("a variant has at most %(limit)s attributes", limit=limits.ATTRIBUTES)
+        )
     return {
-        line(name, field="attribute name", longest=50): optional_line(
-            value, field="attribute", longest=200
+        line(name, field="attribute name", longest=limits.ATTRIBUTE_NAME): optional_line(
+            value, field="attribute", longest=limits.ATTRIBUTE_VALUE
         )
         for name, value in given.items()
     }

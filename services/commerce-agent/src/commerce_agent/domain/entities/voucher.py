@@ -10,13 +10,14 @@ from typing import Final, NamedTuple
 from commerce_agent.domain.entities.order_line import OrderLine
 from commerce_agent.domain.value_objects.ids import VoucherId
 from commerce_agent.domain.value_objects.pricing import AppliedVoucher, Discount
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 
 MAX_CODE: Final = 32
 MAX_USES: Final = 10**9
-_CODE: Final = re.compile(r"[A-Z0-9][A-Z0-9_-]{0,30}[A-Z0-9]")
+_CODE: Final = re.compile(rf"[A-Z0-9][A-Z0-9_-]{{0,{limits.VOUCHER_CODE - 2}}}[A-Z0-9]")
 
 
 class VoucherNotFound(NotFound):

@@ -21,6 +21,7 @@ from commerce_agent.domain.value_objects.whatsapp_templates import (
     BadTemplateVariable,
     TemplateContent,
 )
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -31,7 +32,7 @@ TemplateValues: TypeAlias = Mapping[str, str | None]
 FIELD_EXAMPLES: Final[Mapping[str, str]] = {**PLACEHOLDERS, "phone": "+6281234567890"}
 """The variables that are filled from the shop, the customer and the order, with examples."""
 
-_NAME = re.compile(r"[a-z0-9_]{1,512}")
+_NAME = re.compile(rf"[a-z0-9_]{{1,{limits.TEMPLATE_NAME}}}")
 _LANGUAGE = re.compile(r"[a-z]{2,3}(_[A-Z]{2})?")
 _VARIABLE = re.compile(r"[a-z0-9_]{1,60}")
 

@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from commerce_agent.domain.value_objects.text import line
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 
 MAX_AXES = 3
@@ -65,8 +66,10 @@ def place_on(axes: Sequence[Axis], attributes: Mapping[str, str]) -> list[int]:
 
 
 def _axis(axis: Axis, images: Collection[str]) -> Axis:
-    name = line(axis.name, field="attribute name", longest=50)
-    values = tuple(line(each, field="attribute", longest=200) for each in axis.values)
+    name = line(axis.name, field="attribute name", longest=limits.ATTRIBUTE_NAME)
+    values = tuple(
+        line(each, field="attribute", longest=limits.ATTRIBUTE_VALUE) for each in axis.values
+    )
     if not 1 <= len(values) <= MAX_AXIS_VALUES:
         raise BadAxes(
             Detail("%(name)s must have 1 to %(limit)s choices", name=name, limit=MAX_AXIS_VALUES)

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Final
 from uuid import UUID
 
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 
 MAX_TOOLS: Final = 10
@@ -15,7 +16,7 @@ DEFAULT_TIMEOUT_SECONDS: Final = 5
 PREFIX: Final = "custom_"
 """Precedes a tool's name in the prompt. No built-in tool has it, so none can be shadowed."""
 
-_NAME: Final = re.compile(r"[a-z][a-z0-9_]{1,39}")
+_NAME: Final = re.compile(rf"[a-z][a-z0-9_]{{1,{limits.TOOL_NAME - 1}}}")
 _HOST: Final = re.compile(r"(?:[a-z0-9-]{1,63}\.){1,8}[a-z][a-z0-9-]{1,62}")
 _AUTH_HEADER: Final = re.compile(
     r"authorization|api-?key|x-(?!forwarded)[a-z0-9-]{1,60}", re.IGNORECASE | re.ASCII

@@ -7,6 +7,7 @@ from enum import StrEnum
 
 from commerce_agent.domain.value_objects.phone import parse_phone
 from commerce_agent.domain.value_objects.text import optional_line, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 _EARTH_METRES = 6_371_008.8
@@ -104,14 +105,17 @@ class Delivery:
     sender_phone: str = ""
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "address", paragraph(self.address, field="address", longest=500))
+        address = paragraph(self.address, field="address", longest=limits.ADDRESS)
+        object.__setattr__(self, "address", address)
         if self.method is DeliveryMethod.SHIPPING and not self.address:
             raise BadDelivery("shipping needs an address")
-        name = optional_line(self.recipient_name, field="recipient_name", longest=100)
+        name = optional_line(
+            self.recipient_name, field="recipient_name", longest=limits.CONTACT_NAME
+        )
         object.__setattr__(self, "recipient_name", name)
         if self.recipient_phone:
             object.__setattr__(self, "recipient_phone", parse_phone(self.recipient_phone))
-        sender = optional_line(self.sender_name, field="sender_name", longest=100)
+        sender = optional_line(self.sender_name, field="sender_name", longest=limits.CONTACT_NAME)
         object.__setattr__(self, "sender_name", sender)
         if self.sender_phone:
             object.__setattr__(self, "sender_phone", parse_phone(self.sender_phone))

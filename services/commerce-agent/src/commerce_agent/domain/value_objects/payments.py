@@ -14,6 +14,7 @@ from commerce_agent.domain.value_objects.deposits import DepositSettings
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.pricing import Percent
 from commerce_agent.domain.value_objects.text import line
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
 
@@ -218,8 +219,9 @@ class BankAccount:
     holder: str
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "bank", line(self.bank, field="bank", longest=40))
-        object.__setattr__(self, "holder", line(self.holder, field="holder", longest=80))
+        object.__setattr__(self, "bank", line(self.bank, field="bank", longest=limits.BANK_NAME))
+        holder = line(self.holder, field="holder", longest=limits.BANK_HOLDER)
+        object.__setattr__(self, "holder", holder)
         object.__setattr__(self, "number", re.sub(r"[\s.-]", "", self.number))
         if not re.fullmatch(r"[0-9]{5,24}", self.number):
             raise BadPaymentSettings("An account number has 5 to 24 digits.", field="number")

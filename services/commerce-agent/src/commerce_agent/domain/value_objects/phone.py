@@ -5,13 +5,14 @@ from typing import NewType
 
 import phonenumbers
 
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 Phone = NewType("Phone", str)
 """E.164: ``+628123456789``."""
 
 
-_PHONE_TEXT = re.compile(r"[\d\s+().\-/]{3,40}")
+_PHONE_TEXT = re.compile(rf"[\d\s+().\-/]{{3,{limits.PHONE}}}")
 """Excludes letters, which `phonenumbers` would convert to keypad digits."""
 
 

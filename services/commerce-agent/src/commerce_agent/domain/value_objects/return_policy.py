@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from commerce_agent.domain.value_objects.text import paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 
@@ -21,7 +22,8 @@ class ReturnPolicy:
     """Counted from delivery, or from dispatch if no delivery was recorded."""
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "text", paragraph(self.text, field="text", longest=1000))
+        text = paragraph(self.text, field="text", longest=limits.RETURN_POLICY)
+        object.__setattr__(self, "text", text)
         if self.days is not None and not 1 <= self.days <= 365:
             raise BadReturnPolicy(field="days")
 

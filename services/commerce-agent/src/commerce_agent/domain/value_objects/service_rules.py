@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from commerce_agent.domain.value_objects.text import paragraph
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 
 _MAX_SHIFTS = 6
@@ -236,4 +237,5 @@ class ServiceRules:
         pause = self.ai_returns_after
         if pause is not None and not timedelta(minutes=5) <= pause <= timedelta(days=30):
             raise BadServiceRules("the delay before the AI returns must be 5 minutes to 30 days")
-        object.__setattr__(self, "away", paragraph(self.away, field="away", longest=1000))
+        away = paragraph(self.away, field="away", longest=limits.AWAY_MESSAGE)
+        object.__setattr__(self, "away", away)

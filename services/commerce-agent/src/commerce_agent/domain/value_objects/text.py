@@ -4,6 +4,7 @@ import re
 import unicodedata
 from collections.abc import Iterable
 
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 
 
@@ -61,6 +62,17 @@ def tidy_line(value: str | None, *, longest: int = NAME_LENGTH) -> str:
     if not text.isprintable():
         text = "".join(" " if _is_hidden(c, breaks=False) else c for c in text)
     return _SPACES.sub(" ", unicodedata.normalize("NFC", text)).strip()[:longest].rstrip()
+
+
+def require_secret(value: str, *, field: str) -> None:
+    """Check that a secret is printable ASCII, as an HTTP header needs. Raises `BadText`."""
+    if not 1 <= len(value) <= limits.SECRET or not value.isascii() or not value.isprintable():
+        detail = Detail(
+            "%(field)s must be 1 to %(limit)s printable characters",
+            field=field,
+            limit=limits.SECRET,
+        )
+        raise BadText(detail, field=field)
 
 
 def _validate(value: str, field: str, max_length: int, *, breaks: bool) -> str:

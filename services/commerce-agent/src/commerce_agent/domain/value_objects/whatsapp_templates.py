@@ -7,6 +7,7 @@ from datetime import datetime
 from typing import Final
 
 from commerce_agent.domain.value_objects.text import line, optional_line, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid
 
 MAX_BODY_LENGTH: Final = 1024
@@ -114,9 +115,11 @@ class TemplateContent:
         """
         body = paragraph(self.body, field="body", longest=MAX_BODY_LENGTH)
         line(body.replace("\n", " "), field="body", longest=MAX_BODY_LENGTH)
-        header = optional_line(self.header, field="header", longest=60)
-        footer = optional_line(self.footer, field="footer", longest=60)
-        buttons = tuple(line(each, field="buttons", longest=25) for each in self.buttons)
+        header = optional_line(self.header, field="header", longest=limits.TEMPLATE_LINE)
+        footer = optional_line(self.footer, field="footer", longest=limits.TEMPLATE_LINE)
+        buttons = tuple(
+            line(each, field="buttons", longest=limits.TEMPLATE_BUTTON) for each in self.buttons
+        )
         fixed_text = " ".join((_PLACEHOLDER.sub("", body), header, footer, *buttons))
         if "{{" in fixed_text or "}}" in fixed_text:
             raise BadTemplateVariable

@@ -37,6 +37,7 @@ from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.infrastructure.payment.provider_http import ProviderHttp
 from commerce_agent.infrastructure.payment.wire import read_money, read_nested, read_text
+from shared.kernel import limits
 from shared.kernel.errors import Detail, DomainError
 
 M = TypeVar("M", bound=BaseModel)
@@ -308,8 +309,9 @@ def _rate(price: _Price) -> Rate:
     unit = _HOURS_PER_UNIT.get(price.shipment_duration_unit or "")
     span = [int(each) for each in re.findall(r"\d{1,3}", price.shipment_duration_range or "")]
     cod_fee = price.cash_on_delivery_fee or 0
+    service_name = tidy_line(price.courier_service_name, longest=limits.COURIER_SERVICE_NAME)
     return Rate(
-        name=f"{COURIERS[price.courier_code]} {tidy_line(price.courier_service_name, longest=40)}",
+        name=f"{COURIERS[price.courier_code]} {service_name}",
         fee=max(price.price - cod_fee, 0),
         cod_fee=cod_fee if price.available_for_cash_on_delivery else None,
         courier=price.courier_code,

@@ -39,6 +39,7 @@ from gateway.interface.schemas.jobs import (
     JobResponse,
 )
 from gateway.wiring.container import Container
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(tags=["jobs"], route_class=ApiRoute)
@@ -124,8 +125,10 @@ async def list_jobs(
     metadata: Annotated[dict[str, Any], Depends(_MetadataFilter())],
     limit: Limit = 50,
     cursor: Cursor = None,
-    status: Annotated[list[JobStatus], Query(description="Any of these.", max_length=6)] = [],  # noqa: B006
-    config_name: Annotated[str | None, Query(max_length=100)] = None,
+    status: Annotated[
+        list[JobStatus], Query(description="Any of these.", max_length=len(JobStatus))
+    ] = [],  # noqa: B006
+    config_name: Annotated[str | None, Query(max_length=limits.CONFIG_NAME)] = None,
     created_from: Annotated[
         datetime | None, Query(description="Only jobs created at or after this time.")
     ] = None,
@@ -239,7 +242,7 @@ async def job_events(
     job: PathJob,
     tenant: Reader,
     watch: Service[JobWatcher],
-    last_event_id: Annotated[str | None, Header(max_length=100)] = None,
+    last_event_id: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> AsyncIterator[ServerSentEvent]:
     """Stream a job's progress as server-sent events.
 

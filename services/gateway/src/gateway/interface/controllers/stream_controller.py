@@ -13,6 +13,7 @@ from gateway.application.services.conversations.live_stream import LiveStream, T
 from gateway.crm.dependencies import CurrentCaller, Service, TenantHidden
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(tags=["stream"], route_class=ApiRoute)
@@ -28,7 +29,7 @@ async def caller_tenant(caller: CurrentCaller) -> TenantId:
 
 
 async def resume_cursor(
-    last_event_id: Annotated[str | None, Header(max_length=100)] = None,
+    last_event_id: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> StreamCursor | None:
     """Parse the ``Last-Event-ID`` header. Raises `BadCursor`."""
     try:

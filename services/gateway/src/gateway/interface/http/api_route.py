@@ -28,6 +28,7 @@ from gateway.interface.http.fresh_caller import refresh_caller
 from gateway.interface.http.query_parameters import QueryParameters
 from gateway.interface.http.stream_guard import set_caller
 from gateway.interface.http.tenant_check import check_path_tenant
+from shared.kernel import limits
 from shared.kernel.errors import DomainError, Unavailable
 from shared.persistence.database import CommitUnclear
 
@@ -186,6 +187,6 @@ def _parse_key(header: str) -> str:
     """Parse an Idempotency-Key: a quoted string in the IETF draft, but usually sent bare."""
     quoted = _QUOTED.match(header.strip())
     key = re.sub(r"\\(.)", r"\1", quoted[1]) if quoted else header.strip()
-    if not 1 <= len(key) <= 200 or not key.isascii() or not key.isprintable():
+    if not 1 <= len(key) <= limits.IDEMPOTENCY_KEY or not key.isascii() or not key.isprintable():
         raise HTTPException(400, "Idempotency-Key must be 1 to 200 printable ASCII characters.")
     return key

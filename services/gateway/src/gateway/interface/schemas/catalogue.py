@@ -9,6 +9,7 @@ from commerce_agent.domain.entities.product import (
     MAX_IMAGES,
     MAX_LEAD_DAYS,
     MAX_MIN_QUANTITY,
+    MAX_VARIANTS,
     ProductDraft,
 )
 from commerce_agent.domain.entities.variant import VariantDraft
@@ -23,8 +24,9 @@ from gateway.interface.schemas.common import (
 )
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.options import OptionGroupResponse, OptionGroups
+from shared.kernel import limits
 
-Name = Annotated[str, Field(max_length=200)]
+Name = Annotated[str, Field(max_length=limits.NAME)]
 OnHand = Annotated[int, Field(strict=True, ge=0, le=10**9)]
 Weight = Annotated[
     int,
@@ -45,7 +47,7 @@ class AxisBody(RequestBody):
 
     model_config = ConfigDict(from_attributes=True)
 
-    name: str = Field(max_length=50)
+    name: str = Field(max_length=limits.ATTRIBUTE_NAME)
     values: list[str] = Field(max_length=MAX_AXIS_VALUES, description="In the order to show.")
     images: dict[str, str] = Field(default={}, description="One of the product's images by value.")
 
@@ -70,11 +72,11 @@ QuantityPrices = Annotated[list[QuantityPriceBody], Field(max_length=MAX_QUANTIT
 
 
 class VariantCreate(RequestBody):
-    sku: str = Field(max_length=64)
-    name: str = Field(default="", max_length=100)
+    sku: str = Field(max_length=limits.SKU)
+    name: str = Field(default="", max_length=limits.VARIANT_NAME)
     price: MoneyAmount
     on_hand: OnHand = Field(default=0, validation_alias=AliasChoices("on_hand", "stock"))
-    attributes: dict[str, str] = Field(default={}, max_length=20)
+    attributes: dict[str, str] = Field(default={}, max_length=limits.ATTRIBUTES)
     active: bool = True
     weight_grams: Weight = 0
     track_stock: bool = Field(default=True, description="False for goods that are made to order.")
@@ -100,11 +102,11 @@ class VariantCreate(RequestBody):
 
 class ProductCreate(RequestBody):
     name: Name
-    category: str = Field(default="", max_length=100)
-    description: str = Field(default="", max_length=4000)
+    category: str = Field(default="", max_length=limits.CATEGORY)
+    description: str = Field(default="", max_length=limits.PARAGRAPH)
     images: list[str] = Field(default=[], max_length=MAX_IMAGES)
     active: bool = True
-    variants: list[VariantCreate] = Field(min_length=1, max_length=100)
+    variants: list[VariantCreate] = Field(min_length=1, max_length=MAX_VARIANTS)
     option_groups: OptionGroups = []
     deposit: DepositRuleBody | None = None
     axes: Axes = []
@@ -132,8 +134,8 @@ class ProductUpdate(RequestBody):
     """Changes to a product. Omitted fields keep their values."""
 
     name: Name | None = None
-    category: str | None = Field(default=None, max_length=100)
-    description: str | None = Field(default=None, max_length=4000)
+    category: str | None = Field(default=None, max_length=limits.CATEGORY)
+    description: str | None = Field(default=None, max_length=limits.PARAGRAPH)
     images: list[str] | None = Field(default=None, max_length=MAX_IMAGES)
     active: bool | None = None
     option_groups: OptionGroups | None = Field(default=None, description="Replaces all groups.")
@@ -153,12 +155,12 @@ class PriceUpdate(RequestBody):
 class VariantUpdate(RequestBody):
     """Changes to a variant. Omitted fields keep their values; `on_hand` includes reserved stock."""
 
-    name: str | None = Field(default=None, max_length=100)
+    name: str | None = Field(default=None, max_length=limits.VARIANT_NAME)
     price: PriceUpdate | None = None
     on_hand: OnHand | None = None
     attributes: dict[str, str | None] | None = Field(
         default=None,
-        max_length=20,
+        max_length=limits.ATTRIBUTES,
         description="Omitted attributes are kept. A null value removes one; `{}` removes all.",
     )
     active: bool | None = None
@@ -175,13 +177,13 @@ class ProductDuplicate(RequestBody):
 
 
 class VariantBulkChange(RequestBody):
-    sku: str = Field(max_length=64)
+    sku: str = Field(max_length=limits.SKU)
     price: MoneyAmount | None = None
     on_hand: OnHand | None = Field(default=None, description="Includes reserved stock.")
 
 
 class VariantBulkUpdate(RequestBody):
-    variants: list[VariantBulkChange] = Field(min_length=1, max_length=500)
+    variants: list[VariantBulkChange] = Field(min_length=1, max_length=limits.VARIANT_CHANGES)
 
 
 class VariantResponse(ResponseBody):

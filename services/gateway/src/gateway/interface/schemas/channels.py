@@ -6,10 +6,11 @@ from typing import Annotated, Any, Literal
 from pydantic import Field, model_validator
 
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId
 
 MetaId = Annotated[str, Field(pattern=r"^[0-9]{1,32}$")]
-MetaSecret = Annotated[str, Field(pattern=r"^[ -~]{1,500}$")]
+MetaSecret = Annotated[str, Field(pattern=rf"^[ -~]{{1,{limits.SECRET}}}$")]
 
 
 class CloudFields(RequestBody):
@@ -40,15 +41,17 @@ class ChannelCreate(CloudFields):
     """A channel. Only `whatsapp_cloud` takes Meta's ids and secrets, and it needs all five."""
 
     kind: Literal["waha", "simulator", "whatsapp_cloud"]
-    name: str = Field(max_length=100)
-    session: str = Field(default="default", max_length=54, description="WAHA's session name.")
+    name: str = Field(max_length=limits.CHANNEL_NAME)
+    session: str = Field(
+        default="default", max_length=limits.SESSION_NAME, description="WAHA's session name."
+    )
     base_url: str | None = Field(
         default=None,
-        max_length=500,
+        max_length=limits.BASE_URL,
         description="The WAHA server's URL, or a replacement for https://graph.facebook.com.",
     )
     api_key: str | None = Field(
-        default=None, max_length=500, description="The WAHA server's API key."
+        default=None, max_length=limits.SECRET, description="The WAHA server's API key."
     )
 
     @model_validator(mode="after")
@@ -66,10 +69,10 @@ class ChannelCreate(CloudFields):
 class ChannelUpdate(CloudFields):
     """Changes to a channel. Omitted fields keep their values."""
 
-    name: str | None = Field(default=None, max_length=100)
-    session: str | None = Field(default=None, max_length=54)
-    base_url: str | None = Field(default=None, max_length=500)
-    api_key: str | None = Field(default=None, max_length=500)
+    name: str | None = Field(default=None, max_length=limits.CHANNEL_NAME)
+    session: str | None = Field(default=None, max_length=limits.SESSION_NAME)
+    base_url: str | None = Field(default=None, max_length=limits.BASE_URL)
+    api_key: str | None = Field(default=None, max_length=limits.SECRET)
     active: bool | None = None
 
 

@@ -9,6 +9,7 @@ from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_valida
 
 from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.services.optimistic_lock import VersionConflict
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 T = TypeVar("T")
@@ -115,7 +116,7 @@ Limit = Annotated[
     Query(ge=1, le=200, description="Maximum number of items on the page."),
 ]
 Cursor = Annotated[
-    str | None, Query(max_length=500, description="The previous page's `next_cursor`.")
+    str | None, Query(max_length=limits.CURSOR, description="The previous page's `next_cursor`.")
 ]
 
 

@@ -16,6 +16,7 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.knowledge import SourceResponse
 from shared.channels.attention import Attention
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId
 
 
@@ -85,7 +86,7 @@ class ConversationUpdate(RequestBody):
     )
     priority: TicketPriority | None = None
     assignee: UserId | None = Field(default=None, description="Null removes the assignee.")
-    team: str | None = Field(default=None, max_length=80)
+    team: str | None = Field(default=None, max_length=limits.TEAM)
     read: bool = Field(
         default=False, description="Mark all messages, and the caller's mention, as read."
     )
@@ -104,7 +105,7 @@ class ConversationUpdate(RequestBody):
 
 
 class BulkUpdate(ConversationUpdate):
-    conversation_ids: list[ConversationId] = Field(min_length=1, max_length=100)
+    conversation_ids: list[ConversationId] = Field(min_length=1, max_length=limits.ASSIGNED_CHATS)
 
 
 class BulkUpdateResponse(ResponseBody):
@@ -113,7 +114,9 @@ class BulkUpdateResponse(ResponseBody):
 
 class NoteCreate(RequestBody):
     text: str = Field(
-        min_length=1, max_length=4000, description="`@Ani` mentions the member with that name."
+        min_length=1,
+        max_length=limits.PARAGRAPH,
+        description="`@Ani` mentions the member with that name.",
     )
 
 
@@ -134,7 +137,7 @@ class ActivityResponse(ResponseBody):
 
 class FileBody(RequestBody):
     data: str = Field(min_length=1, description="Base64; at most 16 MB.")
-    name: str | None = Field(default=None, max_length=200)
+    name: str | None = Field(default=None, max_length=limits.NAME)
 
     def decoded(self) -> bytes:
         """Decode the base64 data. Raises `BadFile`."""
@@ -145,12 +148,12 @@ class FileBody(RequestBody):
 
 
 class StaffMessage(RequestBody):
-    text: str = Field(default="", max_length=4096)
+    text: str = Field(default="", max_length=limits.MESSAGE)
     file: FileBody | None = Field(
         default=None, description="An image, audio, video or document. `text` becomes its caption."
     )
     reply_to: str | None = Field(
-        default=None, max_length=256, description="WhatsApp id of a message to quote."
+        default=None, max_length=limits.MESSAGE_ID, description="WhatsApp id of a message to quote."
     )
 
     @model_validator(mode="after")

@@ -17,6 +17,7 @@ from commerce_agent.domain.value_objects.custom_tool import (
 )
 from commerce_agent.domain.value_objects.text import line, lines
 from gateway.interface.schemas.common import RequestBody
+from shared.kernel import limits
 
 TimeoutSeconds = Annotated[int, Field(ge=1, le=MAX_TIMEOUT_SECONDS)]
 
@@ -24,44 +25,64 @@ TimeoutSeconds = Annotated[int, Field(ge=1, le=MAX_TIMEOUT_SECONDS)]
 class CustomToolBody(RequestBody):
     """A tool that the shop's agent may call."""
 
-    name: str = Field(max_length=100, description="Lower-case letters, digits and underscores.")
-    description: str = Field(max_length=1000, description="Tells the model when to use the tool.")
-    url: str = Field(max_length=2000, description="The HTTPS endpoint that receives each call.")
+    name: str = Field(
+        max_length=limits.TYPED_TOOL_NAME, description="Lower-case letters, digits and underscores."
+    )
+    description: str = Field(
+        max_length=limits.TOOL_DESCRIPTION, description="Tells the model when to use the tool."
+    )
+    url: str = Field(
+        max_length=limits.URL, description="The HTTPS endpoint that receives each call."
+    )
     parameters: dict[str, Any] = Field(
         default={"type": "object"}, description="The JSON schema of the arguments."
     )
     timeout_seconds: TimeoutSeconds = DEFAULT_TIMEOUT_SECONDS
     active: bool = True
-    auth_header: str | None = Field(default=None, max_length=100, examples=["Authorization"])
+    auth_header: str | None = Field(
+        default=None, max_length=limits.HEADER, examples=["Authorization"]
+    )
     auth_value: str | None = Field(
         default=None,
-        max_length=2000,
+        max_length=limits.TOOL_CREDENTIAL,
         repr=False,
         description="Stored encrypted and never returned. Omit it to keep the saved value.",
     )
     amount_words: list[str] = Field(
         default=[],
-        max_length=10,
+        max_length=limits.AMOUNT_WORDS,
         description="A reply may state an amount from a result only beside one of these words.",
     )
     link_hosts: list[str] = Field(
         default=[],
-        max_length=10,
+        max_length=limits.LINK_HOSTS,
         description="A reply may pass on a link from a result only if it leads to one of these.",
     )
 
     def definition(self) -> ToolDefinition:
         return ToolDefinition(
             name=self.name,
-            description=line(" ".join(self.description.split()), field="description", longest=1000),
+            description=line(
+                " ".join(self.description.split()),
+                field="description",
+                longest=limits.TOOL_DESCRIPTION,
+            ),
             url=self.url,
             parameters=parse_schema(self.parameters),
             timeout_seconds=self.timeout_seconds,
             active=self.active,
             auth_header=self.auth_header or None,
-            amount_words=lines(self.amount_words, field="amount_words", most=10, longest=40),
+            amount_words=lines(
+                self.amount_words,
+                field="amount_words",
+                most=limits.AMOUNT_WORDS,
+                longest=limits.AMOUNT_WORD,
+            ),
             link_hosts=lines(
-                map(str.lower, self.link_hosts), field="link_hosts", most=10, longest=253
+                map(str.lower, self.link_hosts),
+                field="link_hosts",
+                most=limits.LINK_HOSTS,
+                longest=limits.LINK_HOST,
             ),
         )
 

@@ -23,9 +23,12 @@ from commerce_agent.domain.services.delivery.rules import (
 )
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
 from gateway.interface.schemas.orders import Fee
+from shared.kernel import limits
 
 Grams = Annotated[int, Field(strict=True, ge=1, le=10**6)]
-Places = Annotated[list[Annotated[str, Field(max_length=100)]], Field(max_length=MAX_ENTRIES)]
+Places = Annotated[
+    list[Annotated[str, Field(max_length=limits.PLACE_NAME)]], Field(max_length=MAX_ENTRIES)
+]
 
 
 class PlacesBody(RequestBody):
@@ -54,7 +57,7 @@ class PlacesBody(RequestBody):
 class ZoneBody(RequestBody):
     """Places with one fee by weight, in minor units."""
 
-    name: str = Field(min_length=1, max_length=50)
+    name: str = Field(min_length=1, max_length=limits.ZONE_NAME)
     area: PlacesBody
     fee: Fee
     included_grams: Grams = Field(default=1000, description="The weight that `fee` pays for.")
@@ -84,7 +87,9 @@ class DeliveryRulesBody(RequestBody):
     area: PlacesBody = Field(default=PlacesBody(), description="Empty for no limit.")
     outside: OutsideArea = OutsideArea.DECLINE
     home_city: str = Field(
-        default="", max_length=100, description="Added to an address that names no place."
+        default="",
+        max_length=limits.PLACE_NAME,
+        description="Added to an address that names no place.",
     )
     zones: list[ZoneBody] = Field(default=[], max_length=MAX_ZONES)
     default_grams: Grams = Field(default=500, description="For a variant without a weight.")
@@ -126,9 +131,9 @@ class CourierAccountBody(RequestBody):
     couriers: list[str] = Field(
         min_length=1, max_length=len(COURIERS), description=f"Of {', '.join(COURIERS)}."
     )
-    contact_name: str | None = Field(default=None, max_length=100)
-    contact_phone: str | None = Field(default=None, max_length=40)
-    origin_address: str | None = Field(default=None, max_length=500)
+    contact_name: str | None = Field(default=None, max_length=limits.CONTACT_NAME)
+    contact_phone: str | None = Field(default=None, max_length=limits.PHONE)
+    origin_address: str | None = Field(default=None, max_length=limits.ADDRESS)
     collection: CollectionMethod | None = Field(
         default=None, description="The default for bookings."
     )
@@ -145,12 +150,14 @@ class CourierAccountResponse(ResponseBody):
 
 
 class RateRequest(RequestBody):
-    address: str = Field(min_length=1, max_length=500, examples=["Wonokromo, Surabaya"])
+    address: str = Field(min_length=1, max_length=limits.ADDRESS, examples=["Wonokromo, Surabaya"])
     weight_grams: Grams = 1000
 
 
 class ServiceChoice(RequestBody):
-    service: str = Field(max_length=100, description="A rate's `code`, such as `jne:reg`.")
+    service: str = Field(
+        max_length=limits.COURIER_SERVICE, description="A rate's `code`, such as `jne:reg`."
+    )
 
 
 class RateResponse(ResponseBody):

@@ -20,6 +20,7 @@ from commerce_agent.domain.value_objects.follow_up_rules import (
 from commerce_agent.domain.value_objects.ids import FollowUpId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.locale import Language
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 _MINUTE: Final = timedelta(minutes=1)
@@ -27,7 +28,7 @@ _MINUTE: Final = timedelta(minutes=1)
 TemplateName = Annotated[
     str,
     Field(
-        max_length=512,
+        max_length=limits.TEMPLATE_NAME,
         description="The name of the WhatsApp template to send outside the 24-hour window.",
     ),
 ]
@@ -43,7 +44,7 @@ class AutomaticKind(StrEnum):
 
 
 class ScheduledMessageCreate(RequestBody):
-    text: str = Field(min_length=1, max_length=4096)
+    text: str = Field(min_length=1, max_length=limits.MESSAGE)
     send_at: AwareDatetime
     is_unconditional: bool = Field(
         default=False,

@@ -17,8 +17,9 @@ from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.prompt import MAX_PROMPT_LENGTH
 from gateway.interface.schemas.common import Cost, RequestBody, ResponseBody, read_fields
 from llm_worker.domain.entities.agent_config import AgentType
+from shared.kernel import limits
 
-Name = Annotated[str, Field(min_length=1, max_length=100)]
+Name = Annotated[str, Field(min_length=1, max_length=limits.CONFIG_NAME)]
 JsonObject = dict[str, Any]
 
 
@@ -76,7 +77,7 @@ class JobCreate(RequestBody):
     )
     callback_url: str | None = Field(
         default=None,
-        max_length=2000,
+        max_length=limits.URL,
         description="A public https URL that is notified when the job finishes.",
     )
     metadata: JsonObject = Field(

@@ -15,6 +15,7 @@ from commerce_agent.domain.entities.knowledge import (
 )
 from commerce_agent.domain.value_objects.knowledge import ReadFailure
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 
 
 class KnowledgeCreate(RequestBody):
@@ -37,7 +38,7 @@ class KnowledgeUpdate(RequestBody):
 class PageCreate(RequestBody):
     """A public web page or PDF."""
 
-    url: str = Field(max_length=2000, examples=["https://example.com/faq"])
+    url: str = Field(max_length=limits.URL, examples=["https://example.com/faq"])
     title: str = Field(
         default="", max_length=MAX_TITLE_LENGTH, description="By default the page's."
     )
@@ -46,7 +47,7 @@ class PageCreate(RequestBody):
 class QuestionAnswer(RequestBody):
     """The answer to an unanswered question."""
 
-    text: str = Field(max_length=4000)
+    text: str = Field(max_length=limits.PARAGRAPH)
     title: str | None = Field(
         default=None, max_length=MAX_TITLE_LENGTH, description="By default the question as asked."
     )

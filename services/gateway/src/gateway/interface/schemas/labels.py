@@ -10,12 +10,13 @@ from commerce_agent.application.services.label_service import AppliedLabels
 from commerce_agent.domain.entities.label import AppliedBy
 from commerce_agent.domain.value_objects.ids import LabelId
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
-Name = Annotated[str, Field(min_length=1, max_length=60)]
+Name = Annotated[str, Field(min_length=1, max_length=limits.LABEL_NAME)]
 Color = Annotated[str, Field(pattern=r"^#[0-9a-fA-F]{6}$", examples=["#e74c3c"])]
-Text = Annotated[str, Field(max_length=300)]
-Labels = Annotated[list[LabelId], Field(min_length=1, max_length=50)]
+Text = Annotated[str, Field(max_length=limits.LABEL_TEXT)]
+Labels = Annotated[list[LabelId], Field(min_length=1, max_length=limits.LABELS)]
 
 
 class LabelCreate(RequestBody):
@@ -67,7 +68,7 @@ class LabelApply(RequestBody):
 
 
 class BatchApply(LabelApply):
-    conversation_ids: list[ConversationId] = Field(min_length=1, max_length=1000)
+    conversation_ids: list[ConversationId] = Field(min_length=1, max_length=limits.BULK_ITEMS)
 
 
 class BatchUndo(RequestBody):

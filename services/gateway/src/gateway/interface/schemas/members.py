@@ -9,10 +9,11 @@ from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.domain.entities.staff import MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 
-Name = Annotated[str, Field(min_length=1, max_length=80)]
+Name = Annotated[str, Field(min_length=1, max_length=limits.MEMBER_NAME)]
 Password = Annotated[str, Field(min_length=MIN_PASSWORD_LENGTH, max_length=MAX_PASSWORD_LENGTH)]
-Team = Annotated[str, Field(max_length=80)]
+Team = Annotated[str, Field(max_length=limits.TEAM)]
 
 
 class MemberResponse(ResponseBody):
@@ -44,7 +45,7 @@ class TwoFactorRuleResponse(ResponseBody):
 
 
 class MemberCreate(RequestBody):
-    email: str = Field(max_length=254)
+    email: str = Field(max_length=limits.EMAIL)
     name: Name
     password: Password = Field(description="Valid for this shop only.")
     role: Role = Role.AGENT
@@ -92,7 +93,7 @@ class AgentRightsUpdate(RequestBody):
 
 
 class InvitationCreate(RequestBody):
-    email: str = Field(max_length=254)
+    email: str = Field(max_length=limits.EMAIL)
     name: Name
     role: Role = Role.AGENT
     team: Team = ""
@@ -109,14 +110,16 @@ class PasswordLinkResponse(ResponseBody):
 
 
 class PasswordResetRequest(RequestBody):
-    email: str = Field(max_length=254)
+    email: str = Field(max_length=limits.EMAIL)
     tenant: str | None = Field(
-        default=None, max_length=63, description="A shop's slug. By default all of the person's."
+        default=None,
+        max_length=limits.SLUG,
+        description="A shop's slug. By default all of the person's.",
     )
 
 
 class PasswordLinkRedemption(RequestBody):
-    token: str = Field(max_length=200, description="The last segment of the link.")
+    token: str = Field(max_length=limits.TOKEN, description="The last segment of the link.")
     password: Password
 
 

@@ -21,12 +21,13 @@ from llm_worker.domain.value_objects.prices import Prices
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.temperature import Temperature
 from llm_worker.infrastructure.price_list import prices_of, retires_on
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 NewName = Annotated[
     str,
     Field(
-        pattern=r"^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$",
+        pattern=rf"^[A-Za-z0-9][A-Za-z0-9._-]{{0,{limits.CONFIG_NAME - 1}}}$",
         description="Letters, digits, `.`, `_` and `-`, because the name is used in URLs.",
         examples=["cashier"],
     ),
@@ -69,12 +70,12 @@ class LLMConfigBody(RequestBody):
     preset: Preset | None = Field(
         default=None, description="A well-known service; it sets `provider` and `base_url`."
     )
-    model: str = Field(min_length=1, max_length=200, examples=["gpt-5.4-mini"])
-    base_url: str | None = Field(default=None, max_length=500)
+    model: str = Field(min_length=1, max_length=limits.MODEL_NAME, examples=["gpt-5.4-mini"])
+    base_url: str | None = Field(default=None, max_length=limits.BASE_URL)
     api_key: SecretStr | None = Field(
         default=None,
         min_length=1,
-        max_length=500,
+        max_length=limits.SECRET,
         description=(
             "Write-only. If omitted, the current key is kept as long as the URL is unchanged."
         ),
@@ -105,8 +106,10 @@ class LLMConfigBody(RequestBody):
         default=None, description="Null: `price_in_per_million` if set, else the list price."
     )
     price_cache_write_per_million: Price | None = None
-    fallbacks: list[Annotated[str, Field(min_length=1, max_length=100)]] = Field(
-        default=[], max_length=5, description="Configurations to fall back to, in order."
+    fallbacks: list[Annotated[str, Field(min_length=1, max_length=limits.CONFIG_NAME)]] = Field(
+        default=[],
+        max_length=limits.FALLBACKS,
+        description="Configurations to fall back to, in order.",
     )
     structured_output: StructuredOutput = StructuredOutput.AUTO
     context_tokens: Tokens | None = Field(
@@ -296,7 +299,7 @@ class PromptTemplateBody(RequestBody):
             "one."
         ),
     )
-    description: str = Field(default="", max_length=500)
+    description: str = Field(default="", max_length=limits.PROMPT_DESCRIPTION)
     publish: bool = Field(default=True, description="Publish this version at once.")
 
 
@@ -342,11 +345,11 @@ class PromptTemplateResponse(ResponseBody):
 class AgentConfigBody(RequestBody):
     """An agent's settings. Null fields fall back to the LLM configuration."""
 
-    template_name: str = Field(min_length=1, max_length=100)
+    template_name: str = Field(min_length=1, max_length=limits.CONFIG_NAME)
     llm_config_name: str | None = Field(
         default=None,
         min_length=1,
-        max_length=100,
+        max_length=limits.CONFIG_NAME,
         description="The LLM configuration. Defaults to the job's.",
     )
     temperature: TemperatureValue | None = None

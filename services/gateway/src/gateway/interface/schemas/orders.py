@@ -11,9 +11,10 @@ from commerce_agent.application.queries.order_queries import OrderFilter
 from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.orders.staff_orders import NewOrder
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE, PriceKind
 from commerce_agent.domain.services.option_choice import OptionRequest
-from commerce_agent.domain.services.pricing import DistanceTier, ShippingRule
+from commerce_agent.domain.services.pricing import MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
 from commerce_agent.domain.value_objects.delivery import Delivery, DeliveryMethod, Location
 from commerce_agent.domain.value_objects.ids import (
@@ -30,6 +31,7 @@ from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseB
 from gateway.interface.schemas.deposits import DepositRuleBody
 from gateway.interface.schemas.options import ChosenOptionResponse, Options
 from gateway.interface.schemas.pricing import AdjustmentsResponse, RefundsResponse
+from shared.kernel import limits
 
 Fee = Annotated[int, Field(strict=True, ge=0, le=10**9)]
 ClockTime = Annotated[str, Field(pattern=r"^([01][0-9]|2[0-3]):[0-5][0-9]$")]
@@ -57,7 +59,7 @@ class ShippingBody(RequestBody):
     """Shipping fees in minor units: a flat fee, or tiers by distance from the shop."""
 
     flat_fee: Fee = 0
-    tiers: list[TierBody] = Field(default=[], max_length=20)
+    tiers: list[TierBody] = Field(default=[], max_length=MAX_TIERS)
     origin: LocationBody | None = None
     free_from: int | None = Field(default=None, strict=True, ge=0, le=10**12)
     pick_up: bool = True
@@ -203,15 +205,19 @@ class ItemQuantity(RequestBody):
 
 class DeliveryBody(RequestBody):
     method: DeliveryMethod
-    address: str = Field(default="", max_length=500)
+    address: str = Field(default="", max_length=limits.ADDRESS)
     location: LocationBody | None = None
-    note: str | None = Field(default=None, max_length=500, description="A note for the shop.")
-    recipient_name: str = Field(default="", max_length=100)
-    recipient_phone: str = Field(default="", max_length=40)
-    sender_name: str = Field(
-        default="", max_length=100, description="A dropshipper, named on the parcel as its sender."
+    note: str | None = Field(
+        default=None, max_length=limits.ORDER_NOTE, description="A note for the shop."
     )
-    sender_phone: str = Field(default="", max_length=40)
+    recipient_name: str = Field(default="", max_length=limits.CONTACT_NAME)
+    recipient_phone: str = Field(default="", max_length=limits.PHONE)
+    sender_name: str = Field(
+        default="",
+        max_length=limits.CONTACT_NAME,
+        description="A dropshipper, named on the parcel as its sender.",
+    )
+    sender_phone: str = Field(default="", max_length=limits.PHONE)
     scheduled_for: AwareDatetime | None = Field(
         default=None, description="Checked against opening hours and lead time by `show`."
     )
@@ -248,7 +254,7 @@ class Confirmation(RequestBody):
 
 
 class Cancellation(RequestBody):
-    reason: str = Field(default="", max_length=500)
+    reason: str = Field(default="", max_length=limits.ORDER_REASON)
     notify: bool = Field(default=True, description="Tell the customer. `reason` is never sent.")
     keep_deposit: bool = Field(
         default=False,
@@ -257,7 +263,7 @@ class Cancellation(RequestBody):
 
 
 class Shipment(RequestBody):
-    tracking: str = Field(default="", max_length=100)
+    tracking: str = Field(default="", max_length=limits.TRACKING_NUMBER)
 
 
 class OrderLineResponse(ResponseBody):
@@ -464,7 +470,10 @@ async def order_filter(
     ] = None,
     search: Annotated[
         str,
-        Query(max_length=100, description="Part of the order number, customer name or phone."),
+        Query(
+            max_length=limits.SEARCH,
+            description="Part of the order number, customer name or phone.",
+        ),
     ] = "",
     fulfilment_status: FulfilmentStatus | None = None,
     payment_method: PaymentMethod | None = None,
@@ -487,12 +496,14 @@ class OrderPlacement(RequestBody):
     """A whole order. Prices and fees come from the catalogue and the selling rules."""
 
     customer_id: CustomerId
-    items: list[ItemAdd] = Field(min_length=1, max_length=50)
+    items: list[ItemAdd] = Field(min_length=1, max_length=MAX_LINES)
     delivery: DeliveryBody
     shipping_service: str | None = Field(
-        default=None, max_length=100, description="For an address that couriers serve: `jne:reg`."
+        default=None,
+        max_length=limits.COURIER_SERVICE,
+        description="For an address that couriers serve: `jne:reg`.",
     )
-    voucher_code: str | None = Field(default=None, max_length=64)
+    voucher_code: str | None = Field(default=None, max_length=limits.TYPED_VOUCHER_CODE)
     payment_method: PaymentMethod | None = None
     deposit: DepositRuleBody | None = Field(
         default=None, description="Replaces the deposit rules. 100 percent asks for the total."

@@ -5,12 +5,14 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentAccountId, PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentStatus
 from commerce_agent.domain.value_objects.pricing import RefundItems
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody, read_fields
 from gateway.interface.schemas.pricing import RefundLine
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 
@@ -22,7 +24,7 @@ class Refund(RequestBody):
         le=10**12,
         description="In minor units. Null refunds the remaining amount.",
     )
-    reason: str = Field(default="", max_length=200)
+    reason: str = Field(default="", max_length=limits.REASON)
     by_hand: bool = Field(
         default=False,
         description=(
@@ -32,7 +34,7 @@ class Refund(RequestBody):
     )
     items: list[RefundLine] = Field(
         default=[],
-        max_length=50,
+        max_length=MAX_LINES,
         description="Instead of `amount`: refund what the customer paid for these units.",
     )
     shipping: bool = Field(default=False, description="Instead of `amount`: the shipping fee.")
@@ -65,7 +67,7 @@ class Refund(RequestBody):
 
 
 class PaymentReversal(RequestBody):
-    reason: str = Field(min_length=1, max_length=200)
+    reason: str = Field(min_length=1, max_length=limits.REASON)
     payment_id: PaymentId | None = Field(
         default=None, description="Which payment, if the order has several."
     )

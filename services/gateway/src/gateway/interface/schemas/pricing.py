@@ -15,6 +15,7 @@ from commerce_agent.domain.value_objects.pricing import (
     StaffShippingFee,
 )
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.errors import Detail
 from shared.kernel.money import CurrencyMismatch
 
@@ -32,7 +33,11 @@ def minor_units(money: MoneyAmount, currency: str) -> int:
 
 
 class VoucherCode(RequestBody):
-    code: str = Field(min_length=1, max_length=64, description="Case and spaces do not matter.")
+    code: str = Field(
+        min_length=1,
+        max_length=limits.TYPED_VOUCHER_CODE,
+        description="Case and spaces do not matter.",
+    )
 
 
 class DiscountBody(RequestBody):

@@ -8,6 +8,7 @@ from commerce_agent.application.services.payments.booking import ReceiptOptions
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from gateway.interface.schemas.common import MoneyAmount, RequestBody
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 _PAID_AT = "The date on the bank's statement. The books count the day on which it is recorded."
@@ -20,7 +21,9 @@ _HONOUR = "Pay an expired order although its voucher has been used up since."
 class _Receipt(RequestBody):
     method: ManualMethod
     amount: MoneyAmount = Field(description="What the shop received.")
-    note: str = Field(default="", max_length=200, description="Such as the transfer's reference.")
+    note: str = Field(
+        default="", max_length=limits.PAYMENT_NOTE, description="Such as the transfer's reference."
+    )
     allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
     allow_partial: bool = Field(default=False, description="Accept less than is due.")
     fee: MoneyAmount | None = Field(
@@ -28,7 +31,9 @@ class _Receipt(RequestBody):
     )
     paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
     paid_into: str | None = Field(
-        default=None, max_length=80, description=f"{_PAID_INTO} A transfer implies the only one."
+        default=None,
+        max_length=limits.PAID_INTO,
+        description=f"{_PAID_INTO} A transfer implies the only one.",
     )
     honour_voucher: bool = Field(default=False, description=_HONOUR)
 
@@ -63,7 +68,7 @@ class ProofApproval(RequestBody):
     allow_overpayment: bool = Field(default=False, description=_OVERPAYMENT)
     as_unapplied: bool = Field(default=False, description=_UNAPPLIED)
     paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
-    paid_into: str | None = Field(default=None, max_length=80, description=_PAID_INTO)
+    paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
     honour_voucher: bool = Field(default=False, description=_HONOUR)
 
     def options(self) -> ReceiptOptions:
@@ -88,7 +93,9 @@ class SharedPaymentRecord(_Receipt):
     """One transfer or remittance for several orders."""
 
     orders: list[PaidOrder] = Field(
-        min_length=1, max_length=100, description="With `allow_partial`, the last one gets less."
+        min_length=1,
+        max_length=limits.PAID_ORDERS,
+        description="With `allow_partial`, the last one gets less.",
     )
 
     @model_validator(mode="after")
@@ -111,10 +118,10 @@ class PaymentCorrection(RequestBody):
     """The right details of a recorded payment. Omitted ones stay."""
 
     method: ManualMethod | None = None
-    paid_into: str | None = Field(default=None, max_length=80, description=_PAID_INTO)
+    paid_into: str | None = Field(default=None, max_length=limits.PAID_INTO, description=_PAID_INTO)
     paid_at: AwareDatetime | None = Field(default=None, description=_PAID_AT)
-    reason: str = Field(default="", max_length=200)
+    reason: str = Field(default="", max_length=limits.REASON)
 
 
 class Waiver(RequestBody):
-    reason: str = Field(min_length=1, max_length=200)
+    reason: str = Field(min_length=1, max_length=limits.REASON)

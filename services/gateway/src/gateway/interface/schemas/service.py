@@ -8,6 +8,7 @@ from pydantic import Field
 from commerce_agent.domain.value_objects.service_rules import ServiceRules, Shift, SlaTarget
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from gateway.interface.schemas.common import RequestBody
+from shared.kernel import limits
 
 _MINUTE = timedelta(minutes=1)
 TimeOfDay = Annotated[str, Field(pattern=r"^[0-2][0-9]:[0-5][0-9]$", examples=["09:00"])]
@@ -31,12 +32,12 @@ class TargetBody(RequestBody):
 class ServiceBody(RequestBody):
     """A shop's business hours, SLA targets and hand-over settings."""
 
-    week: list[Annotated[list[ShiftBody], Field(max_length=6)]] = Field(
+    week: list[Annotated[list[ShiftBody], Field(max_length=limits.SHIFTS)]] = Field(
         default=[],
-        max_length=7,
+        max_length=limits.WEEKDAYS,
         description="Seven days, starting on Monday. Empty means always open.",
     )
-    holidays: list[date] = Field(default=[], max_length=400)
+    holidays: list[date] = Field(default=[], max_length=limits.HOLIDAYS)
     targets: dict[TicketPriority, TargetBody] = Field(
         default={}, description="SLA targets by priority. An omitted priority has no target."
     )
@@ -61,7 +62,7 @@ class ServiceBody(RequestBody):
     )
     away: str = Field(
         default="",
-        max_length=1000,
+        max_length=limits.AWAY_MESSAGE,
         description="Extra text for the customer when no staff are available to take over.",
     )
 

@@ -10,30 +10,35 @@ from commerce_agent.domain.value_objects.role import Role, Visibility
 from gateway.application.ports.auth import Session
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.members import Password
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
 class SessionCreate(RequestBody):
-    email: str = Field(max_length=254)
-    password: str = Field(max_length=1000)
+    email: str = Field(max_length=limits.EMAIL)
+    password: str = Field(max_length=limits.PASSWORD_ATTEMPT)
     tenant: str | None = Field(
         default=None,
-        max_length=63,
+        max_length=limits.SLUG,
         description="The shop's slug. Defaults to the first shop that accepts the password.",
     )
     code: str | None = Field(
-        default=None, max_length=50, description="A TOTP or recovery code, for two-step sign-in."
+        default=None,
+        max_length=limits.SIGN_IN_CODE,
+        description="A TOTP or recovery code, for two-step sign-in.",
     )
 
 
 class PasswordAndCode(RequestBody):
-    password: str = Field(max_length=1000)
-    code: str = Field(max_length=50)
+    password: str = Field(max_length=limits.PASSWORD_ATTEMPT)
+    code: str = Field(max_length=limits.SIGN_IN_CODE)
 
 
 class PasswordConfirmation(RequestBody):
-    password: str = Field(max_length=1000)
-    code: str | None = Field(default=None, max_length=50, description="For two-step sign-in.")
+    password: str = Field(max_length=limits.PASSWORD_ATTEMPT)
+    code: str | None = Field(
+        default=None, max_length=limits.SIGN_IN_CODE, description="For two-step sign-in."
+    )
 
 
 class TwoFactorResponse(ResponseBody):
@@ -52,7 +57,7 @@ class RecoveryCodesResponse(ResponseBody):
 
 
 class PasswordChange(RequestBody):
-    current_password: str = Field(max_length=1000)
+    current_password: str = Field(max_length=limits.PASSWORD_ATTEMPT)
     new_password: Password
 
 

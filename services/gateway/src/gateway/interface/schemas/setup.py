@@ -10,6 +10,7 @@ from commerce_agent.domain.entities.tenant import Tenant, Tone
 from gateway.application.services.setup.public_address import AddressState
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.service import ServiceBody, ShiftBody
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 
 _MINUTE = timedelta(minutes=1)
@@ -37,10 +38,12 @@ class AddressCheckResponse(ResponseBody):
 
 
 class HoursBody(RequestBody):
-    week: list[Annotated[list[ShiftBody], Field(max_length=6)]] = Field(
-        default=[], max_length=7, description="Seven days from Monday. Empty means always open."
+    week: list[Annotated[list[ShiftBody], Field(max_length=limits.SHIFTS)]] = Field(
+        default=[],
+        max_length=limits.WEEKDAYS,
+        description="Seven days from Monday. Empty means always open.",
     )
-    holidays: list[date] = Field(default=[], max_length=400)
+    holidays: list[date] = Field(default=[], max_length=limits.HOLIDAYS)
 
 
 class HoursResponse(ResponseBody):
@@ -57,13 +60,17 @@ class HoursResponse(ResponseBody):
 class AiBehaviourBody(RequestBody):
     """How the AI talks and when it hands over. Omitted fields get their defaults."""
 
-    persona: str = Field(default="", max_length=1000)
+    persona: str = Field(default="", max_length=limits.PERSONA)
     tone: Tone = Tone.POLITE
-    hand_over_rules: list[Annotated[str, Field(max_length=200)]] = Field(
-        default=[], max_length=20, description="Situations in which the model calls a person."
+    hand_over_rules: list[Annotated[str, Field(max_length=limits.HAND_OVER_RULE)]] = Field(
+        default=[],
+        max_length=limits.HAND_OVER_RULES,
+        description="Situations in which the model calls a person.",
     )
-    hand_over_words: list[Annotated[str, Field(max_length=50)]] = Field(
-        default=[], max_length=50, description="Words that call a person, whatever the model."
+    hand_over_words: list[Annotated[str, Field(max_length=limits.HAND_OVER_WORD)]] = Field(
+        default=[],
+        max_length=limits.HAND_OVER_WORDS,
+        description="Words that call a person, whatever the model.",
     )
     ai_returns_after: int | None = Field(
         default=720, strict=True, ge=5, le=43_200, description="Minutes, as in the service rules."
@@ -96,18 +103,20 @@ class ModelConnection(RequestBody):
         "openai", "anthropic", "gemini", "deepseek", "groq", "openrouter", "azure", "ollama",
         "llama_cpp", "openai_compatible",
     ]  # fmt: skip
-    api_key: SecretStr = Field(default=SecretStr(""), max_length=500)
-    model: str = Field(default="", max_length=200, description="Empty: a low-cost default.")
-    base_url: str = Field(default="", max_length=500)
+    api_key: SecretStr = Field(default=SecretStr(""), max_length=limits.SECRET)
+    model: str = Field(
+        default="", max_length=limits.MODEL_NAME, description="Empty: a low-cost default."
+    )
+    base_url: str = Field(default="", max_length=limits.BASE_URL)
 
 
 class HostedNumberCreate(RequestBody):
-    name: str = Field(default="WhatsApp", max_length=100)
+    name: str = Field(default="WhatsApp", max_length=limits.CHANNEL_NAME)
 
 
 class PlaygroundMessage(RequestBody):
     chat: str | None = Field(default=None, pattern=TEST_CHAT, description="Omit for a new chat.")
-    text: str = Field(min_length=1, max_length=4096, pattern=r"^[^\x00]*$")
+    text: str = Field(min_length=1, max_length=limits.MESSAGE, pattern=r"^[^\x00]*$")
 
 
 class PlaygroundLine(ResponseBody):

@@ -11,6 +11,8 @@ from gateway.application.ports.simulated_phone import PhoneMessage, SimulatedSho
 from gateway.application.services.whatsapp import simulator as simulator_service
 from gateway.application.services.whatsapp.simulator import SimulatedContent
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from shared.channels.choices import MAX_ID_LENGTH
+from shared.kernel import limits
 from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem
 from shared.kernel.ids import ChannelId, TenantId
 
@@ -45,8 +47,8 @@ class SimulatorInfoResponse(ResponseBody):
 class CustomerBody(RequestBody):
     """A simulated customer. Omitted fields are generated."""
 
-    name: str | None = Field(default=None, max_length=100)
-    phone: str | None = Field(default=None, max_length=30)
+    name: str | None = Field(default=None, max_length=limits.SIMULATED_NAME)
+    phone: str | None = Field(default=None, max_length=limits.SIMULATED_PHONE)
 
 
 class SimulatorCustomerResponse(ResponseBody):
@@ -65,13 +67,13 @@ class SimulatorCustomersResponse(ResponseBody):
 class SimulatorLocationBody(RequestBody):
     latitude: Latitude
     longitude: Longitude
-    name: str | None = Field(default=None, max_length=100)
-    address: str | None = Field(default=None, max_length=300)
+    name: str | None = Field(default=None, max_length=limits.SIMULATED_NAME)
+    address: str | None = Field(default=None, max_length=limits.SIMULATED_ADDRESS)
 
 
 class ImageBody(RequestBody):
     data: str = Field(description="Base64, also as a data: URL; at most 2 MB.")
-    caption: str = Field(default="", max_length=1024)
+    caption: str = Field(default="", max_length=limits.CAPTION)
     mimetype: str | None = Field(
         default=None, description="Ignored: the type is detected from the data."
     )
@@ -79,13 +81,13 @@ class ImageBody(RequestBody):
 
 class SimulatorFileBody(RequestBody):
     data: str = Field(description="Base64, also as a data: URL; at most 5 MB.")
-    name: str | None = Field(default=None, max_length=200)
-    caption: str = Field(default="", max_length=1024)
+    name: str | None = Field(default=None, max_length=limits.NAME)
+    caption: str = Field(default="", max_length=limits.CAPTION)
 
 
 class CartItemBody(RequestBody):
-    sku: str = Field(min_length=1, max_length=100)
-    name: str = Field(default="", max_length=100)
+    sku: str = Field(min_length=1, max_length=limits.SIMULATED_NAME)
+    name: str = Field(default="", max_length=limits.SIMULATED_NAME)
     quantity: int = Field(default=1, strict=True, ge=1, le=100_000)
 
 
@@ -93,13 +95,13 @@ class CartBody(RequestBody):
     """A cart from the shop's WhatsApp catalogue."""
 
     items: list[CartItemBody] = Field(min_length=1, max_length=MAX_CART_ITEMS)
-    note: str = Field(default="", max_length=1024)
+    note: str = Field(default="", max_length=limits.CAPTION)
 
 
 class MessageBody(RequestBody):
     """A simulated message, with exactly one of `text`, `location`, `image`, `file` and `cart`."""
 
-    text: str | None = Field(default=None, min_length=1, max_length=4096)
+    text: str | None = Field(default=None, min_length=1, max_length=limits.MESSAGE)
     location: SimulatorLocationBody | None = None
     image: ImageBody | None = None
     file: SimulatorFileBody | None = Field(
@@ -109,7 +111,7 @@ class MessageBody(RequestBody):
     choice_id: str | None = Field(
         default=None,
         min_length=1,
-        max_length=200,
+        max_length=MAX_ID_LENGTH,
         description="Taps one of a message's `content.choices`. Give its title as `text`.",
     )
 

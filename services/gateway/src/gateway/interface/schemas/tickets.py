@@ -28,11 +28,12 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
-Subject = Annotated[str, Field(min_length=1, max_length=200)]
-Description = Annotated[str, Field(max_length=4000)]
-Name = Annotated[str, Field(min_length=1, max_length=80)]
+Subject = Annotated[str, Field(min_length=1, max_length=limits.TICKET_SUBJECT)]
+Description = Annotated[str, Field(max_length=limits.PARAGRAPH)]
+Name = Annotated[str, Field(min_length=1, max_length=limits.BOARD_NAME)]
 
 
 class ChecklistItemBody(RequestBody):
@@ -131,7 +132,7 @@ class TicketMove(RequestBody):
 
 
 class CommentCreate(RequestBody):
-    text: Annotated[str, Field(min_length=1, max_length=4000)]
+    text: Annotated[str, Field(min_length=1, max_length=limits.PARAGRAPH)]
     public: bool = Field(default=False, description="Also send it to the customer.")
 
 
@@ -197,7 +198,7 @@ class TicketEventResponse(ResponseBody):
 
 class ColumnBody(RequestBody):
     name: Name
-    statuses: list[TicketStatus] = Field(min_length=1, max_length=5)
+    statuses: list[TicketStatus] = Field(min_length=1, max_length=len(TicketStatus))
 
     def column(self) -> Column:
         return Column(self.name, tuple(self.statuses))
@@ -206,7 +207,7 @@ class ColumnBody(RequestBody):
 class ColumnsBody(RequestBody):
     columns: list[ColumnBody] | None = Field(
         default=None,
-        max_length=5,
+        max_length=limits.BOARD_COLUMNS,
         description=(
             "Each status must be in exactly one column. Null keeps the current columns, or uses "
             "the defaults for a new board."

@@ -13,6 +13,7 @@ from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryRow,
 )
 from gateway.interface.schemas.common import RequestBody, ResponseBody, read_fields
+from shared.kernel import limits
 
 DeliveryState = Literal["pending", "delivered", "failed"]
 
@@ -68,12 +69,12 @@ class NewWebhookSecret(WebhookSecretResponse):
         return cls(secret=secret, **read_fields(status, WebhookSecretResponse))
 
 
-Url = Annotated[str, Field(max_length=2000, examples=["https://example.com/hooks"])]
+Url = Annotated[str, Field(max_length=limits.URL, examples=["https://example.com/hooks"])]
 Events = Annotated[
     list[str],
-    Field(min_length=1, max_length=100, examples=[["order.paid", "ticket.*"]]),
+    Field(min_length=1, max_length=limits.WEBHOOK_EVENTS, examples=[["order.paid", "ticket.*"]]),
 ]
-Description = Annotated[str, Field(max_length=200)]
+Description = Annotated[str, Field(max_length=limits.WEBHOOK_DESCRIPTION)]
 
 
 class EndpointCreate(RequestBody):

@@ -6,10 +6,19 @@ from uuid import UUID
 from pydantic import ConfigDict, Field, model_validator
 
 from gateway.interface.schemas.common import RequestBody, ResponseBody
-from shared.channels.choices import Choice, Choices
+from shared.channels.choices import (
+    MAX_BUTTON_LENGTH,
+    MAX_CHOICES,
+    MAX_DESCRIPTION_LENGTH,
+    MAX_ID_LENGTH,
+    MAX_TITLE_LENGTH,
+    Choice,
+    Choices,
+)
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, SendId
 
-Text = Annotated[str, Field(min_length=1, max_length=4096)]
+Text = Annotated[str, Field(min_length=1, max_length=limits.MESSAGE)]
 
 
 class WhatsAppSessionResponse(ResponseBody):
@@ -26,7 +35,7 @@ class WhatsAppSessionResponse(ResponseBody):
 
 
 class PairingCodeRequest(RequestBody):
-    phone: str = Field(max_length=40, examples=["+628123456789"])
+    phone: str = Field(max_length=limits.PHONE, examples=["+628123456789"])
 
 
 class PairingCodeResponse(ResponseBody):
@@ -38,9 +47,9 @@ class PasskeyAssertion(RequestBody):
 
     model_config = ConfigDict(extra="ignore")
 
-    id: str = Field(max_length=2000)
-    raw_id: str = Field(alias="rawId", max_length=2000)
-    type: str = Field(default="public-key", max_length=40)
+    id: str = Field(max_length=limits.PASSKEY_ID)
+    raw_id: str = Field(alias="rawId", max_length=limits.PASSKEY_ID)
+    type: str = Field(default="public-key", max_length=limits.PASSKEY_TYPE)
     response: dict[str, Any]
 
 
@@ -50,15 +59,17 @@ class QrResponse(ResponseBody):
 
 
 class ChoiceBody(RequestBody):
-    id: str = Field(max_length=200, description="Returned as `content.row_id` of the answer.")
-    title: str = Field(max_length=24)
-    description: str = Field(default="", max_length=72)
+    id: str = Field(
+        max_length=MAX_ID_LENGTH, description="Returned as `content.row_id` of the answer."
+    )
+    title: str = Field(max_length=MAX_TITLE_LENGTH)
+    description: str = Field(default="", max_length=MAX_DESCRIPTION_LENGTH)
 
 
 class SendBody(RequestBody):
     """A message to an existing conversation, or to a phone number, which finds or opens one."""
 
-    to: str | None = Field(default=None, max_length=40, examples=["+628123456789"])
+    to: str | None = Field(default=None, max_length=limits.PHONE, examples=["+628123456789"])
     conversation_id: UUID | None = None
     channel_id: UUID | None = Field(
         default=None,
@@ -67,12 +78,12 @@ class SendBody(RequestBody):
     text: Text
     choices: list[ChoiceBody] = Field(
         default=[],
-        max_length=10,
+        max_length=MAX_CHOICES,
         description="Up to three short titles go as buttons, others as a list. A channel without "
         "buttons sends numbered lines.",
     )
     list_label: str = Field(
-        default="Menu", max_length=20, description="The button that opens a list."
+        default="Menu", max_length=MAX_BUTTON_LENGTH, description="The button that opens a list."
     )
 
     def offered(self) -> Choices | None:

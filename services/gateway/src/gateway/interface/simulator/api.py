@@ -32,6 +32,7 @@ from gateway.interface.simulator.access import MaybeCaller, Shop, Simulator, is_
 from gateway.interface.simulator.delivery import Delivery
 from gateway.interface.simulator.events import CHANGED, topic
 from shared.channels.addresses import ChatAddress, normalise, phone_of
+from shared.kernel import limits
 
 router = APIRouter(prefix="/simulator/api", tags=["simulator"], responses=errors(401, 404))
 
@@ -69,7 +70,7 @@ async def get_info(
 
 @router.get("/tenants/{tenant}/catalogue")
 async def list_catalogue(
-    request: Request, shop: Shop, search: Annotated[str, Query(max_length=100)] = ""
+    request: Request, shop: Shop, search: Annotated[str, Query(max_length=limits.SEARCH)] = ""
 ) -> SimulatorCatalogueResponse:
     """List variants on sale, as a customer sees them in the shop's WhatsApp catalogue."""
     found = await get_container(request).catalogue_search.search(shop.tenant_id, search, limit=30)
@@ -104,7 +105,7 @@ async def list_messages(
     shop: Shop,
     address: Address,
     simulator: Simulator,
-    after: Annotated[str | None, Query(max_length=256)] = None,
+    after: Annotated[str | None, Query(max_length=limits.MESSAGE_ID)] = None,
 ) -> ChatResponse:
     """List a simulated chat's latest 200 messages, oldest first."""
     chat = await simulator.chat(shop, address, after=after)
@@ -165,7 +166,7 @@ async def get_file(
     native_id: str,
     shop: Shop,
     simulator: Simulator,
-    range: Annotated[str | None, Header(max_length=100)] = None,
+    range: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> Response:
     """Download an attachment from a simulated chat.
 

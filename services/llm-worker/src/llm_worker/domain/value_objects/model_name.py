@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 
@@ -18,7 +19,11 @@ class ModelName:
 
     def __post_init__(self) -> None:
         name = self.value
-        if not 1 <= len(name) <= 200 or name != name.strip() or not name.isprintable():
+        if (
+            not 1 <= len(name) <= limits.MODEL_NAME
+            or name != name.strip()
+            or not name.isprintable()
+        ):
             raise InvalidModelName
 
     def __str__(self) -> str:

@@ -29,6 +29,7 @@ from llm_worker.infrastructure.llm.errors import ModelRefused
 from llm_worker.infrastructure.llm.model_call import ModelCaller, ModelReply
 from llm_worker.infrastructure.llm.response_validator import InvalidResponse, checked_response
 from llm_worker.infrastructure.llm.structured import F, OutputSchema, best_method
+from shared.kernel import limits
 
 Monotonic = Callable[[], float]
 
@@ -120,8 +121,8 @@ class Verdict(BaseModel):
     model_config = ConfigDict(extra="ignore")
 
     verdict: Literal["allowed", "violation"]
-    categories: list[str] = Field(default_factory=list, max_length=20)
-    reason: str = Field(default="", max_length=1000)
+    categories: list[str] = Field(default_factory=list, max_length=limits.VERDICT_CATEGORIES)
+    reason: str = Field(default="", max_length=limits.VERDICT_REASON)
 
 
 class Route(BaseModel):

@@ -20,9 +20,8 @@ from commerce_agent.domain.entities.channel import (
     was_made_by_setup,
 )
 from commerce_agent.domain.services.optimistic_lock import expect_version
-from commerce_agent.domain.value_objects.text import BadText
+from commerce_agent.domain.value_objects.text import require_secret
 from shared.kernel.clock import Clock
-from shared.kernel.errors import Detail
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security.crypto import KeyRing
 
@@ -195,17 +194,5 @@ def _encrypt(
 ) -> bytes | None:
     if secret is None:
         return None
-    # An API key is sent in an HTTP header, so it must be printable ASCII.
-    if (
-        not 1 <= len(secret) <= MAX_SECRET_LENGTH
-        or not secret.isascii()
-        or not secret.isprintable()
-    ):
-        field = _FIELD_NAMES[column]
-        detail = Detail(
-            "%(field)s must be 1 to %(limit)s printable characters",
-            field=field,
-            limit=MAX_SECRET_LENGTH,
-        )
-        raise BadText(detail, field=field)
+    require_secret(secret, field=_FIELD_NAMES[column])
     return cipher.seal(secret, column=column, channel_id=channel_id)

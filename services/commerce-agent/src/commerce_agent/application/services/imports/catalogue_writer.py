@@ -45,6 +45,7 @@ from commerce_agent.domain.value_objects.axes import validate_axes
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, DomainError
 from shared.kernel.ids import TenantId, new_id
 from shared.media.shop import may_choose
@@ -131,7 +132,7 @@ class CatalogueWriter:
     def _readers(self) -> Readers:
         return {
             "sku": read_code,
-            "name": lambda cell: tidy_line(cell_text(cell), longest=10_000),
+            "name": lambda cell: tidy_line(cell_text(cell), longest=limits.RAW_TEXT),
             "variant": cell_text,
             "category": cell_text,
             "description": cell_text,

@@ -25,6 +25,7 @@ from commerce_agent.domain.services.imports.cells import (
     read_long_code,
 )
 from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, tidy_line
+from shared.kernel import limits
 from shared.kernel.errors import Detail
 
 GENERATED_SKU: Final = "generated_sku"
@@ -295,7 +296,7 @@ def _covers(name: str, options: Sequence[_Option]) -> bool:
 
 
 def _attribute_name(column: Column) -> str:
-    return column.name.strip("*: ")[:50]
+    return column.name.strip("*: ")[: limits.ATTRIBUTE_NAME]
 
 
 def _json_attributes(cell: Cell) -> dict[str, str]:

@@ -18,6 +18,7 @@ from commerce_agent.application.services.imports.table import (
 )
 from commerce_agent.domain.services.imports.cells import BadCell, Cell, read_text
 from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel import limits
 from shared.kernel.errors import Detail, DomainError, Invalid
 
 T = TypeVar("T")
@@ -88,7 +89,7 @@ class Row:
 
     def line(self, name: str) -> str:
         """Return the cell as one line of text."""
-        return tidy_line(self.text(name), longest=10_000) if name in self.cells else ""
+        return tidy_line(self.text(name), longest=limits.RAW_TEXT) if name in self.cells else ""
 
     def each(self, name: str) -> Iterator[tuple[Column, "Row"]]:
         """Split a field of several columns into rows of one cell, in the file's order."""

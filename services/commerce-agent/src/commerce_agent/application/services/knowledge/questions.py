@@ -17,7 +17,7 @@ from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.knowledge.terms import topic_of
 from commerce_agent.domain.value_objects.ids import QuestionId
 from commerce_agent.domain.value_objects.role import Role
-from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, paragraph, tidy_line
+from commerce_agent.domain.value_objects.text import paragraph, tidy_line
 from shared.kernel.ids import ConversationId, TenantId
 
 _AUTHOR: Final = "AI"
@@ -73,7 +73,7 @@ class QuestionService:
         Raises:
             QuestionNotFound, BadText: nothing was changed.
         """
-        text = paragraph(text, field="text", longest=PARAGRAPH_LENGTH)
+        text = paragraph(text, field="text")
         async with self.uow(tenant_id) as uow:
             asked = await uow.questions.take(question_id)
             entry = await add_entry(uow, title=title or asked[0].text, text=text, kind=EntryKind.QA)

@@ -23,6 +23,7 @@ from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import line
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority, TicketStatus
 from commerce_agent.domain.value_objects.ticket_texts import SystemText
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 _OPENED_BY: Final = "orders"
@@ -93,7 +94,8 @@ class CorrectionRequests:
         async with self.uow(tenant_id) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
             expect_version(order.version, expected_version)
-            order.decline_request(line(reason, field="reason", longest=500), actor=actor, at=at)
+            reason = line(reason, field="reason", longest=limits.ORDER_REASON)
+            order.decline_request(reason, actor=actor, at=at)
             await resolve_request_ticket(uow, order, actor=actor, at=at)
             if notify:
                 task = notification_task(NotificationKind.CORRECTION_DECLINED, order.id)

@@ -24,6 +24,7 @@ from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
 from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict
 from shared.kernel.money import Money
 
@@ -113,7 +114,8 @@ async def correct_receipt(
         raise BadReceipt("Give another method, bank account or date.", field="method")
     order, at = await uow.orders.get(wrong.order_id), await uow.now()
     applied, unapplied = wrong.applied, wrong.balance.unapplied
-    await _void(uow, wrong, reason=optional_line(reason, field="reason"), actor=actor, at=at)
+    reason = optional_line(reason, field="reason", longest=limits.REASON)
+    await _void(uow, wrong, reason=reason, actor=actor, at=at)
     payment = await enter_receipt(
         uow, order, details, applied=applied, unapplied=unapplied, rng=rng, at=at, corrects=wrong.id
     )

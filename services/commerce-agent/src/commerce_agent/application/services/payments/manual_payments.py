@@ -43,6 +43,7 @@ from commerce_agent.domain.services.receipt_shares import (
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentStatus
 from commerce_agent.domain.value_objects.text import line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
@@ -153,7 +154,7 @@ class ManualPaymentService:
 
         Raises `OrderNotFound`, `AlreadyPaid`, `NothingToPay`, `CannotWaive`, `BadText`.
         """
-        reason = line(reason, field="reason")
+        reason = line(reason, field="reason", longest=limits.REASON)
         async with self.uow(tenant_id) as uow:
             order, at = await uow.orders.get(order_id), await uow.now()
             require_payable(order)
@@ -223,7 +224,7 @@ class ManualPaymentService:
 
         Raises `OrderNotFound`, `PaymentNotFound`, `NothingToReverse`, `SeveralPayments`, `BadText`.
         """
-        reason = line(reason, field="reason")
+        reason = line(reason, field="reason", longest=limits.REASON)
         async with self.uow(tenant_id) as uow:
             seen = await find_reversible(uow, order_id, payment_id)
         async with self.uow(tenant_id) as uow:

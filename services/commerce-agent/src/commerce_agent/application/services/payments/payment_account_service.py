@@ -23,9 +23,9 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.optimistic_lock import VersionConflict, expect_version
 from commerce_agent.domain.value_objects.ids import PaymentAccountId
 from commerce_agent.domain.value_objects.payments import PaymentProvider
-from commerce_agent.domain.value_objects.text import BadText
+from commerce_agent.domain.value_objects.text import require_secret
 from shared.kernel.clock import Clock
-from shared.kernel.errors import Detail, DomainError
+from shared.kernel.errors import DomainError
 from shared.kernel.ids import TenantId, new_id
 from shared.security.crypto import KeyRing, TenantCipher
 
@@ -279,17 +279,8 @@ def _expect_environment(provider: PaymentProvider, key: str, *, is_production: b
 def _encrypt(
     cipher: PaymentAccountSecrets, column: str, secret: str, account_id: PaymentAccountId
 ) -> bytes:
-    _expect_printable(column, secret)
+    require_secret(secret, field=column.removesuffix("_ciphertext"))
     return cipher.seal(secret, column=column, account_id=account_id)
-
-
-def _expect_printable(column: str, secret: str) -> None:
-    # The secret is sent in an HTTP header, so it must be printable ASCII.
-    if not 1 <= len(secret) <= 500 or not secret.isascii() or not secret.isprintable():
-        field = column.removesuffix("_ciphertext")
-        raise BadText(
-            Detail("%(field)s must be 1 to 500 printable characters", field=field), field=field
-        )
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,6 +12,7 @@ from commerce_agent.domain.entities.payment_proof import NoProofWaiting, ProofSt
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.payments import ManualMethod
 from commerce_agent.domain.value_objects.text import line
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -58,7 +59,7 @@ class PaymentProofService:
 
         Raises `OrderNotFound`, `NoProofWaiting`, `BadText`.
         """
-        reason = line(reason, field="reason")
+        reason = line(reason, field="reason", longest=limits.REASON)
         return await self._close(tenant_id, order_id, ProofStatus.REJECTED, actor, reason)
 
     async def dismiss(self, tenant_id: TenantId, order_id: OrderId, *, actor: str) -> Order:

@@ -14,6 +14,7 @@ from commerce_agent.domain.entities.payment import Payment, new_reference
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import BankAccount, ManualMethod
 from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 
@@ -46,7 +47,7 @@ class ReceiptDetails:
         if self.paid_at is not None and self.paid_at < _EARLIEST_DATE:
             raise BadReceipt("The date of the payment is too long ago.", field="paid_at")
         accounts = (await uow.tenants.get(uow.tx.tenant_id)).payment_settings.bank_accounts
-        note = optional_line(self.note, field="note")
+        note = optional_line(self.note, field="note", longest=limits.PAYMENT_NOTE)
         return replace(self, note=note, paid_into=self._account_among(accounts))
 
     def _account_among(self, accounts: tuple[BankAccount, ...]) -> str:

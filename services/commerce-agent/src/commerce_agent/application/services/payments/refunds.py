@@ -23,6 +23,7 @@ from commerce_agent.domain.value_objects.pricing import (
     SurplusFirst,
 )
 from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict
 
 
@@ -43,7 +44,8 @@ class RefundRequest:
     restock: bool | None = None
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "reason", optional_line(self.reason, field="reason", longest=200))
+        reason = optional_line(self.reason, field="reason", longest=limits.REASON)
+        object.__setattr__(self, "reason", reason)
 
 
 async def orders_concerned(uow: UnitOfWork, order_ids: Iterable[OrderId]) -> set[OrderId]:

@@ -30,6 +30,7 @@ from commerce_agent.domain.services.delivery.tracking_numbers import (
 from commerce_agent.domain.services.imports.cells import BadCell, read_code
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, DomainError, Invalid, NotFound
 from shared.kernel.ids import TenantId
 
@@ -79,7 +80,7 @@ class TrackingService:
 
         Raises `OrderNotFound`, `BadText`, `BadCell`, `NotAParcel`, `AlreadyBooked`, `NotShipped`.
         """
-        words = line(tracking, field="tracking", longest=100).split()
+        words = line(tracking, field="tracking", longest=limits.TRACKING_NUMBER).split()
         tracking = " ".join(map(read_code, words))
         async with self.uow(tenant_id) as uow:
             order = await _lock_parcel(uow, order_id, tracking)

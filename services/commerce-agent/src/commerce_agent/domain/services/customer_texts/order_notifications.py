@@ -9,6 +9,7 @@ from commerce_agent.domain.services.text.splitting import MAX_PART_LENGTH
 from commerce_agent.domain.value_objects.selling import initials
 from commerce_agent.domain.value_objects.text import paragraph
 from llm_worker.domain.services.template_renderer import find_placeholders, render
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 
@@ -282,7 +283,7 @@ def validate_notification_template(template: str) -> str:
         InvalidTemplate: a placeholder is malformed.
         UnknownPlaceholder: a placeholder is not in `PLACEHOLDERS`.
     """
-    cleaned = paragraph(template, field="text", longest=2000)
+    cleaned = paragraph(template, field="text", longest=limits.NOTIFICATION_TEXT)
     require_known_placeholders(cleaned, PLACEHOLDERS)
     return cleaned
 

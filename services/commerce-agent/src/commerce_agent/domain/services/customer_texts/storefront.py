@@ -15,13 +15,14 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Final
 
+from shared.kernel import limits
 from shared.kernel.cart import MAX_CART_ITEMS, Cart, CartItem, CartOrigin
 
 _WORDS: Final = {
     "id": ("Halo {shop}, saya mau pesan:", "Dari katalog {url}"),
     "en": ("Hello {shop}, I would like to order:", "From the catalogue {url}"),
 }
-_SKU: Final = re.compile(r"\[#([A-Za-z0-9._/-]{1,64})\]")
+_SKU: Final = re.compile(rf"\[#([A-Za-z0-9._/-]{{1,{limits.SKU}}})\]")
 _QUANTITY: Final = re.compile(r"([0-9]{1,6}) ?[x×] (.+)", re.IGNORECASE)
 _PAGE: Final = re.compile(r"/shop/([a-z0-9-]+)", re.IGNORECASE)
 _UNREADABLE: Final = 0

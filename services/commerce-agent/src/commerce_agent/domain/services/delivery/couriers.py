@@ -10,6 +10,7 @@ from typing import Final
 from commerce_agent.domain.value_objects.delivery import ShippingQuote
 from commerce_agent.domain.value_objects.phone import parse_phone
 from commerce_agent.domain.value_objects.text import optional_line, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.money import Money
 
@@ -86,9 +87,13 @@ class CourierAccount:
     def __post_init__(self) -> None:
         phone = self.contact_phone.strip()
         origin = {
-            "contact_name": optional_line(self.contact_name, field="contact_name", longest=100),
+            "contact_name": optional_line(
+                self.contact_name, field="contact_name", longest=limits.CONTACT_NAME
+            ),
             "contact_phone": phone and parse_phone(phone),
-            "origin_address": paragraph(self.origin_address, field="origin_address", longest=500),
+            "origin_address": paragraph(
+                self.origin_address, field="origin_address", longest=limits.ADDRESS
+            ),
         }
         if any(origin.values()) and not all(origin.values()):
             raise BadCourierAccount("give the pick-up name, phone and address together, or none")

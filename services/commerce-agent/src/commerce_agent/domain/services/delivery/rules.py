@@ -15,6 +15,7 @@ from commerce_agent.domain.services.delivery.regions import Level, Region
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.delivery import Delivery
 from commerce_agent.domain.value_objects.text import line, lines, optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 
 MAX_ENTRIES: Final = 100
@@ -55,7 +56,9 @@ class Area:
 
     def __post_init__(self) -> None:
         for name in ("cities", "districts", "postal_codes"):
-            entries = lines(getattr(self, name), field=name, most=MAX_ENTRIES, longest=100)
+            entries = lines(
+                getattr(self, name), field=name, most=MAX_ENTRIES, longest=limits.PLACE_NAME
+            )
             object.__setattr__(self, name, tuple(dict.fromkeys(entries)))
 
     @classmethod
@@ -173,7 +176,7 @@ class Zone:
     """True if couriers serve the zone, and its fee applies only without their rates."""
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "name", line(self.name, field="name", longest=50))
+        object.__setattr__(self, "name", line(self.name, field="name", longest=limits.ZONE_NAME))
         if not self.area:
             raise BadDeliveryRules("a zone needs at least one place")
         if not (0 <= self.fee <= MAX_FEE and 0 <= self.fee_per_kg <= MAX_FEE):

@@ -10,6 +10,7 @@ from typing import Any, Final, TypeAlias
 
 from commerce_agent.domain.entities.variant import MAX_WEIGHT_GRAMS
 from commerce_agent.domain.value_objects.locale import minor_digits
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 from shared.kernel.money import Money
 
@@ -263,7 +264,6 @@ class _TextParser(HTMLParser):
             self.parts.append(data)
 
 
-_MAX_LENGTH: Final = 64
 _HASH_LENGTH: Final = 6
 _SPACING: Final = re.compile(r"(?:\s+/\s+|[\s-])+")
 
@@ -283,10 +283,10 @@ def make_sku(product: str, variant: str = "") -> str:
         for part in parts
     ]
     sku = ".".join(filter(None, plain))
-    if plain == parts and all(plain) and len(sku) <= _MAX_LENGTH:
+    if plain == parts and all(plain) and len(sku) <= limits.SKU:
         return sku
     digest = hashlib.sha256("\n".join(parts).encode()).hexdigest()[:_HASH_LENGTH].upper()
-    return f"{sku[: _MAX_LENGTH - _HASH_LENGTH - 1]}-{digest}".lstrip("-")
+    return f"{sku[: limits.SKU - _HASH_LENGTH - 1]}-{digest}".lstrip("-")
 
 
 _GRAMS_PER_UNIT: Final = {

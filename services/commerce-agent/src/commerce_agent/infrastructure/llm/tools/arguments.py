@@ -4,6 +4,8 @@ from typing import Annotated
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from shared.kernel import limits
+
 
 class ToolArguments(BaseModel):
     """Only the fields that are declared, each of its own type: whatever else a model makes up
@@ -15,10 +17,14 @@ class ToolArguments(BaseModel):
 class WithReply(ToolArguments):
     """Arguments that may carry the turn's reply, which saves a model call."""
 
-    reply: Annotated[str | None, Field(max_length=2000)] = None
+    reply: Annotated[str | None, Field(max_length=limits.AGENT_REPLY)] = None
 
 
-Handle = Annotated[str, Field(max_length=12, pattern=r"^[pP]\d{1,6}[a-zA-Z]{0,3}$")]
+Handle = Annotated[
+    str, Field(max_length=limits.AGENT_HANDLE, pattern=r"^[pP]\d{1,6}[a-zA-Z]{0,3}$")
+]
 """A code that was shown: p1 is a product, p1a a variant of it."""
 
-OrderNumber = Annotated[str, Field(max_length=30, pattern=r"^[A-Za-z0-9]{1,8}-\d{4}-\d{4,9}$")]
+OrderNumber = Annotated[
+    str, Field(max_length=limits.ORDER_NUMBER, pattern=r"^[A-Za-z0-9]{1,8}-\d{4}-\d{4,9}$")
+]

@@ -8,11 +8,12 @@ from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, ToolArguments
+from shared.kernel import limits
 
 
 class SearchProducts(ToolArguments):
-    query: Annotated[str, Field(max_length=200)]
-    category: Annotated[str | None, Field(max_length=100)] = None
+    query: Annotated[str, Field(max_length=limits.PRODUCT_QUERY)]
+    category: Annotated[str | None, Field(max_length=limits.CATEGORY)] = None
 
 
 class OneProduct(ToolArguments):

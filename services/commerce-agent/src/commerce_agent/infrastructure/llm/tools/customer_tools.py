@@ -8,6 +8,7 @@ from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from shared.kernel import limits
 
 
 class NoArguments(ToolArguments):
@@ -15,10 +16,10 @@ class NoArguments(ToolArguments):
 
 
 class UpdateCustomerProfile(ToolArguments):
-    name: Annotated[str | None, Field(max_length=200)] = None
+    name: Annotated[str | None, Field(max_length=limits.NAME)] = None
     language: Literal["id", "en"] | None = None
-    address: Annotated[str | None, Field(max_length=500)] = None
-    note: Annotated[str | None, Field(max_length=500)] = None
+    address: Annotated[str | None, Field(max_length=limits.ADDRESS)] = None
+    note: Annotated[str | None, Field(max_length=limits.AGENT_NOTE)] = None
 
 
 class StopMessages(ToolArguments):

@@ -8,10 +8,11 @@ from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import Handle, WithReply
+from shared.kernel import limits
 
 
 class QuoteShipping(WithReply):
-    place: Annotated[str, Field(min_length=1, max_length=500)]
+    place: Annotated[str, Field(min_length=1, max_length=limits.ADDRESS)]
     product: Handle | None = None
     quantity: Annotated[int, Field(ge=1, le=100_000)] = 1
 

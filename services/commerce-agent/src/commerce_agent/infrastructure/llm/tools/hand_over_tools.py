@@ -8,13 +8,14 @@ from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import WithReply
+from shared.kernel import limits
 
 HAND_OVER = "hand_over_to_human"
 
 
 class HandOverToHuman(WithReply):
-    reason: Annotated[str, Field(min_length=1, max_length=200)]
-    summary: Annotated[str, Field(min_length=1, max_length=1000)]
+    reason: Annotated[str, Field(min_length=1, max_length=limits.REASON)]
+    summary: Annotated[str, Field(min_length=1, max_length=limits.AGENT_SUMMARY)]
 
 
 def hand_over_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:

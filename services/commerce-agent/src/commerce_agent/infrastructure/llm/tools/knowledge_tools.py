@@ -8,16 +8,17 @@ from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from shared.kernel import limits
 
 SEARCH_KNOWLEDGE = "search_knowledge"
 
 
 class SearchKnowledge(ToolArguments):
-    query: Annotated[str, Field(min_length=1, max_length=1000)]
+    query: Annotated[str, Field(min_length=1, max_length=limits.KNOWLEDGE_QUERY)]
 
 
 class AskStaff(ToolArguments):
-    question: Annotated[str, Field(min_length=1, max_length=300)]
+    question: Annotated[str, Field(min_length=1, max_length=limits.KNOWLEDGE_TITLE)]
 
 
 def knowledge_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:

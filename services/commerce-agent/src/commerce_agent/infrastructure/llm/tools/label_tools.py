@@ -8,13 +8,14 @@ from pydantic import Field
 
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.infrastructure.llm.tools.arguments import ToolArguments
+from shared.kernel import limits
 
-Name = Annotated[str, Field(min_length=1, max_length=60)]
+Name = Annotated[str, Field(min_length=1, max_length=limits.LABEL_NAME)]
 
 
 class LabelConversation(ToolArguments):
-    labels: Annotated[list[Name], Field(min_length=1, max_length=5)]
-    reason: Annotated[str, Field(max_length=300)] = ""
+    labels: Annotated[list[Name], Field(min_length=1, max_length=limits.AGENT_LABELS)]
+    reason: Annotated[str, Field(max_length=limits.LABEL_TEXT)] = ""
 
 
 class RemoveLabel(ToolArguments):
@@ -26,8 +27,8 @@ class NoArguments(ToolArguments):
 
 
 class CreateTicket(ToolArguments):
-    subject: Annotated[str, Field(min_length=1, max_length=150)]
-    description: Annotated[str, Field(min_length=1, max_length=2000)]
+    subject: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_SUBJECT)]
+    description: Annotated[str, Field(min_length=1, max_length=limits.AGENT_TICKET_TEXT)]
 
 
 def label_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:

@@ -8,6 +8,7 @@ from pydantic import Field, model_validator
 
 from commerce_agent.application.agent_tools.basket_lines import WantedChange, WantedReturn
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_return import MAX_NOTE, ReturnReason
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
@@ -16,6 +17,7 @@ from commerce_agent.infrastructure.llm.tools.arguments import (
     WithReply,
 )
 from commerce_agent.infrastructure.llm.tools.order_tools import LineCode, Quantity
+from shared.kernel import limits
 
 
 class OrderedItem(ToolArguments):
@@ -42,16 +44,16 @@ class ReturnedItem(OrderedItem):
 
 class RequestOrderChange(WithReply):
     order: OrderNumber | None = None
-    address: Annotated[str | None, Field(max_length=500)] = None
-    recipient: Annotated[str | None, Field(max_length=100)] = None
-    recipient_phone: Annotated[str | None, Field(max_length=40)] = None
-    time: Annotated[str | None, Field(max_length=100)] = None
-    items: Annotated[list[ChangedItem], Field(max_length=50)] = []
+    address: Annotated[str | None, Field(max_length=limits.ADDRESS)] = None
+    recipient: Annotated[str | None, Field(max_length=limits.CONTACT_NAME)] = None
+    recipient_phone: Annotated[str | None, Field(max_length=limits.PHONE)] = None
+    time: Annotated[str | None, Field(max_length=limits.AGENT_CHOICE)] = None
+    items: Annotated[list[ChangedItem], Field(max_length=MAX_LINES)] = []
 
 
 class RequestReturn(WithReply):
     order: OrderNumber | None = None
-    items: Annotated[list[ReturnedItem], Field(max_length=50)] = []
+    items: Annotated[list[ReturnedItem], Field(max_length=MAX_LINES)] = []
 
 
 def order_request_tools(executors: Mapping[str, ToolExecutor]) -> list[BaseTool]:

@@ -8,21 +8,24 @@ from pydantic import Field, model_validator
 
 from commerce_agent.application.agent_tools.basket_lines import WantedLine
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
+from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
     OrderNumber,
     ToolArguments,
     WithReply,
 )
+from shared.kernel import limits
 
 CONFIRM = "confirm_order"
 REPLY = "reply"
 """The argument that carries the turn's reply. The runner reads it; executors never see it."""
 
 Quantity = Annotated[int, Field(ge=1, le=100_000)]
-Options = Annotated[list[Annotated[str, Field(max_length=110)]], Field(max_length=30)]
-LineNote = Annotated[str, Field(max_length=200)]
-LineCode = Annotated[str | None, Field(max_length=12)]
+Option = Annotated[str, Field(max_length=limits.AGENT_OPTION)]
+Options = Annotated[list[Option], Field(max_length=limits.AGENT_OPTIONS)]
+LineNote = Annotated[str, Field(max_length=limits.LINE_NOTE)]
+LineCode = Annotated[str | None, Field(max_length=limits.AGENT_HANDLE)]
 
 
 class Nothing(ToolArguments):
@@ -46,7 +49,7 @@ class Item(ToolArguments):
 
 
 class AddToOrder(BasketChange):
-    items: Annotated[list[Item], Field(max_length=50)] = []
+    items: Annotated[list[Item], Field(max_length=MAX_LINES)] = []
     product: Handle | None = None
     quantity: Quantity | None = None
 
@@ -73,21 +76,29 @@ class RemoveFromOrder(BasketChange):
 
 class QuoteTotal(BasketChange):
     delivery: Literal["shipping", "pick_up", "last_address"] | None = None
-    address: Annotated[str | None, Field(max_length=500)] = None
-    note: Annotated[str | None, Field(max_length=500, description="Replaces the old")] = None
-    voucher: Annotated[str | None, Field(max_length=64, description="Code, or 'none'")] = None
-    payment: Annotated[str | None, Field(max_length=100)] = None
-    courier: Annotated[str | None, Field(max_length=100)] = None
-    recipient: Annotated[str | None, Field(max_length=100)] = None
-    recipient_phone: Annotated[str | None, Field(max_length=40)] = None
-    time: Annotated[str | None, Field(max_length=100)] = None
-    sender: Annotated[str | None, Field(max_length=100, description="A dropshipper")] = None
-    sender_phone: Annotated[str | None, Field(max_length=40)] = None
+    address: Annotated[str | None, Field(max_length=limits.ADDRESS)] = None
+    note: Annotated[
+        str | None, Field(max_length=limits.ORDER_NOTE, description="Replaces the old")
+    ] = None
+    voucher: Annotated[
+        str | None, Field(max_length=limits.TYPED_VOUCHER_CODE, description="Code, or 'none'")
+    ] = None
+    payment: Annotated[str | None, Field(max_length=limits.AGENT_CHOICE)] = None
+    courier: Annotated[str | None, Field(max_length=limits.COURIER_SERVICE)] = None
+    recipient: Annotated[str | None, Field(max_length=limits.CONTACT_NAME)] = None
+    recipient_phone: Annotated[str | None, Field(max_length=limits.PHONE)] = None
+    time: Annotated[str | None, Field(max_length=limits.AGENT_CHOICE)] = None
+    sender: Annotated[
+        str | None, Field(max_length=limits.CONTACT_NAME, description="A dropshipper")
+    ] = None
+    sender_phone: Annotated[str | None, Field(max_length=limits.PHONE)] = None
 
 
 class ConfirmOrder(WithReply):
-    consent: Annotated[str | None, Field(max_length=500)] = None
-    note: Annotated[str | None, Field(max_length=200, description="A wish, not the yes")] = None
+    consent: Annotated[str | None, Field(max_length=limits.LAST_MESSAGE)] = None
+    note: Annotated[
+        str | None, Field(max_length=limits.LINE_NOTE, description="A wish, not the yes")
+    ] = None
 
 
 class OneOrder(ToolArguments):

@@ -35,6 +35,7 @@ from commerce_agent.infrastructure.persistence.alerts.tables import (
 )
 from commerce_agent.infrastructure.persistence.tenants.members import memberships
 from commerce_agent.infrastructure.persistence.webhooks.secrets import cipher_of
+from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
@@ -127,7 +128,7 @@ class SqlAlertSettings:
                 "member_id": member_id,
                 "p256dh": subscription.p256dh,
                 "auth_ciphertext": cipher.seal(subscription.auth, **AUTH_SECRET, row=member_id),
-                "name": tidy_line(name, longest=80),
+                "name": tidy_line(name, longest=limits.DEVICE_NAME),
             }
             saved = await tx.connection.execute(
                 insert(devices)

@@ -41,6 +41,7 @@ from commerce_agent.infrastructure.persistence.catalogue.search_sql import (
     match_statement,
 )
 from commerce_agent.infrastructure.persistence.tables import search_synonyms
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.driver.prepared import Prepared
@@ -61,8 +62,10 @@ class SqlSearchSynonyms:
         rows = [
             {
                 "tenant_id": tenant_id,
-                "word": line(word, field="word", longest=60).casefold(),
-                "means": list(lines(means, field="means", most=20, longest=60)),
+                "word": line(word, field="word", longest=limits.SYNONYM).casefold(),
+                "means": list(
+                    lines(means, field="means", most=limits.SYNONYMS, longest=limits.SYNONYM)
+                ),
             }
             for word, means in synonyms.items()
         ]

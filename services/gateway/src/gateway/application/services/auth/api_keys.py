@@ -15,6 +15,7 @@ from gateway.domain.entities.api_key import (
     GrantExceedsCaller,
     validate_scopes,
 )
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Detail
 from shared.kernel.ids import TenantId, new_id
@@ -78,7 +79,7 @@ class ApiKeyService:
         """
         if expires_at is not None and expires_at <= utc_now():
             raise ExpiryInPast
-        name = line(name, field="name", longest=80)
+        name = line(name, field="name", longest=limits.API_KEY_NAME)
         granted = validate_scopes(scopes, operator=False)
         if by is not None:
             by.require_may_grant(granted)

@@ -21,6 +21,7 @@ from gateway.application.ports.auth import Accounts
 from gateway.application.ports.setup import SetupStore
 from gateway.application.services.auth.passwords import Passwords
 from gateway.domain.entities.staff import check_password
+from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.errors import NotFound
 from shared.kernel.ids import ChannelId, TenantId, new_id
@@ -108,7 +109,7 @@ class ShopOpening:
             language=shop.language,
             at=at,
         )
-        name = line(shop.owner_name, field="owner_name", longest=80)
+        name = line(shop.owner_name, field="owner_name", longest=limits.MEMBER_NAME)
         email = normalize_email(shop.email)
         hashed = await self.passwords.hash(check_password(shop.password))
         owner = Member.add(

@@ -42,6 +42,7 @@ from gateway.interface.schemas.common import (
     set_etag,
 )
 from gateway.wiring.container import BroadcastServices
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId
 
 
@@ -74,11 +75,15 @@ class BroadcastPreviewBody(RequestBody):
         default=None, description="Send `text` as the caption of this product's main photo."
     )
     poster: str = Field(
-        default="", max_length=200, description="The path of a poster uploaded in the console."
+        default="",
+        max_length=limits.BROADCAST_IMAGE,
+        description="The path of a poster uploaded in the console.",
     )
     template_id: WhatsAppTemplateId | None = None
     template_values: dict[str, str] = Field(
-        default={}, max_length=50, description="The template's other variables, by name."
+        default={},
+        max_length=limits.TEMPLATE_VALUES,
+        description="The template's other variables, by name.",
     )
     audience: AudienceBody = AudienceBody()
 
@@ -90,7 +95,7 @@ class BroadcastPreviewBody(RequestBody):
 class BroadcastBody(BroadcastPreviewBody):
     """All settings of a broadcast."""
 
-    name: str = Field(max_length=100, description="Only staff see it.")
+    name: str = Field(max_length=limits.BROADCAST_NAME, description="Only staff see it.")
     per_minute: int | None = Field(default=None, description="Null is the number's default.")
     daily_limit: int | None = Field(default=None, description="Null is the number's default.")
     respects_quiet_hours: bool = True
@@ -101,7 +106,7 @@ class BroadcastSchedule(RequestBody):
 
 
 class BroadcastTest(RequestBody):
-    phone: str = Field(max_length=40)
+    phone: str = Field(max_length=limits.PHONE)
 
 
 class BroadcastTestResponse(ResponseBody):

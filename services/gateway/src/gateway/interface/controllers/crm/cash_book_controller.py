@@ -28,13 +28,14 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download, sheet_responses
 from gateway.interface.schemas.common import Cursor, Limit, PageOf
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
     prefix="/v1/crm/tenants/{tenant_id}/reports", tags=["reports"], route_class=ApiRoute
 )
 
-Name = Annotated[str | None, Query(max_length=200, pattern=r"^[^\x00]*$")]
+Name = Annotated[str | None, Query(max_length=limits.NAME, pattern=r"^[^\x00]*$")]
 FirstDay = Annotated[
     date | None, Query(alias="from", description="The first day; by default 29 days before `to`.")
 ]

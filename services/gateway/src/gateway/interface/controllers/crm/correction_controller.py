@@ -32,6 +32,7 @@ from gateway.interface.schemas.common import (
 from gateway.interface.schemas.options import Options
 from gateway.interface.schemas.orders import LocationBody, OrderResponse
 from gateway.interface.schemas.pricing import ShippingFeeBody, minor_units
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -49,7 +50,9 @@ class CorrectionTerms(RequestBody):
     shipping_fee: ShippingFeeBody | None = None
     keep_shipping_fee: bool = False
     shipping_service: str = Field(
-        default="", max_length=100, description="Such as `jne:reg`. By default the order's own."
+        default="",
+        max_length=limits.COURIER_SERVICE,
+        description="Such as `jne:reg`. By default the order's own.",
     )
     expected_total: MoneyAmount | None = Field(
         default=None, description="Returns 409 `recap_outdated` if the new total is another."
@@ -79,9 +82,9 @@ class CorrectionTerms(RequestBody):
 class RecipientBody(CorrectionTerms):
     """A field that is left out stays as it is. An empty name or phone means the customer's."""
 
-    name: str | None = Field(default=None, max_length=100)
-    phone: str | None = Field(default=None, max_length=40)
-    address: str | None = Field(default=None, max_length=500)
+    name: str | None = Field(default=None, max_length=limits.CONTACT_NAME)
+    phone: str | None = Field(default=None, max_length=limits.PHONE)
+    address: str | None = Field(default=None, max_length=limits.ADDRESS)
     location: LocationBody | None = Field(default=None, description="A new address drops the old.")
 
     def request(self) -> CorrectionRequest:
@@ -136,7 +139,7 @@ class Approval(CorrectionTerms):
 
 
 class DeclineRequest(RequestBody):
-    reason: str = Field(max_length=500, description="The customer reads it.")
+    reason: str = Field(max_length=limits.ORDER_REASON, description="The customer reads it.")
     notify: bool = True
 
 

@@ -29,15 +29,16 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
 class CustomerCreate(RequestBody):
-    name: str | None = Field(default=None, max_length=200)
-    phone: str | None = Field(default=None, max_length=40)
-    address: str | None = Field(default=None, max_length=500)
-    language: str | None = Field(default=None, max_length=2)
-    note: str | None = Field(default=None, max_length=2000)
+    name: str | None = Field(default=None, max_length=limits.NAME)
+    phone: str | None = Field(default=None, max_length=limits.PHONE)
+    address: str | None = Field(default=None, max_length=limits.ADDRESS)
+    language: str | None = Field(default=None, max_length=limits.LANGUAGE)
+    note: str | None = Field(default=None, max_length=limits.CUSTOMER_NOTE)
 
 
 class CustomerUpdate(CustomerCreate):
@@ -92,7 +93,7 @@ async def list_customers(
     limit: Limit = 50,
     cursor: Cursor = None,
     search: Annotated[
-        str | None, Query(max_length=100, description="Part of a name or number.")
+        str | None, Query(max_length=limits.SEARCH, description="Part of a name or number.")
     ] = None,
 ) -> PageOf[CustomerResponse]:
     """List customers, newest first."""

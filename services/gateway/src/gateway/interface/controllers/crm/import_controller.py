@@ -23,6 +23,7 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import file_body, sheet_download, sheet_responses, spooled_body
 from gateway.interface.schemas.common import ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
@@ -117,7 +118,7 @@ async def import_options(
     column: Annotated[
         list[str] | None,
         Query(
-            max_length=100,
+            max_length=limits.IMPORT_COLUMNS,
             description="Map a column as `HEADER=FIELD`, such as `Harga Ecer=price`, `#3=name` "
             "or `Jumlah=ignore`. Repeat it for each column; the others are detected.",
         ),

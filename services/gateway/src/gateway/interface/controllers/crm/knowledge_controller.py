@@ -33,6 +33,7 @@ from gateway.interface.schemas.knowledge import (
     QuestionResponse,
 )
 from gateway.wiring.container import KnowledgeServices
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -90,7 +91,7 @@ async def upload_knowledge_file(
     request: Request,
     tenant: Writer,
     knowledge: Service[KnowledgeServices],
-    name: Annotated[str, Query(max_length=255, description="The file's name.")] = "",
+    name: Annotated[str, Query(max_length=limits.FILE_NAME, description="The file's name.")] = "",
     title: Annotated[str, Query(max_length=MAX_TITLE_LENGTH)] = "",
 ) -> KnowledgeResponse:
     """Add a PDF, Word, Excel, CSV, HTML or text file of up to 10 MB, sent as the request body.

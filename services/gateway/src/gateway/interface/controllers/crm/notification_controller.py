@@ -16,6 +16,7 @@ from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 _PLACEHOLDER_NAMES = ", ".join(PLACEHOLDERS)
@@ -24,7 +25,7 @@ _PLACEHOLDER_NAMES = ", ".join(PLACEHOLDERS)
 class NotificationTemplateBody(RequestBody):
     text: str | None = Field(
         default=None,
-        max_length=2000,
+        max_length=limits.NOTIFICATION_TEXT,
         description=(
             f"If omitted, the default text is used. Write placeholders as `{{{{ number }}}}`, or "
             f"as `{{{{ tracking? }}}}` if it may be missing. Available: {_PLACEHOLDER_NAMES}."
@@ -46,11 +47,11 @@ class NotificationTemplatesResponse(ResponseBody):
 
 
 class PreviewBody(RequestBody):
-    text: str = Field(max_length=2000)
+    text: str = Field(max_length=limits.NOTIFICATION_TEXT)
     language: Language = Language.INDONESIAN
     values: dict[str, str | None] = Field(
         default={},
-        max_length=20,
+        max_length=limits.PREVIEW_VALUES,
         description=(
             "Values to use instead of the examples. Null means that the value is missing."
         ),

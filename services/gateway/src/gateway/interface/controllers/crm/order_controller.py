@@ -45,6 +45,7 @@ from gateway.interface.schemas.orders import (
     TimelineEntryResponse,
     order_filter,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -78,7 +79,7 @@ async def list_orders(
     cursor: Cursor = None,
     status: OrderStatus | None = None,
     customer_id: CustomerId | None = None,
-    number: Annotated[str | None, Query(max_length=30)] = None,
+    number: Annotated[str | None, Query(max_length=limits.ORDER_NUMBER)] = None,
     which: Annotated[OrderFilter | None, Depends(order_filter)] = None,
 ) -> PageOf[OrderResponse]:
     """List orders, newest first."""

@@ -22,6 +22,7 @@ from gateway.interface.schemas.common import (
     expected_version,
     set_etag,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -36,7 +37,9 @@ class SinglePriceBody(RequestBody):
 
 class _WithPrices(RequestBody):
     prices: list[SinglePriceBody] = Field(
-        default=[], max_length=1000, description="Prices that take the place of the percentage."
+        default=[],
+        max_length=limits.BULK_ITEMS,
+        description="Prices that take the place of the percentage.",
     )
 
     def by_variant(self) -> dict[VariantId, Money | None]:

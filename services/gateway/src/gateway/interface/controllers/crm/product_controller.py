@@ -36,6 +36,7 @@ from gateway.interface.schemas.common import (
     page_of,
     set_etag,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
@@ -70,10 +71,10 @@ async def list_products(
     catalogue: Service[ProductQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
-    category: Annotated[str | None, Query(max_length=100)] = None,
+    category: Annotated[str | None, Query(max_length=limits.CATEGORY)] = None,
     active: bool | None = None,
     search: Annotated[
-        str | None, Query(max_length=100, description="Parts of a name, category or SKU.")
+        str | None, Query(max_length=limits.SEARCH, description="Parts of a name, category or SKU.")
     ] = None,
     sold_out: Annotated[bool, Query(description="Only those with a sold-out variant.")] = False,
 ) -> PageOf[ProductResponse]:
@@ -94,8 +95,8 @@ async def list_products(
 async def search_products(
     tenant: Reader,
     catalogue: Service[CatalogueSearch],
-    query: Annotated[str, Query(max_length=200)] = "",
-    category: Annotated[str | None, Query(max_length=100)] = None,
+    query: Annotated[str, Query(max_length=limits.PRODUCT_QUERY)] = "",
+    category: Annotated[str | None, Query(max_length=limits.CATEGORY)] = None,
     limit: Annotated[int, Query(ge=1, le=50)] = 8,
 ) -> SearchResult:
     """Search the products on sale the way the AI does, tolerating misspellings."""

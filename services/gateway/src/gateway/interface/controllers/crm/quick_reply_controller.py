@@ -25,15 +25,22 @@ from gateway.interface.schemas.common import (
     read_fields,
     set_etag,
 )
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
-Shortcut = Annotated[str, Field(min_length=1, max_length=33, examples=["/hello"])]
+Shortcut = Annotated[str, Field(min_length=1, max_length=limits.SHORTCUT, examples=["/hello"])]
 Content = Annotated[
-    str, Field(min_length=1, max_length=4000, examples=["Halo {{customer.name}}, ada yang bisa?"])
+    str,
+    Field(
+        min_length=1,
+        max_length=limits.PARAGRAPH,
+        examples=["Halo {{customer.name}}, ada yang bisa?"],
+    ),
 ]
-ShortText = Annotated[str, Field(max_length=60)]
+ShortText = Annotated[str, Field(max_length=limits.QUICK_REPLY_CATEGORY)]
 Image = Annotated[
-    str, Field(max_length=300, description="Path of an image to send before the text.")
+    str,
+    Field(max_length=limits.IMAGE_PATH, description="Path of an image to send before the text."),
 ]
 
 
@@ -79,7 +86,7 @@ class QuickReplyResponse(ResponseBody):
 
 
 class ExpandBody(RequestBody):
-    text: Annotated[str, Field(min_length=1, max_length=4096)]
+    text: Annotated[str, Field(min_length=1, max_length=limits.MESSAGE)]
     conversation_id: ConversationId | None = Field(
         default=None, description="The conversation whose customer fills the variables."
     )
@@ -118,15 +125,15 @@ async def list_quick_replies(
     desk: Service[SqlHelpdeskQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
-    category: Annotated[str | None, Query(max_length=60)] = None,
+    category: Annotated[str | None, Query(max_length=limits.QUICK_REPLY_CATEGORY)] = None,
     team: Annotated[
         str | None,
         Query(
-            max_length=80,
+            max_length=limits.TEAM,
             description="Only this team's quick replies and those shared by all teams.",
         ),
     ] = None,
-    search: Annotated[str | None, Query(max_length=100)] = None,
+    search: Annotated[str | None, Query(max_length=limits.SEARCH)] = None,
 ) -> PageOf[QuickReplyResponse]:
     """List quick replies, sorted by shortcut."""
     page = await desk.quick_replies(
@@ -139,9 +146,12 @@ async def list_quick_replies(
 async def suggest_quick_replies(
     tenant: Reader,
     replies: Service[QuickReplyService],
-    heard: Annotated[str, Query(max_length=500, description="The customer's last message.")] = "",
+    heard: Annotated[
+        str, Query(max_length=limits.LAST_MESSAGE, description="The customer's last message.")
+    ] = "",
     typed: Annotated[
-        str, Query(max_length=33, description="The start of a shortcut, as typed so far.")
+        str,
+        Query(max_length=limits.SHORTCUT, description="The start of a shortcut, as typed so far."),
     ] = "",
 ) -> PageOf[QuickReplyResponse]:
     """Suggest up to five quick replies, best match first."""

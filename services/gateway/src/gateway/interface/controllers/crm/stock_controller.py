@@ -27,6 +27,7 @@ from gateway.interface.schemas.common import (
     ResponseBody,
     page_of,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["products"], route_class=ApiRoute)
@@ -69,14 +70,14 @@ class StockMovementResponse(ResponseBody):
 
 
 class ReceivedGoodsBody(RequestBody):
-    sku: str = Field(min_length=1, max_length=64, pattern=r"^[!-~]+$")
+    sku: str = Field(min_length=1, max_length=limits.SKU, pattern=r"^[!-~]+$")
     quantity: int = Field(strict=True, ge=1, le=MAX_STOCK)
     cost: MoneyAmount | None = Field(default=None, description="Becomes the variant's unit cost.")
 
 
 class GoodsReceiptCreate(RequestBody):
     id: UUID | None = Field(default=None, description="A repeated id adds nothing.")
-    items: list[ReceivedGoodsBody] = Field(min_length=1, max_length=200)
+    items: list[ReceivedGoodsBody] = Field(min_length=1, max_length=limits.RECEIVED_ITEMS)
     note: str = Field(default="", max_length=MAX_NOTE)
 
 

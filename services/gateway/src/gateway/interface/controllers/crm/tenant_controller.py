@@ -31,10 +31,11 @@ from gateway.interface.schemas.common import (
 )
 from gateway.interface.schemas.orders import SellingBody
 from gateway.interface.schemas.service import ServiceBody
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
-Line = Annotated[str, Field(max_length=500)]
-Paragraph = Annotated[str, Field(max_length=4000)]
+Line = Annotated[str, Field(max_length=limits.PROFILE_LINE)]
+Paragraph = Annotated[str, Field(max_length=limits.PARAGRAPH)]
 
 
 class ProfileBody(RequestBody):
@@ -44,8 +45,8 @@ class ProfileBody(RequestBody):
     address: Line = ""
     hours: Line = ""
     persona: Paragraph = ""
-    policies: list[Line] = Field(default=[], max_length=30)
-    links: list[Line] = Field(default=[], max_length=20)
+    policies: list[Line] = Field(default=[], max_length=limits.SHOP_POLICIES)
+    links: list[Line] = Field(default=[], max_length=limits.SHOP_LINKS)
 
     def profile(self) -> ShopProfile:
         """Build the profile. Raises the validation errors of `ShopProfile`."""
@@ -66,8 +67,8 @@ class ProfileUpdate(RequestBody):
     address: Line | None = None
     hours: Line | None = None
     persona: Paragraph | None = None
-    policies: list[Line] | None = Field(default=None, max_length=30)
-    links: list[Line] | None = Field(default=None, max_length=20)
+    policies: list[Line] | None = Field(default=None, max_length=limits.SHOP_POLICIES)
+    links: list[Line] | None = Field(default=None, max_length=limits.SHOP_LINKS)
 
     def changes(self) -> dict[str, Any]:
         empty = ShopProfile()
@@ -75,23 +76,23 @@ class ProfileUpdate(RequestBody):
 
 
 class TenantCreate(RequestBody):
-    slug: str = Field(max_length=63, examples=["toko-senja"])
+    slug: str = Field(max_length=limits.SLUG, examples=["toko-senja"])
     name: Line
-    currency: str = Field(default="IDR", max_length=3)
-    timezone: str = Field(default="Asia/Jakarta", max_length=64)
-    language: str = Field(default="id", max_length=2)
+    currency: str = Field(default="IDR", max_length=limits.CURRENCY)
+    timezone: str = Field(default="Asia/Jakarta", max_length=limits.TIMEZONE)
+    language: str = Field(default="id", max_length=limits.LANGUAGE)
     profile: ProfileBody = ProfileBody()
-    llm_config_name: str = Field(default="offline", max_length=100)
+    llm_config_name: str = Field(default="offline", max_length=limits.CONFIG_NAME)
 
 
 class TenantUpdate(RequestBody):
     """Changes to a shop. Omitted fields keep their values."""
 
     name: Line | None = None
-    timezone: str | None = Field(default=None, max_length=64)
-    language: str | None = Field(default=None, max_length=2)
+    timezone: str | None = Field(default=None, max_length=limits.TIMEZONE)
+    language: str | None = Field(default=None, max_length=limits.LANGUAGE)
     profile: ProfileUpdate | None = None
-    llm_config_name: str | None = Field(default=None, max_length=100)
+    llm_config_name: str | None = Field(default=None, max_length=limits.CONFIG_NAME)
 
 
 class ProfileResponse(ResponseBody):

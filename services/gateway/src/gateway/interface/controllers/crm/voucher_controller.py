@@ -31,6 +31,7 @@ from gateway.interface.schemas.common import (
     set_etag,
 )
 from gateway.interface.schemas.pricing import PercentOff, minor_units
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
@@ -184,7 +185,7 @@ async def list_vouchers(
     tenants: Service[TenantQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
-    search: Annotated[str, Query(max_length=100, description="Part of the code.")] = "",
+    search: Annotated[str, Query(max_length=limits.SEARCH, description="Part of the code.")] = "",
 ) -> PageOf[VoucherResponse]:
     """List vouchers, newest first."""
     page = await queries.list(tenant, limit=limit, cursor=cursor, search=search)

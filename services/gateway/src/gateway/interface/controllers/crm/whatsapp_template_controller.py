@@ -21,16 +21,18 @@ from commerce_agent.domain.entities.whatsapp_template import (
 from commerce_agent.domain.services.customer_texts.order_notifications import NotificationKind
 from commerce_agent.domain.value_objects.ids import OrderId, WhatsAppTemplateId
 from commerce_agent.domain.value_objects.locale import Language
-from commerce_agent.domain.value_objects.whatsapp_templates import TemplateContent
+from commerce_agent.domain.value_objects.whatsapp_templates import MAX_BUTTONS, TemplateContent
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, read_fields
 from gateway.interface.schemas.whatsapp import SentMessageResponse
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
-_Values = Annotated[dict[str, Annotated[str, Field(max_length=1024)]], Field(max_length=50)]
+_Value = Annotated[str, Field(max_length=limits.TEMPLATE_BODY)]
+_Values = Annotated[dict[str, _Value], Field(max_length=limits.TEMPLATE_VALUES)]
 _NOTIFICATION = "The order notification that this template replaces outside the 24-hour window."
 _FIELDS = 'The variable that fills each placeholder, such as `{"1": "name"}`.'
 
@@ -44,19 +46,25 @@ class StandardTemplatesBody(TemplateChannelBody):
 
 
 class WhatsAppTemplateCreate(TemplateChannelBody):
-    name: str = Field(max_length=512, description="Lower-case letters, digits and underscores.")
-    language: str = Field(max_length=6, description="Meta's code, such as `id` or `en_US`.")
+    name: str = Field(
+        max_length=limits.TEMPLATE_NAME, description="Lower-case letters, digits and underscores."
+    )
+    language: str = Field(
+        max_length=limits.TEMPLATE_LANGUAGE, description="Meta's code, such as `id` or `en_US`."
+    )
     category: Literal["utility", "marketing"] = "utility"
     body: str = Field(
-        max_length=1024,
+        max_length=limits.TEMPLATE_BODY,
         description=(
             "The message, with variables such as `{{name}}`. These are filled automatically: "
             f"{', '.join(FIELD_EXAMPLES)}. Any other is given when sending."
         ),
     )
-    header: str = Field(default="", max_length=60)
-    footer: str = Field(default="", max_length=60)
-    buttons: list[str] = Field(default=[], max_length=3, description="Quick reply buttons.")
+    header: str = Field(default="", max_length=limits.TEMPLATE_LINE)
+    footer: str = Field(default="", max_length=limits.TEMPLATE_LINE)
+    buttons: list[str] = Field(
+        default=[], max_length=MAX_BUTTONS, description="Quick reply buttons."
+    )
     notification: NotificationKind | None = Field(default=None, description=_NOTIFICATION)
 
     def content(self) -> TemplateContent:

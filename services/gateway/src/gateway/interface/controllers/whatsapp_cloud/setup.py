@@ -11,6 +11,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, TenantId
 
 router = APIRouter(
@@ -21,7 +22,9 @@ Writer = Annotated[TenantId, Depends(PathTenant(Scope.CHANNELS_WRITE))]
 
 
 class NumberRegistration(RequestBody):
-    pin: str = Field(max_length=6, description="Six digits: the two-step verification PIN.")
+    pin: str = Field(
+        max_length=limits.PIN, description="Six digits: the two-step verification PIN."
+    )
 
 
 class NumberCheckResponse(ResponseBody):

@@ -11,22 +11,27 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
 
 class SummaryRequest(RequestBody):
     language: str | None = Field(
-        default=None, max_length=20, description="A code such as `en`. Default: the shop's."
+        default=None,
+        max_length=limits.LANGUAGE_TAG,
+        description="A code such as `en`. Default: the shop's.",
     )
 
 
 class ImprovementRequest(RequestBody):
-    text: str = Field(max_length=4096)
+    text: str = Field(max_length=limits.MESSAGE)
 
 
 class TranslationRequest(ImprovementRequest):
     language: str | None = Field(
-        default=None, max_length=20, description="A code such as `en`. Default: the customer's."
+        default=None,
+        max_length=limits.LANGUAGE_TAG,
+        description="A code such as `en`. Default: the customer's.",
     )
 
 

@@ -48,6 +48,7 @@ from gateway.interface.schemas.conversations import (
     StaffMessage,
 )
 from gateway.interface.schemas.whatsapp import SentMessageResponse
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(
@@ -68,13 +69,13 @@ async def list_conversations(
     status: ConversationStatus | None = None,
     priority: TicketPriority | None = None,
     assignee: UserId | None = None,
-    team: Annotated[str | None, Query(max_length=80)] = None,
+    team: Annotated[str | None, Query(max_length=limits.TEAM)] = None,
     label_id: LabelId | None = None,
     unread: bool | None = None,
     search: Annotated[
         str | None,
         Query(
-            max_length=100,
+            max_length=limits.SEARCH,
             description="Searches message texts, customer names, phone numbers and order numbers.",
         ),
     ] = None,
@@ -252,7 +253,7 @@ async def get_message_file(
     message_id: UUID,
     tenant: Reader,
     files: Service[ChatFiles],
-    range: Annotated[str | None, Header(max_length=100)] = None,
+    range: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> Response:
     """Download a message's attachment.
 

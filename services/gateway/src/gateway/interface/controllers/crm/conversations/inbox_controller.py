@@ -19,6 +19,7 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.whatsapp import SentMessageResponse
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, TenantId
 
 
@@ -49,10 +50,12 @@ class AiStateResponse(ResponseBody):
 
 
 class ChatStart(RequestBody):
-    phone: str = Field(max_length=40, examples=["0812-3456-7890"])
-    text: str = Field(min_length=1, max_length=4096)
+    phone: str = Field(max_length=limits.PHONE, examples=["0812-3456-7890"])
+    text: str = Field(min_length=1, max_length=limits.MESSAGE)
     name: str | None = Field(
-        default=None, max_length=100, description="Used if the customer has no name yet."
+        default=None,
+        max_length=limits.NEW_CHAT_NAME,
+        description="Used if the customer has no name yet.",
     )
     channel_id: ChannelId | None = Field(
         default=None, description="Required unless the shop has exactly one active channel."

@@ -23,6 +23,7 @@ from gateway.crm.dependencies import CurrentCaller, PathTenant, Service, SignedI
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
 
@@ -45,7 +46,7 @@ class PresenceResponse(ResponseBody):
 
 
 class DraftUpdate(RequestBody):
-    text: str = Field(max_length=10_000)
+    text: str = Field(max_length=limits.RAW_TEXT)
 
 
 class DraftResponse(ResponseBody):

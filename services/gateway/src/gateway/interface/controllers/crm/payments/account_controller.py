@@ -26,6 +26,7 @@ from gateway.interface.schemas.common import (
     read_fields,
     set_etag,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 _KEY = "The Midtrans server key, the Xendit secret key, or any text for the sandbox. Write-only."
@@ -45,10 +46,10 @@ _INVOICES = (
 
 class PaymentAccountCreate(RequestBody):
     provider: PaymentProvider
-    name: str = Field(max_length=100)
+    name: str = Field(max_length=limits.PAYMENT_ACCOUNT_NAME)
     is_production: bool = Field(description="The account moves real money. Cannot be changed.")
-    secret_key: str = Field(max_length=500, description=_KEY)
-    webhook_secret: str | None = Field(default=None, max_length=500, description=_WEBHOOK)
+    secret_key: str = Field(max_length=limits.SECRET, description=_KEY)
+    webhook_secret: str | None = Field(default=None, max_length=limits.SECRET, description=_WEBHOOK)
     is_default: bool | None = Field(
         default=None,
         description=(
@@ -62,9 +63,9 @@ class PaymentAccountCreate(RequestBody):
 class PaymentAccountUpdate(RequestBody):
     """Changes to a payment account. Omitted fields keep their values."""
 
-    name: str | None = Field(default=None, max_length=100)
-    secret_key: str | None = Field(default=None, max_length=500, description=_KEY)
-    webhook_secret: str | None = Field(default=None, max_length=500, description=_WEBHOOK)
+    name: str | None = Field(default=None, max_length=limits.PAYMENT_ACCOUNT_NAME)
+    secret_key: str | None = Field(default=None, max_length=limits.SECRET, description=_KEY)
+    webhook_secret: str | None = Field(default=None, max_length=limits.SECRET, description=_WEBHOOK)
     active: bool | None = Field(
         default=None, description="An inactive account starts no new payments."
     )

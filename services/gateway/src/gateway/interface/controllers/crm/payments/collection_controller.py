@@ -27,12 +27,15 @@ from gateway.interface.schemas.common import (
 from gateway.interface.schemas.orders import Cancellation, OrderResponse
 from gateway.interface.schemas.receipts import ProofApproval
 from gateway.wiring.container import Container
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.media.shop import ShopMedia
 
 
 class ProofRejection(RequestBody):
-    reason: str = Field(min_length=1, max_length=200, description="The customer reads this.")
+    reason: str = Field(
+        min_length=1, max_length=limits.REASON, description="The customer reads this."
+    )
 
 
 class PaymentProofResponse(ResponseBody):

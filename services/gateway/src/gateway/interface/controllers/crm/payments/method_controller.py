@@ -29,6 +29,7 @@ from gateway.interface.http.files import file_body
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import RequestBody
 from gateway.interface.schemas.orders import OrderResponse
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.media.kinds import product_image_url
 
@@ -36,9 +37,9 @@ Minutes = Annotated[int, Field(strict=True, ge=5, le=10_080)]
 
 
 class BankAccountBody(RequestBody):
-    bank: str = Field(max_length=40, examples=["BCA"])
-    number: str = Field(max_length=40, examples=["1234567890"])
-    holder: str = Field(max_length=80)
+    bank: str = Field(max_length=limits.BANK_NAME, examples=["BCA"])
+    number: str = Field(max_length=limits.BANK_NUMBER, examples=["1234567890"])
+    holder: str = Field(max_length=limits.BANK_HOLDER)
 
 
 class CodBody(RequestBody):
@@ -55,7 +56,7 @@ class CodBody(RequestBody):
     limit: int | None = Field(
         default=None, strict=True, ge=1, le=10**14, description="The highest total, before the fee."
     )
-    area: list[Annotated[str, Field(max_length=100)]] = Field(
+    area: list[Annotated[str, Field(max_length=limits.PLACE_NAME)]] = Field(
         default=[],
         max_length=MAX_ENTRIES,
         description="Cities, districts or postal codes. Empty for wherever the shop delivers.",

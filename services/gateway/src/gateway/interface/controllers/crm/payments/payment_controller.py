@@ -15,6 +15,7 @@ from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, page_of
 from gateway.interface.schemas.payments import PaymentResponse, ReconciliationResponse, Refund
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm", tags=["payments"], route_class=ApiRoute)
@@ -70,7 +71,7 @@ async def list_payments(
     cursor: Cursor = None,
     order_id: OrderId | None = None,
     status: PaymentStatus | None = None,
-    reference: Annotated[str | None, Query(max_length=50)] = None,
+    reference: Annotated[str | None, Query(max_length=limits.PAYMENT_REFERENCE)] = None,
     unapplied: Annotated[
         bool, Query(description="Only payments with money that is not applied to an order.")
     ] = False,

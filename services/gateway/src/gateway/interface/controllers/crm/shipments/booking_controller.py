@@ -34,6 +34,7 @@ from gateway.interface.schemas.common import (
     ResponseBody,
     page_of,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(
@@ -49,7 +50,7 @@ class ShipmentsCreate(OrderSelection):
     """
 
     collection: CollectionMethod | None = None
-    service: str = Field(default="", max_length=100)
+    service: str = Field(default="", max_length=limits.COURIER_SERVICE)
     replace_quote: bool = False
 
 
@@ -57,7 +58,7 @@ class ShipmentSettlement(RequestBody):
     """`retry` asks again. `booked` needs Biteship's order id as `provider_id`."""
 
     outcome: Literal["retry", "booked", "not_booked"]
-    provider_id: str = Field(default="", max_length=100)
+    provider_id: str = Field(default="", max_length=limits.PROVIDER_ID)
 
     @model_validator(mode="after")
     def _check_id(self) -> Self:

@@ -26,16 +26,19 @@ from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.http.files import spooled_body
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from gateway.interface.schemas.orders import OrderResponse
+from shared.kernel import limits
 
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}", tags=["shipments"], route_class=ApiRoute)
 
 
 class TrackingNumber(RequestBody):
-    tracking: str = Field(min_length=1, max_length=100, examples=["JNE 0123456789"])
+    tracking: str = Field(
+        min_length=1, max_length=limits.TRACKING_NUMBER, examples=["JNE 0123456789"]
+    )
 
 
 class OrderTrackingNumber(TrackingNumber):
-    number: str = Field(max_length=100, description="The order's number.")
+    number: str = Field(max_length=limits.SEARCH, description="The order's number.")
 
 
 class TrackingList(RequestBody):

@@ -18,21 +18,22 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
 class AlertPreferencesBody(RequestBody):
-    kinds: list[AlertKind] = Field(default=list(AlertKind), max_length=50)
+    kinds: list[AlertKind] = Field(default=list(AlertKind), max_length=limits.ALERT_KINDS)
     phone: str | None = Field(
         default=None,
-        max_length=40,
+        max_length=limits.PHONE,
         description="Your own WhatsApp number. While it is set, the shop ignores its messages.",
     )
 
 
 class PushKeys(RequestBody):
-    p256dh: str = Field(max_length=200)
-    auth: str = Field(max_length=100)
+    p256dh: str = Field(max_length=limits.PUSH_KEY)
+    auth: str = Field(max_length=limits.PUSH_SECRET)
 
 
 class PushSubscriptionBody(RequestBody):
@@ -41,7 +42,7 @@ class PushSubscriptionBody(RequestBody):
     endpoint: str = Field(max_length=MAX_ENDPOINT_LENGTH)
     keys: PushKeys
     expiration_time: float | None = Field(default=None, alias="expirationTime")
-    name: str = Field(default="", max_length=80)
+    name: str = Field(default="", max_length=limits.DEVICE_NAME)
 
     def subscription(self) -> PushSubscription:
         return PushSubscription(

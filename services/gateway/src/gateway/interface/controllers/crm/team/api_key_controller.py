@@ -11,6 +11,7 @@ from gateway.crm.dependencies import AddedCaller, PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.fresh_caller import FRESH_CALLER
 from gateway.interface.schemas.common import PageOf, RequestBody, ResponseBody, read_fields
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 
@@ -30,8 +31,12 @@ class ApiKeyResponse(ResponseBody):
 
 
 class ApiKeyCreate(RequestBody):
-    name: str = Field(min_length=1, max_length=80, description="Recorded as the actor of changes.")
-    scopes: list[str] = Field(min_length=1, max_length=50, examples=[["orders:read"]])
+    name: str = Field(
+        min_length=1,
+        max_length=limits.API_KEY_NAME,
+        description="Recorded as the actor of changes.",
+    )
+    scopes: list[str] = Field(min_length=1, max_length=limits.SCOPES, examples=[["orders:read"]])
     expires_at: AwareDatetime | None = None
 
 

@@ -12,6 +12,7 @@ from gateway.crm.dependencies import PathTenant, get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import AuditCategory
 from gateway.interface.schemas.common import Cursor, Limit, PageOf, ResponseBody, page_of
+from shared.kernel import limits
 from shared.kernel.audit_actor import ActorKind, Via
 from shared.kernel.ids import TenantId
 
@@ -46,7 +47,7 @@ class AuditEntryResponse(ResponseBody):
 router = APIRouter(prefix="/v1/crm/tenants/{tenant_id}/audit-log", tags=["members"])
 
 Owner = Annotated[TenantId, Depends(PathTenant(Scope.ALL))]
-Text = Annotated[str | None, Query(max_length=100)]
+Text = Annotated[str | None, Query(max_length=limits.SEARCH)]
 
 
 def _check_year(moment: datetime) -> datetime:

@@ -33,6 +33,7 @@ from gateway.interface.schemas.tickets import (
     TicketResponse,
     TicketTemplateResponse,
 )
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 router = APIRouter(prefix="/v1/crm", tags=["tickets"], route_class=ApiRoute)
@@ -123,7 +124,9 @@ async def list_board_tickets(
     tickets: Service[SqlTicketQueries],
     limit: Limit = 50,
     cursor: Cursor = None,
-    column: Annotated[str | None, Query(max_length=80, description="A column's name.")] = None,
+    column: Annotated[
+        str | None, Query(max_length=limits.BOARD_NAME, description="A column's name.")
+    ] = None,
 ) -> PageOf[TicketResponse]:
     """List the tickets of a board or of one of its columns, in board order."""
     page = await tickets.on_board(tenant, board_id, column=column, limit=limit, cursor=cursor)

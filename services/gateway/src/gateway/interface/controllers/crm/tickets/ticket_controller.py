@@ -32,6 +32,7 @@ from gateway.interface.schemas.tickets import (
     TicketResponse,
     TicketUpdate,
 )
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
 router = APIRouter(prefix="/v1/crm/tickets", tags=["tickets"], route_class=ApiRoute)
@@ -78,7 +79,8 @@ async def list_tickets(
     ] = None,
     breached: Annotated[bool | None, Query(description="An SLA target was missed.")] = None,
     search: Annotated[
-        str | None, Query(max_length=100, description="Part of the subject, or the number.")
+        str | None,
+        Query(max_length=limits.SEARCH, description="Part of the subject, or the number."),
     ] = None,
 ) -> PageOf[TicketResponse]:
     """List tickets, newest first."""
