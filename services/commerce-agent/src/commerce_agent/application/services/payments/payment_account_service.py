@@ -300,7 +300,7 @@ class PaymentAccountProbe:
     async def admit(self, keys: AccountKeys) -> DomainError | None:
         """Test keys before they are stored. Raises `AccountRefused` instead of returning it."""
         _expect_environment(keys.provider, keys.secret_key, is_production=keys.is_production)
-        _expect_printable(SECRET_KEY, keys.secret_key)
+        require_secret(keys.secret_key, field="secret_key")
         problem = await self._ask(self.gateways.connect(keys))
         if isinstance(problem, AccountRefused):
             raise problem
