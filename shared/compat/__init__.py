@@ -17,7 +17,7 @@ from types import ModuleType
 from typing import Any, Final
 
 _TABLE: Final = json.loads(Path(__file__).with_name("aliases.json").read_bytes())
-_RELEASED: Final = "shared.compat.released."
+_RELEASED: Final = "ai_platform.released."
 MOVED_MODULES: Final[Mapping[str, str]] = _TABLE["modules"]
 RENAMED: Final[Mapping[str, Mapping[str, str]]] = _TABLE["names"]
 _OLD_PACKAGES: Final = frozenset(

@@ -15,7 +15,6 @@ _FOLDERS_NOT_IN_CONSOLE = (
     # for operators, programs and customers
     "/interface/mcp/",
     "/interface/sandbox/",
-    "/shared/compat/",
     "/shared/messaging/",
     "/shared/persistence/",
 )

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
 
+from ai_platform.released import reply_words as w
 from commerce_agent.domain.services.reply_check.claims import ClaimKind, find_claim_phrases
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
@@ -20,7 +21,6 @@ from commerce_agent.domain.value_objects.replies import (
     FactKind,
     TurnFacts,
 )
-from shared.compat.released import reply_words as w
 
 
 class Subject(Enum):
