@@ -6,6 +6,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from ai_platform.backup.pending_work import settle_pending_work
+from commerce_agent.application.services.customers.customer_service import erase_customer
 from commerce_agent.application.services.follow_ups.follow_up_service import (
     TemplateNeeded,
     UnusableTemplate,
@@ -103,7 +104,7 @@ async def test_erasing_the_customer_erases_it(shop):
         customer = await uow.customers.get(
             await shop.chat_env.db.fetchval("SELECT id FROM customers")
         )
-        await uow.forget_customer(customer)
+        await erase_customer(uow, customer)
         await uow.commit()
 
     assert await shop.chat_env.count("follow_ups") == 0

@@ -4,7 +4,7 @@ An e-mail's task is encrypted, because it can hold a password link.
 """
 
 from base64 import b64decode, b64encode
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, replace
 from datetime import date, datetime, timedelta
 from typing import Any, Final, Protocol
@@ -14,12 +14,9 @@ import orjson
 
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.events.order_events import (
-    OrderExpired,
+    OrderEvent,
     OrderPaid,
     OrderPartPaid,
-    OrderProofRejected,
-    OrderRestRequested,
-    OrderShipped,
     OrderTrackingSet,
 )
 from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
@@ -27,7 +24,6 @@ from commerce_agent.domain.services.customer_texts.order_notifications import No
 from commerce_agent.domain.value_objects.alert import AlertKind
 from commerce_agent.domain.value_objects.ids import BroadcastId, KnowledgeId, MessageId, UserId
 from shared.channels.attention import Attention
-from shared.kernel.events import DomainEvent
 from shared.kernel.ids import ChannelId, ConversationId, new_id
 from shared.kernel.money import Money
 from shared.messaging.port import Claim, Queue, Task
@@ -130,26 +126,44 @@ def notification_task(
     )
 
 
-def notification_tasks_for(event: DomainEvent) -> Iterator[Task]:
-    """Yield the customer notification tasks that a domain event triggers."""
-    if isinstance(event, OrderPaid) and event.is_correction:
-        return  # no money came, and the corrected summary says that it is paid
-    if isinstance(event, OrderPaid | OrderShipped | OrderExpired):
-        yield notification_task(NotificationKind(event.name), event.order_id)
-    elif isinstance(event, OrderTrackingSet) and event.is_shipped:
-        yield notification_task(NotificationKind.TRACKING_SET, event.order_id)
-    elif isinstance(event, OrderProofRejected | OrderRestRequested):  # an order can have several
-        is_rest = isinstance(event, OrderRestRequested)
-        kind = NotificationKind.REST_DUE if is_rest else NotificationKind.PROOF_REJECTED
-        task = notification_task(kind, event.order_id)
-        yield replace(task, key=f"{task.key} {event.occurred_at.isoformat()}")
-    elif isinstance(event, OrderPartPaid) and not event.is_carried:
-        part = Money(event.amount, event.currency)  # one transaction can apply several receipts
-        yield _money_task(NotificationKind.PART_PAID, event.order_id, str(new_id()), part)
-    elif isinstance(event, PaymentRefunded):
-        yield _payment_notification_task(NotificationKind.REFUNDED, event)
-    elif isinstance(event, PaymentReceived) and not (event.applied or event.is_correction):
-        yield _payment_notification_task(NotificationKind.UNMATCHED, event)
+def status_notification(event: OrderEvent) -> Task:
+    """Build the notification that has the event's name."""
+    return notification_task(NotificationKind(event.name), event.order_id)
+
+
+def paid_notification(event: OrderPaid) -> Task | None:
+    # After a correction no money came, and the corrected summary says that the order is paid.
+    return None if event.is_correction else status_notification(event)
+
+
+def tracking_notification(event: OrderTrackingSet) -> Task | None:
+    task = notification_task(NotificationKind.TRACKING_SET, event.order_id)
+    return task if event.is_shipped else None
+
+
+def proof_rejected_notification(event: OrderEvent) -> Task:
+    return _repeatable_task(NotificationKind.PROOF_REJECTED, event)
+
+
+def rest_due_notification(event: OrderEvent) -> Task:
+    return _repeatable_task(NotificationKind.REST_DUE, event)
+
+
+def part_paid_notification(event: OrderPartPaid) -> Task | None:
+    if event.is_carried:
+        return None
+    part = Money(event.amount, event.currency)  # one transaction can apply several receipts
+    return _money_task(NotificationKind.PART_PAID, event.order_id, str(new_id()), part)
+
+
+def refund_notification(event: PaymentRefunded) -> Task:
+    return _payment_notification_task(NotificationKind.REFUNDED, event)
+
+
+def unmatched_payment_notification(event: PaymentReceived) -> Task | None:
+    if event.applied or event.is_correction:
+        return None
+    return _payment_notification_task(NotificationKind.UNMATCHED, event)
 
 
 def correction_task(order_id: UUID, surplus: Money, lapsed: Money) -> Task:
@@ -161,6 +175,12 @@ def correction_task(order_id: UUID, surplus: Money, lapsed: Money) -> Task:
 def reversal_task(order_id: UUID, payment_id: UUID, amount: Money) -> Task:
     """Build the task that tells a customer that staff took back a recorded payment."""
     return _money_task(NotificationKind.PAYMENT_REVERSED, order_id, str(payment_id), amount)
+
+
+def _repeatable_task(occasion: NotificationKind, event: OrderEvent) -> Task:
+    """Build a task keyed by time, because an order can have several such events."""
+    task = notification_task(occasion, event.order_id)
+    return replace(task, key=f"{task.key} {event.occurred_at.isoformat()}")
 
 
 def _payment_notification_task(

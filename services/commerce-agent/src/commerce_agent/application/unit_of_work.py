@@ -5,7 +5,8 @@
         conversation.take_over(actor=actor, at=now)
         await work.commit()
 
-Leaving without `commit` rolls back. No network call is made inside.
+Leaving without `commit` rolls back. No network call is made inside. What follows the events
+that aggregates record, such as a notification, is in the table in `event_handlers`.
 """
 
 from datetime import datetime
@@ -30,7 +31,6 @@ from commerce_agent.application.ports.payments.stores import (
 )
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.ports.turns.store import TurnSnapshotReader, TurnStore
-from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import (
@@ -131,26 +131,8 @@ class UnitOfWork(Protocol):
         """Return the current time by the database's clock."""
         ...
 
-    async def merge_customers(self, kept: Customer, gone: Customer) -> None:
-        """Merge ``gone`` into ``kept`` and delete it. Both are locked in id order.
-
-        On a channel where both have a conversation, the messages, sends and turn of one move into
-        the other.
-        """
-        ...
-
-    async def forget_customer(self, customer: Customer) -> None:
-        """Erase a customer's conversations now, and their files after the commit.
-
-        Finished orders keep only what accounting needs, without name and address.
-
-        Raises:
-            CustomerBusy: an order or an outgoing message is in progress.
-        """
-        ...
-
     async def flush(self) -> None:
-        """Write pending changes without committing, for statements that must see them."""
+        """Write pending changes and handle their events, for statements that must see them."""
         ...
 
     async def commit(self, effect_done: ToolResultStep | None = None) -> None:

@@ -68,6 +68,10 @@ class ConversationRepository(Protocol):
         """Lock and return their conversations. Raises `ConversationNotFound` for a hidden one."""
         ...
 
+    async def merge(self, *, source: Conversation, target: Conversation) -> list[DomainEvent]:
+        """Move all of ``source`` into ``target``, delete it and return its pending events."""
+        ...
+
     async def follow_orders(self, customer_id: CustomerId) -> list[ConversationId]:
         """Update the state of the customer's conversations to match their stored orders.
 

@@ -7,6 +7,7 @@ from typing import Protocol
 from commerce_agent.domain.entities.customer import Customer
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.phone import Phone
+from shared.kernel.ids import ConversationId
 
 
 class CustomerRepository(Protocol):
@@ -44,6 +45,16 @@ class CustomerRepository(Protocol):
 
     async def move_addresses(self, *, source: Customer, target: Customer) -> None:
         """Move all WhatsApp addresses from ``source`` to ``target``, for a merge."""
+        ...
+
+    async def remove(self, customer: Customer) -> None:
+        """Delete a customer to whom nothing refers any more."""
+        ...
+
+    async def erase(
+        self, customer: Customer, chats: Sequence[ConversationId]
+    ) -> Sequence[str] | None:
+        """Erase personal data and the locked ``chats``. Return their files, or ``None`` if busy."""
         ...
 
     async def count_orders(self, customer_ids: Iterable[CustomerId]) -> None:

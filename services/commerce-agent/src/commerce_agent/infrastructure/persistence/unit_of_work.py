@@ -2,10 +2,9 @@
 
 from datetime import datetime
 from types import TracebackType
-from typing import Any, Self, cast
+from typing import Any, Self
 
-from sqlalchemy import delete
-
+from commerce_agent.application.event_handlers import handle_events
 from commerce_agent.application.ports.alerts import AlertPhones
 from commerce_agent.application.ports.broadcasts import BroadcastRecipients
 from commerce_agent.application.ports.catalogue import Stock
@@ -30,31 +29,6 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.application.ports.turns.store import JournalEntry, TurnSnapshotReader, TurnStore
-from commerce_agent.application.services.follow_ups.planning import plan_follow_ups
-from commerce_agent.application.services.shipments.booking import review_bookings
-from commerce_agent.application.tasks import (
-    follow_up_task,
-    notification_tasks_for,
-    removal_task,
-    turn_task,
-)
-from commerce_agent.domain.entities.conversation import Conversation
-from commerce_agent.domain.entities.customer import Customer, CustomerBusy
-from commerce_agent.domain.events.conversation_events import ConversationsMerged
-from commerce_agent.domain.events.customer_events import CustomerForgotten
-from commerce_agent.domain.events.order_events import (
-    OrderCancelled,
-    OrderConfirmed,
-    OrderCorrected,
-    OrderDelivered,
-    OrderExpired,
-    OrderPaid,
-    OrderRefunded,
-    OrderReopened,
-    OrderReversed,
-    OrderShipped,
-)
-from commerce_agent.domain.events.payment_events import PaymentRefunded
 from commerce_agent.domain.repositories.broadcast_repository import BroadcastRepository
 from commerce_agent.domain.repositories.channel_repository import ChannelRepository
 from commerce_agent.domain.repositories.conversation_repository import (
@@ -85,12 +59,10 @@ from commerce_agent.domain.repositories.voucher_repository import VoucherReposit
 from commerce_agent.domain.repositories.whatsapp_template_repository import (
     WhatsAppTemplateRepository,
 )
-from commerce_agent.domain.services.alias_rules import fill_missing_profile
-from commerce_agent.domain.value_objects.conversation_state import Owner
-from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.infrastructure.persistence.alerts.recipients import SqlAlertPhones
 from commerce_agent.infrastructure.persistence.base.lazy import (
     LazyStore,
+    store_names,
     tenant_store,
     viewer_store,
 )
@@ -106,13 +78,11 @@ from commerce_agent.infrastructure.persistence.conversations.inbox import (
     SqlNoteRepository,
     SqlParticipants,
 )
-from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.conversations.messages import SqlMessageStore
 from commerce_agent.infrastructure.persistence.conversations.outbound_messages import SqlSendStore
 from commerce_agent.infrastructure.persistence.conversations.repository import (
     SqlConversationRepository,
 )
-from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
 from commerce_agent.infrastructure.persistence.follow_ups.repository import SqlFollowUpRepository
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import SqlLabelRepository
@@ -142,7 +112,6 @@ from commerce_agent.infrastructure.persistence.payments.repository import (
 from commerce_agent.infrastructure.persistence.price_lists import SqlPriceListRepository
 from commerce_agent.infrastructure.persistence.returns.repository import SqlReturnRepository
 from commerce_agent.infrastructure.persistence.shipments import SqlShipmentRepository
-from commerce_agent.infrastructure.persistence.tables import customers as customer_rows
 from commerce_agent.infrastructure.persistence.tenants.members import SqlMemberRepository
 from commerce_agent.infrastructure.persistence.tenants.repository import SqlTenantRepository
 from commerce_agent.infrastructure.persistence.tickets.boards import (
@@ -160,23 +129,6 @@ from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, database_now
 from shared.persistence.unit_of_work import Transaction
 
-_FLUSH_ORDER = (
-    "vouchers", "price_lists",
-    "tenants", "channels", "payment_accounts", "products", "customers", "orders", "conversations",
-    "payments", "members", "notes", "labels", "quick_replies", "ticket_boards", "ticket_templates",
-    "tickets", "knowledge", "whatsapp_templates",
-    "follow_ups", "shipments",
-    "broadcasts",
-    "returns",
-    "stock",
-)  # fmt: skip
-"""The stores that hold aggregates or events, in the order in which they are flushed."""
-_ORDER_STATUS_EVENTS = (
-    OrderConfirmed, OrderPaid, OrderShipped, OrderDelivered, OrderCancelled, OrderExpired,
-    OrderReopened, OrderCorrected,
-)  # fmt: skip
-"""Events after which the state of the customer's conversations may be out of date."""
-
 
 def _intake(unit: Any) -> SqlIntake:
     return SqlIntake(
@@ -192,54 +144,55 @@ class SqlUnitOfWork:
     """SQL implementation of `UnitOfWork`.
 
     Conversations that the filter ``seen`` hides are not found, nor is anything that belongs to
-    them.
+    them. Every store that has a ``flush`` method is flushed, in the order of the declarations:
+    declare a store below those whose rows it refers to.
     """
 
+    vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
+    price_lists: LazyStore[PriceListRepository] = tenant_store(SqlPriceListRepository)
     tenants: LazyStore[TenantRepository] = tenant_store(SqlTenantRepository)
     channels: LazyStore[ChannelRepository] = tenant_store(SqlChannelRepository)
     payment_accounts: LazyStore[PaymentAccountRepository] = tenant_store(
         SqlPaymentAccountRepository
     )
     products: LazyStore[ProductRepository] = tenant_store(SqlProductRepository)
-    import_changes: LazyStore[ImportChanges] = tenant_store(SqlImportChanges)
-    stock: LazyStore[Stock] = tenant_store(SqlStock)
-    price_lists: LazyStore[PriceListRepository] = tenant_store(SqlPriceListRepository)
-    vouchers: LazyStore[VoucherRepository] = tenant_store(SqlVoucherRepository)
-    orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
-    returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
-    shipments: LazyStore[ShipmentRepository] = tenant_store(SqlShipmentRepository)
-    payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
-    payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
-    evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
-    reconciliations: LazyStore[ReconciliationStore] = tenant_store(SqlReconciliations)
     customers: LazyStore[CustomerRepository] = tenant_store(SqlCustomerRepository)
+    orders: LazyStore[OrderRepository] = tenant_store(SqlOrderRepository)
     conversations: LazyStore[ConversationRepository] = viewer_store(SqlConversationRepository)
+    payments: LazyStore[PaymentRepository] = tenant_store(SqlPaymentRepository)
     members: LazyStore[MemberRepository] = tenant_store(SqlMemberRepository)
     notes: LazyStore[NoteRepository] = tenant_store(SqlNoteRepository)
-    follow_ups: LazyStore[FollowUpRepository] = tenant_store(SqlFollowUpRepository)
-    participants: LazyStore[Participants] = tenant_store(SqlParticipants)
     labels: LazyStore[LabelRepository] = viewer_store(SqlLabelRepository)
-    broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
-    broadcast_recipients: LazyStore[BroadcastRecipients] = LazyStore(
-        lambda unit: SqlBroadcastRecipients(unit.tx)
-    )
     quick_replies: LazyStore[QuickReplyRepository] = tenant_store(SqlQuickReplyRepository)
-    knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
-    questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)
-    tickets: LazyStore[TicketRepository] = LazyStore(
-        lambda unit: SqlTicketRepository(unit.tx, unit.seen)
-    )
     ticket_boards: LazyStore[TicketBoardRepository] = tenant_store(SqlTicketBoardRepository)
     ticket_templates: LazyStore[TicketTemplateRepository] = tenant_store(
         SqlTicketTemplateRepository
     )
+    tickets: LazyStore[TicketRepository] = LazyStore(
+        lambda unit: SqlTicketRepository(unit.tx, unit.seen)
+    )
+    knowledge: LazyStore[KnowledgeRepository] = tenant_store(SqlKnowledgeRepository)
+    whatsapp_templates: LazyStore[WhatsAppTemplateRepository] = tenant_store(
+        SqlWhatsAppTemplateRepository
+    )
+    follow_ups: LazyStore[FollowUpRepository] = tenant_store(SqlFollowUpRepository)
+    shipments: LazyStore[ShipmentRepository] = tenant_store(SqlShipmentRepository)
+    broadcasts: LazyStore[BroadcastRepository] = tenant_store(SqlBroadcastRepository)
+    returns: LazyStore[ReturnRepository] = tenant_store(SqlReturnRepository)
+    stock: LazyStore[Stock] = tenant_store(SqlStock)
+    import_changes: LazyStore[ImportChanges] = tenant_store(SqlImportChanges)
+    payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
+    evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
+    reconciliations: LazyStore[ReconciliationStore] = tenant_store(SqlReconciliations)
+    participants: LazyStore[Participants] = tenant_store(SqlParticipants)
+    broadcast_recipients: LazyStore[BroadcastRecipients] = LazyStore(
+        lambda unit: SqlBroadcastRecipients(unit.tx)
+    )
+    questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)
     messages: LazyStore[MessageStore] = tenant_store(SqlMessageStore)
     early: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
     sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))
     notices: LazyStore[NotificationTemplateStore] = tenant_store(SqlNotificationTemplateStore)
-    whatsapp_templates: LazyStore[WhatsAppTemplateRepository] = tenant_store(
-        SqlWhatsAppTemplateRepository
-    )
     turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
     scenes: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
@@ -270,11 +223,6 @@ class SqlUnitOfWork:
         joined._raises_on_replay, joined.seen = False, EVERYTHING
         joined.stores = {}
         return joined
-
-    @property
-    def _conversations(self) -> SqlConversationRepository:
-        """The concrete repository, whose merge methods are not part of the port."""
-        return cast(SqlConversationRepository, self.conversations)
 
     async def __aenter__(self) -> Self:
         await self.tx.__aenter__()
@@ -312,104 +260,12 @@ class SqlUnitOfWork:
         moment: datetime = await database_now(self.tx.connection)
         return moment
 
-    async def merge_customers(self, kept: Customer, gone: Customer) -> None:
-        await self.flush()
-        both = await self._conversations.of_customers([kept.id, gone.id])
-        targets = {c.channel_id: c for c in both if c.customer_id == kept.id}
-        for source in (c for c in both if c.customer_id == gone.id):
-            if source.channel_id in targets:
-                await self._merge_conversations(targets[source.channel_id], source)
-            else:
-                source.customer_id = kept.id
-        await self._keep_older_basket(kept.id, gone.id)
-        await self.orders.follow_customer(source=gone.id, target=kept.id)
-        fill_missing_profile(kept, gone)
-        await self.customers.move_addresses(source=gone, target=kept)
-        await self.flush()
-        await self.price_lists.follow_customer(source=gone.id, target=kept.id)
-        await self.tickets.follow_customer(source=gone.id, target=kept.id)
-        await self.broadcast_recipients.follow_customer(source=gone.id, target=kept.id)
-        await self.customers.count_orders([kept.id])
-        await self.tx.connection.execute(
-            delete(customer_rows).where(
-                customer_rows.c.tenant_id == self.tx.tenant_id, customer_rows.c.id == gone.id
-            )
-        )
-
-    async def forget_customer(self, customer: Customer) -> None:
-        conversations = await self._conversations.of_customers([customer.id])
-        basket = await self.orders.find_draft(customer.id)
-        at = await self.now()
-        if basket is not None:
-            basket.cancel(actor="platform", reason="The customer was forgotten", at=at)
-        await self.flush()
-        files = await erase_customer_data(
-            self.tx.connection,
-            self.tx.tenant_id,
-            customer.id,
-            conversations=[each.id for each in conversations],
-            addresses=customer.addresses,
-        )
-        if files is None:
-            raise CustomerBusy
-        for path in files:
-            await self.tx.enqueue(removal_task(path))
-        self.tx.record(
-            CustomerForgotten(tenant_id=self.tx.tenant_id, occurred_at=at, customer_id=customer.id)
-        )
-
-    async def _keep_older_basket(self, *customer_ids: CustomerId) -> None:
-        """Cancel all baskets but the oldest before a merge, since a customer may have only one."""
-        found = [await self.orders.find_draft(each) for each in sorted(customer_ids)]
-        baskets = sorted((each for each in found if each), key=lambda each: each.created_at)
-        for newer in baskets[1:]:
-            newer.cancel(
-                actor="platform", reason="The customer has another basket", at=await self.now()
-            )
-        await self.flush()
-
-    async def _merge_conversations(self, kept: Conversation, gone: Conversation) -> None:
-        await merge_conversations(self.tx.connection, self.tx.tenant_id, kept, gone)
-        if kept.owner is Owner.AI and kept.first_unanswered_at is not None:
-            await self.tx.enqueue(turn_task(kept.id))
-        self.tx.record(
-            *self._conversations.forget(gone.id),
-            ConversationsMerged(
-                tenant_id=self.tx.tenant_id,
-                conversation_id=kept.id,
-                occurred_at=await self.now(),
-                merged_id=gone.id,
-            ),
-        )
-
     async def flush(self) -> None:
-        used = (self.stores[name] for name in _FLUSH_ORDER if name in self.stores)
-        events = [event for each in used for event in await each.flush()]
+        used = (self.stores[name] for name in store_names(type(self)) if name in self.stores)
+        events = [event for each in used if hasattr(each, "flush") for event in await each.flush()]
         self.tx.record(*events)
-        await plan_follow_ups(self, events)
-        await review_bookings(self, events)
-        for task in (task for event in events for task in notification_tasks_for(event)):
-            await self.tx.enqueue(task)
-        for customer_id in {
-            each.customer_id for each in events if isinstance(each, _ORDER_STATUS_EVENTS)
-        }:
-            for locked in await self.conversations.follow_orders(customer_id):
-                await self.tx.enqueue(follow_up_task(locked))
-        await self.customers.count_orders(
-            [
-                event.customer_id
-                for event in events
-                if isinstance(
-                    event,
-                    OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected,
-                )
-            ]
-            + [
-                (await self.orders.get(event.order_id)).customer_id
-                for event in events
-                if isinstance(event, PaymentRefunded)
-            ]
-        )
+        if events and await handle_events(self, events):
+            await self.flush()  # a handler may have changed an aggregate
 
     async def commit(self, effect_done: ToolResultStep | None = None) -> None:
         if self._effect is not None and effect_done is not None:

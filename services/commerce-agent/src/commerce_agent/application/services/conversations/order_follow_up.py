@@ -1,5 +1,6 @@
 """Syncs a conversation with its customer's orders when no turn does."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Final
@@ -8,13 +9,21 @@ from uuid import UUID
 from commerce_agent.application.ports.conversations.participants import ChangeNotifier
 from commerce_agent.application.services.conversations.hand_over import language_for
 from commerce_agent.application.services.notifications.orders import announce_placed
-from commerce_agent.application.tasks import FOLLOW_UP_DELAY
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
+from commerce_agent.application.tasks import FOLLOW_UP_DELAY, follow_up_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.events.order_events import OrderEvent
 from commerce_agent.domain.value_objects.conversation_state import Owner
 from shared.kernel.ids import ConversationId
 from shared.messaging.port import Claim, Postpone
 
 MAX_DELAY: Final = timedelta(minutes=1)
+
+
+async def update_chat_states(uow: UnitOfWork, events: Sequence[OrderEvent]) -> None:
+    """Update the state of the customers' conversations, or leave a locked one to a task."""
+    for customer_id in {each.customer_id for each in events}:
+        for locked in await uow.conversations.follow_orders(customer_id):
+            await uow.tx.enqueue(follow_up_task(locked))
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 from typing import Final
 
 from commerce_agent.application.ports.inbound import IncomingChat
+from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import Customer, PhoneRequired, PhoneTaken
@@ -139,7 +140,7 @@ async def find_or_create_customer(
             return moved[0]
         customer, *others = known
         for other in others:
-            await uow.merge_customers(customer, other)
+            await merge_customers(uow, customer, other)
         for address in addresses:
             customer.add_address(address)
         customer.phone = customer.phone or phone

@@ -1,13 +1,19 @@
 """Customer management, by staff and by customers themselves in the chat."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 import orjson
 
 from commerce_agent.application.ports.turns.shop_agent import Effect, EffectKey, ToolResultStep
 from commerce_agent.application.services.customers.addresses import apply_edited_phone
-from commerce_agent.application.unit_of_work import UnitOfWorkFactory
-from commerce_agent.domain.entities.customer import Customer, SameCustomer
+from commerce_agent.application.services.customers.merge import merge_customers
+from commerce_agent.application.tasks import removal_task
+from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from commerce_agent.domain.entities.customer import Customer, CustomerBusy, SameCustomer
+from commerce_agent.domain.events.customer_events import CustomerForgotten
+from commerce_agent.domain.events.order_events import OrderEvent
+from commerce_agent.domain.events.payment_events import PaymentRefunded
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.value_objects.contact import ConsentSource, StopScope
 from commerce_agent.domain.value_objects.ids import CustomerId
@@ -147,7 +153,7 @@ class CustomerService:
             raise SameCustomer
         async with self.uow(tenant_id) as uow:
             target = await uow.customers.get(customer_id)
-            await uow.merge_customers(target, await uow.customers.get(other_id))
+            await merge_customers(uow, target, await uow.customers.get(other_id))
             await uow.commit()
         return target
 
@@ -162,7 +168,7 @@ class CustomerService:
             CustomerBusy: an order is not finished, or a message to them is being sent.
         """
         async with self.uow(tenant_id) as uow:
-            await uow.forget_customer(await uow.customers.get(customer_id))
+            await erase_customer(uow, await uow.customers.get(customer_id))
             await uow.commit()
 
     async def update_profile(
@@ -197,3 +203,27 @@ class CustomerService:
             done = None if effect is None else ToolResultStep(request=effect.request, result=result)
             await uow.commit(done)
         return result
+
+
+async def erase_customer(uow: UnitOfWork, customer: Customer) -> None:
+    """Erase a customer's conversations now, and files after the commit. Raises `CustomerBusy`."""
+    conversations = await uow.conversations.of_customers([customer.id])
+    basket = await uow.orders.find_draft(customer.id)
+    at = await uow.now()
+    if basket is not None:
+        basket.cancel(actor="platform", reason="The customer was forgotten", at=at)
+    await uow.flush()
+    files = await uow.customers.erase(customer, [each.id for each in conversations])
+    if files is None:
+        raise CustomerBusy
+    for path in files:
+        await uow.tx.enqueue(removal_task(path))
+    uow.tx.record(
+        CustomerForgotten(tenant_id=customer.tenant_id, occurred_at=at, customer_id=customer.id)
+    )
+
+
+async def recount_orders(uow: UnitOfWork, events: Sequence[OrderEvent | PaymentRefunded]) -> None:
+    """Recalculate the order count and spending of the customers of these events' orders."""
+    orders = [await uow.orders.get(each.order_id) for each in events]
+    await uow.customers.count_orders(order.customer_id for order in orders)

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from commerce_agent.application.services.customers.addresses import move_customer, wrote_after
+from commerce_agent.application.services.customers.merge import merge_customers
 from commerce_agent.application.services.inbound.result import IngestResult, ignored, stored_result
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.channel import Channel
@@ -32,7 +33,7 @@ async def follow_address_change(
         if set(current).isdisjoint(each.addresses):
             former += each.addresses
     for other in others:
-        await uow.merge_customers(customer, other)
+        await merge_customers(uow, customer, other)
     for address in current:
         customer.add_address(address)
     await move_customer(uow, customer, former=former, current=current, moved_at=event.sent_at)

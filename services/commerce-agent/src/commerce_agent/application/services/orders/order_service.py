@@ -464,7 +464,10 @@ class OrderService:
         return order
 
     async def ship(self, tenant_id: TenantId, order_id: OrderId, *, tracking: str = "") -> Order:
-        """Mark the order shipped. Raises `OrderNotFound`, and as `ship_order` does."""
+        """Mark the order shipped. `application/event_handlers.py` has what follows `OrderShipped`.
+
+        Raises `OrderNotFound`, and as `ship_order` does.
+        """
         async with self.uow(tenant_id) as uow:
             order = await uow.orders.get(order_id)
             at = await uow.now()

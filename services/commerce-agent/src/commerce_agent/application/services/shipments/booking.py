@@ -4,7 +4,7 @@ Each commits an intent. `ShipmentSync` then calls the provider.
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -52,7 +52,6 @@ from commerce_agent.domain.services.delivery.routes import courier_destination
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
 from shared.kernel.errors import Conflict, Invalid
-from shared.kernel.events import DomainEvent
 from shared.kernel.ids import TenantId, new_id
 
 _SERVICE: Final = re.compile(rf"({'|'.join(COURIERS)}):([a-z0-9_-]{{1,40}})")
@@ -233,11 +232,10 @@ async def booking_request(uow: UnitOfWork, order: Order, shipment: Shipment) -> 
     )
 
 
-async def review_bookings(uow: UnitOfWork, events: Iterable[DomainEvent]) -> None:
+async def review_bookings(uow: UnitOfWork, events: Sequence[OrderEvent | PaymentRefunded]) -> None:
     """Queue a check of each booking that no longer fits its order after these events."""
-    changes = [each for each in events if isinstance(each, OrderEvent | PaymentRefunded)]
-    reopened = {each.order_id for each in changes if isinstance(each, OrderReopened)}
-    for order_id in {each.order_id for each in changes}:
+    reopened = {each.order_id for each in events if isinstance(each, OrderReopened)}
+    for order_id in {each.order_id for each in events}:
         order = await uow.orders.get(order_id)
         # Booking prepares an order and only reopening undoes that, so most orders need no query.
         if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED or order_id in reopened:

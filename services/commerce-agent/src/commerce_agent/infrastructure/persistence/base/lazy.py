@@ -1,6 +1,7 @@
 """Lazily created repositories. A unit of work has about thirty and usually needs one or two."""
 
 from collections.abc import Callable
+from functools import cache
 from typing import Any, Generic, Protocol, TypeVar
 
 from sqlalchemy.ext.asyncio import AsyncConnection
@@ -36,6 +37,13 @@ class LazyStore(Generic[S]):
 
     def __set__(self, unit: Unit, store: S) -> None:
         unit.stores[self._name] = store
+
+
+@cache
+def store_names(unit: type) -> tuple[str, ...]:
+    """Return the names of a unit of work's stores as declared, those of its base classes first."""
+    members = {name: each for base in reversed(unit.__mro__) for name, each in vars(base).items()}
+    return tuple(name for name, each in members.items() if isinstance(each, LazyStore))
 
 
 def tenant_store(kind: Callable[[AsyncConnection, TenantId], S]) -> LazyStore[S]:

@@ -42,6 +42,7 @@ from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
+from commerce_agent.infrastructure.persistence.conversations.merge import merge_conversations
 from commerce_agent.infrastructure.persistence.inbound.events import INBOX_IS_BEHIND
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import conversations
@@ -356,6 +357,10 @@ class SqlConversationRepository:
                 before.update(changed)
             events += conversation.pull_events()
         return events
+
+    async def merge(self, *, source: Conversation, target: Conversation) -> list[DomainEvent]:
+        await merge_conversations(self._connection, self._tenant_id, target, source)
+        return self.forget(source.id)
 
     def forget(self, conversation_id: ConversationId) -> list[DomainEvent]:
         """Stop tracking a conversation that was merged into another, and return its events."""

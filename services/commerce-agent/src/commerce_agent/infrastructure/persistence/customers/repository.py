@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from sqlalchemy import bindparam, func, select, text, update
+from sqlalchemy import bindparam, delete, func, select, text, update
 from sqlalchemy.dialects.postgresql import aggregate_order_by
 from sqlalchemy.ext.asyncio import AsyncConnection
 
@@ -19,9 +19,10 @@ from commerce_agent.infrastructure.persistence.base.identity_map import (
     Row,
     write_changes,
 )
+from commerce_agent.infrastructure.persistence.customers.erasure import erase_customer_data
 from commerce_agent.infrastructure.persistence.tables import customer_aliases, customers
 from shared.kernel.events import DomainEvent
-from shared.kernel.ids import TenantId
+from shared.kernel.ids import ConversationId, TenantId
 from shared.persistence.driver.prepared import Prepared
 from shared.persistence.locks import lock_names
 from shared.persistence.mapping import from_row, to_row
@@ -162,6 +163,21 @@ class SqlCustomerRepository:
         )
         moved, source.addresses = source.addresses, ()
         target.addresses = (*target.addresses, *moved)
+
+    async def remove(self, customer: Customer) -> None:
+        statement = delete(customers).filter_by(tenant_id=self._tenant_id, id=customer.id)
+        await self._connection.execute(statement)
+
+    async def erase(
+        self, customer: Customer, chats: Sequence[ConversationId]
+    ) -> Sequence[str] | None:
+        return await erase_customer_data(
+            self._connection,
+            self._tenant_id,
+            customer.id,
+            conversations=chats,
+            addresses=customer.addresses,
+        )
 
     async def count_orders(self, customer_ids: Iterable[CustomerId]) -> None:
         for customer_id in sorted(set(customer_ids)):

@@ -1,0 +1,119 @@
+"""The table of domain events and the handlers that follow them in the same transaction.
+
+A unit of work writes its aggregates, passes the events that they recorded to `handle_events`, and
+then writes what the handlers changed. An event given straight to ``uow.tx.record`` is only stored.
+"""
+
+from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from types import UnionType
+from typing import Any, Final, Generic, TypeVar
+
+from commerce_agent.application import tasks
+from commerce_agent.application.services.conversations.order_follow_up import update_chat_states
+from commerce_agent.application.services.customers.customer_service import recount_orders
+from commerce_agent.application.services.follow_ups import planning
+from commerce_agent.application.services.shipments.booking import review_bookings
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.events.conversation_events import ConversationMoved
+from commerce_agent.domain.events.order_events import (
+    OrderCancelled,
+    OrderConfirmed,
+    OrderCorrected,
+    OrderDelivered,
+    OrderEvent,
+    OrderExpired,
+    OrderLineSet,
+    OrderPaid,
+    OrderPartPaid,
+    OrderProofRejected,
+    OrderRefunded,
+    OrderReopened,
+    OrderRestRequested,
+    OrderReversed,
+    OrderShipped,
+    OrderTrackingSet,
+)
+from commerce_agent.domain.events.payment_events import PaymentReceived, PaymentRefunded
+from shared.kernel.events import DomainEvent
+from shared.messaging.port import Task
+
+H = TypeVar("H")
+
+
+@dataclass(frozen=True)
+class Step(Generic[H]):
+    """Rows of the table: event types, which include their subclasses, and the handler of each."""
+
+    handlers: Mapping[type[DomainEvent] | UnionType, H]
+
+    def match(self, events: Sequence[DomainEvent]) -> Iterator[tuple[H, DomainEvent]]:
+        for event in events:
+            for types, handler in self.handlers.items():
+                if isinstance(event, types):
+                    yield handler, event
+
+
+class ForEach(Step[Callable[[UnitOfWork, Any], Awaitable[None]]]):
+    """Calls a handler with one event at a time, in the order of the events."""
+
+    async def run(self, uow: UnitOfWork, events: Sequence[DomainEvent]) -> None:
+        for handler, event in self.match(events):
+            await handler(uow, event)
+
+
+class Batch(Step[Callable[[UnitOfWork, Sequence[Any]], Awaitable[None]]]):
+    """Calls a handler once with all its events, so that it handles an order or customer once."""
+
+    async def run(self, uow: UnitOfWork, events: Sequence[DomainEvent]) -> None:
+        for types, handler in self.handlers.items():
+            if batch := [event for event in events if isinstance(event, types)]:
+                await handler(uow, batch)
+
+
+class Enqueue(Step[Callable[[Any], Task | None]]):
+    """Enqueues the task that a handler returns for an event, in the order of the events."""
+
+    async def run(self, uow: UnitOfWork, events: Sequence[DomainEvent]) -> None:
+        for handler, event in self.match(events):
+            if task := handler(event):
+                await uow.tx.enqueue(task)
+
+
+EVENT_HANDLERS: Final[Mapping[str, ForEach | Batch | Enqueue]] = {
+    "follow-ups": ForEach({
+        OrderLineSet: planning.plan_basket_reminder,
+        OrderDelivered: planning.plan_order_rating,
+        ConversationMoved: planning.plan_chat_rating,
+    }),
+    "courier bookings": Batch({
+        OrderEvent | PaymentRefunded: review_bookings,
+    }),
+    "notifications": Enqueue({
+        OrderPaid: tasks.paid_notification,
+        OrderShipped | OrderExpired: tasks.status_notification,
+        OrderTrackingSet: tasks.tracking_notification,
+        OrderProofRejected: tasks.proof_rejected_notification,
+        OrderRestRequested: tasks.rest_due_notification,
+        OrderPartPaid: tasks.part_paid_notification,
+        PaymentRefunded: tasks.refund_notification,
+        PaymentReceived: tasks.unmatched_payment_notification,
+    }),
+    "conversation states": Batch({
+        OrderConfirmed | OrderPaid | OrderShipped | OrderDelivered | OrderCancelled | OrderExpired
+        | OrderReopened | OrderCorrected: update_chat_states,
+    }),
+    "customers' order counts": Batch({
+        OrderPaid | OrderRefunded | OrderReversed | OrderReopened | OrderCorrected
+        | PaymentRefunded: recount_orders,
+    }),
+}  # fmt: skip
+"""The steps run from top to bottom, which is also the order in which they take locks."""
+
+
+async def handle_events(uow: UnitOfWork, events: Sequence[DomainEvent]) -> bool:
+    """Run the handlers of these events, and return whether there was one."""
+    steps = [step for step in EVENT_HANDLERS.values() if any(step.match(events))]
+    for step in steps:
+        await step.run(uow, events)
+    return bool(steps)
