@@ -3,6 +3,7 @@
 import base64
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from datetime import UTC, datetime
 from typing import Any, Generic, TypeVar
 
 import orjson
@@ -10,6 +11,7 @@ import orjson
 from shared.kernel.errors import Invalid
 
 T = TypeVar("T")
+U = TypeVar("U")
 
 MAX_PAGE_SIZE = 200
 _MAX_CURSOR_LENGTH = 500
@@ -31,6 +33,28 @@ class Page(Generic[T]):
 
     data: tuple[T, ...]
     next_cursor: str | None = None
+
+    def map(self, convert: Callable[[T], U]) -> "Page[U]":
+        return Page(tuple(map(convert, self.data)), self.next_cursor)
+
+
+class Paging:
+    """A request for one page: ``Paging(limit, cursor, id=UUID)``. Raises `BadLimit`, `BadCursor`.
+
+    The keywords name the parts of the list's sort key, each with its parser. Read `fetch_limit`
+    rows from the position `after`, which is empty on the first page, and pass them to `page`.
+    """
+
+    def __init__(self, limit: int, cursor: str | None, **key: Callable[[str], Any]) -> None:
+        self.fetch_limit = validate_limit(limit) + 1
+        self.after = {} if cursor is None else decode_cursor(cursor, **key)
+        self._names = tuple(key)
+
+    def page(self, rows: Sequence[T], key_of: Callable[[T], Sequence[object]]) -> Page[T]:
+        def cursor_of(row: T) -> str:
+            return encode_cursor(**dict(zip(self._names, key_of(row), strict=True)))
+
+        return page_of(rows, self.fetch_limit - 1, cursor_of)
 
 
 def validate_limit(limit: int) -> int:
@@ -66,8 +90,16 @@ def decode_cursor(cursor: str, **shape: Callable[[str], Any]) -> dict[str, Any]:
         if not isinstance(parts, dict) or parts.keys() != shape.keys():
             raise ValueError("another list's")
         return {name: read(_text(parts[name])) for name, read in shape.items()}
-    except (ValueError, OverflowError) as error:
+    except (ValueError, ArithmeticError) as error:
         raise BadCursor from error
+
+
+def parse_timestamp(written: str) -> datetime:
+    """Parse a cursor's timestamp. Raises `ValueError` or `OverflowError` if it is invalid."""
+    moment = datetime.fromisoformat(written)
+    if moment.tzinfo is None:
+        raise ValueError("the timestamp has no time zone")
+    return moment.astimezone(UTC)
 
 
 def _text(part: object) -> str:

@@ -1,7 +1,6 @@
 """SQL storage for shipments: table, repository and read queries."""
 
 from collections.abc import Sequence
-from uuid import UUID
 
 from sqlalchemy import (
     BigInteger,
@@ -20,13 +19,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.shipment import (
     LIVE_STATUSES,
     AlreadyBooked,
@@ -38,6 +31,7 @@ from commerce_agent.domain.entities.shipment import (
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, RateProvider
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
@@ -173,17 +167,11 @@ class SqlShipmentQueries:
         cursor: str | None = None,
     ) -> Page[Shipment]:
         """List shipments, newest first."""
-        limit = validate_limit(limit)
         query = select(shipments).where(shipments.c.tenant_id == tenant_id)
         if order_id is not None:
             query = query.where(shipments.c.order_id == order_id)
         if statuses:
             query = query.where(shipments.c.status.in_(statuses))
-        if cursor is not None:
-            query = query.where(shipments.c.id < decode_cursor(cursor, id=UUID)["id"])
         async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(
-                query.order_by(shipments.c.id.desc()).limit(limit + 1)
-            )
-        found = [to_shipment(row) for row in rows.mappings()]
-        return page_of(found, limit, lambda each: encode_cursor(id=each.id))
+            page = await select_page(tx.connection, query, limit, cursor, id=shipments.c.id.desc())
+        return page.map(to_shipment)

@@ -1,19 +1,19 @@
 """SQL storage for vouchers: tables, repository and read queries."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from datetime import datetime
-from uuid import UUID
+from typing import Any
 from zlib import crc32
 
 from sqlalchemy import (
     BigInteger,
     Boolean,
     Column,
-    ColumnElement,
     ForeignKeyConstraint,
     Integer,
     PrimaryKeyConstraint,
     RowMapping,
+    Select,
     Table,
     Text,
     UniqueConstraint,
@@ -26,13 +26,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 from sqlalchemy.dialects.postgresql import insert as upsert
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.voucher_queries import VoucherOverview
 from commerce_agent.domain.entities.voucher import (
     Uses,
@@ -46,6 +40,7 @@ from commerce_agent.domain.entities.voucher import (
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, VoucherId
 from commerce_agent.domain.value_objects.order_status import ENDED_UNPAID_STATUSES
 from commerce_agent.infrastructure.persistence.base.identity_map import Row
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.repository import (
     AggregateMapping,
     OneRowRepository,
@@ -192,42 +187,32 @@ class SqlVoucherQueries:
 
     async def get(self, tenant_id: TenantId, voucher_id: VoucherId) -> VoucherOverview:
         """Raises `VoucherNotFound`."""
-        found = await self._select(tenant_id, vouchers.c.id == voucher_id, limit=1)
-        if not found:
+        query = _overviews(tenant_id).where(vouchers.c.id == voucher_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).mappings().first()
+        if row is None:
             raise VoucherNotFound
-        return found[0]
+        return _to_overview(row)
 
     async def list(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None, search: str = ""
     ) -> Page[VoucherOverview]:
         """List the vouchers whose code contains ``search``, newest first."""
-        limit = validate_limit(limit)
         part = normalize_code(search.replace("\0", ""))
-        which = [vouchers.c.code.contains(part, autoescape=True)]
-        if cursor is not None:
-            which.append(vouchers.c.id < decode_cursor(cursor, id=UUID)["id"])
-        found = await self._select(tenant_id, *which, limit=limit + 1)
-        return page_of(found, limit, lambda each: encode_cursor(id=each.voucher.id))
-
-    async def _select(
-        self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int
-    ) -> Sequence[VoucherOverview]:
-        uses = select(func.count()).where(
-            orders.c.tenant_id == tenant_id, orders.c.voucher_id == vouchers.c.id, HOLDS_USE
-        )
-        query = (
-            select(vouchers, uses.scalar_subquery().label("uses"), func.platform_now().label("now"))
-            .where(vouchers.c.tenant_id == tenant_id, *which)
-            .order_by(vouchers.c.id.desc())
-            .limit(limit)
-        )
+        query = _overviews(tenant_id).where(vouchers.c.code.contains(part, autoescape=True))
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(query)).mappings().all()
-        return [
-            VoucherOverview(
-                voucher=(voucher := to_voucher(row)),
-                uses=row["uses"],
-                status=voucher.status(row["uses"], row["now"]),
-            )
-            for row in rows
-        ]
+            page = await select_page(tx.connection, query, limit, cursor, id=vouchers.c.id.desc())
+        return page.map(_to_overview)
+
+
+def _overviews(tenant_id: TenantId) -> Select[Any]:
+    uses = select(func.count()).where(
+        orders.c.tenant_id == tenant_id, orders.c.voucher_id == vouchers.c.id, HOLDS_USE
+    )
+    columns = uses.scalar_subquery().label("uses"), func.platform_now().label("now")
+    return select(vouchers, *columns).where(vouchers.c.tenant_id == tenant_id)
+
+
+def _to_overview(row: RowMapping) -> VoucherOverview:
+    voucher, uses = to_voucher(row), row["uses"]
+    return VoucherOverview(voucher=voucher, uses=uses, status=voucher.status(uses, row["now"]))

@@ -4,13 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from uuid import UUID
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging
 from shared.kernel.ids import TenantId
 from shared.messaging import dead_letters
 from shared.messaging.dead_letters import DeadLetter, RedriveHandler
@@ -26,11 +20,12 @@ class DeadLetterService:
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[DeadLetter]:
         """Return a page of dead letters, newest first. Raises `BadCursor`, `BadLimit`."""
-        before = None if cursor is None else decode_cursor(cursor, id=UUID)["id"]
+        paging = Paging(limit, cursor, id=UUID)
+        before = paging.after.get("id")
         rows = await dead_letters.list_dead_letters(
-            self.database, tenant_id=tenant_id, before=before, limit=validate_limit(limit) + 1
+            self.database, tenant_id=tenant_id, before=before, limit=paging.fetch_limit
         )
-        return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
+        return paging.page(rows, lambda row: [row.id])
 
     async def redrive(self, tenant_id: TenantId, letter: UUID) -> None:
         """Requeue or recreate a dead task. Raises `DeadLetterNotFound`, `AlreadyRedriven`."""

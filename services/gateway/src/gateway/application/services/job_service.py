@@ -7,13 +7,7 @@ from datetime import UTC, datetime, timedelta
 from typing import Any, Protocol, TypeAlias
 from uuid import UUID
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from gateway.application.dto.job_dto import BatchDTO, JobDTO, JobStatusDTO
 from gateway.application.ports.cache_client import CacheClient
 from gateway.application.ports.message_publisher import MessagePublisher
@@ -102,7 +96,6 @@ class JobService:
         Raises:
             BadLimit, BadCursor, InvalidData, InvalidTimestamp: a parameter is invalid.
         """
-        limit = validate_limit(limit)
         validate_json_object(which.metadata, field="metadata", longest=_MAX_METADATA_SIZE)
         for field, timestamp in (
             ("created_from", which.created_from),
@@ -110,9 +103,11 @@ class JobService:
         ):
             if timestamp is not None and not _is_storable(timestamp):
                 raise InvalidTimestamp(field=field)
-        after = None if cursor is None else _parse_cursor(cursor)
-        jobs = await self._job_repository.list(which, limit=limit + 1, after=after)
-        return page_of([JobStatusDTO.of(job) for job in jobs], limit, _cursor_of)
+        paging = Paging(limit, cursor, at=parse_timestamp, id=JobId)
+        after = (paging.after["at"], paging.after["id"]) if paging.after else None
+        jobs = await self._job_repository.list(which, limit=paging.fetch_limit, after=after)
+        found = [JobStatusDTO.of(job) for job in jobs]
+        return paging.page(found, lambda job: [job.created_at.isoformat(), job.job_id])
 
     async def cancel_job(self, job_id: JobId) -> JobStatusDTO:
         """Cancel an unfinished job. If it is running, the result is discarded. Idempotent.
@@ -149,13 +144,12 @@ class JobService:
             JobNotFound: the job does not exist.
             BadLimit, BadCursor: the paging parameters are invalid.
         """
-        limit = validate_limit(limit)
-        after = (
-            0 if cursor is None else decode_cursor(cursor, number=_parse_attempt_number)["number"]
-        )
+        paging = Paging(limit, cursor, number=_parse_attempt_number)
         await self._job_repository.get(job_id)
-        found = await self._job_repository.list_attempts(job_id, limit=limit + 1, after=after)
-        return page_of(found, limit, lambda attempt: encode_cursor(number=attempt.number))
+        found = await self._job_repository.list_attempts(
+            job_id, limit=paging.fetch_limit, after=paging.after.get("number", 0)
+        )
+        return paging.page(found, lambda attempt: [attempt.number])
 
     async def retry_job(self, job_id: JobId) -> JobStatusDTO:
         """Submit a copy of a finished job. The copy's ``retry_of`` is the original's id.
@@ -259,22 +253,6 @@ def _parse_attempt_number(text: str) -> int:
     if not 0 <= number < 2**31:
         raise ValueError("attempt number out of range")
     return number
-
-
-def _cursor_of(job: JobStatusDTO) -> str:
-    return encode_cursor(at=job.created_at.isoformat(), id=job.job_id)
-
-
-def _parse_cursor(cursor: str) -> tuple[datetime, JobId]:
-    position = decode_cursor(cursor, at=_parse_timestamp, id=JobId)
-    return position["at"], position["id"]
-
-
-def _parse_timestamp(text: str) -> datetime:
-    timestamp = datetime.fromisoformat(text)
-    if not _is_storable(timestamp):
-        raise ValueError("timestamp out of range")
-    return timestamp
 
 
 def _is_storable(timestamp: datetime) -> bool:

@@ -1,19 +1,11 @@
 """The audit log in PostgreSQL."""
 
 from collections.abc import Iterator
-from datetime import UTC, datetime
-from typing import Any
-from uuid import UUID
 
-from sqlalchemy import ColumnElement, Row, func, or_, select, text, tuple_
+from sqlalchemy import ColumnElement, RowMapping, func, or_, select, text
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from gateway.application.ports.audit_log import AuditFilter
 from gateway.domain.entities.audit_entry import (
     CATEGORY_BY_KIND,
@@ -40,30 +32,17 @@ class SqlAuditLog:
     async def list(
         self, tenant_id: TenantId, which: AuditFilter, *, limit: int, cursor: str | None = None
     ) -> Page[AuditEntry]:
-        query = (
-            select(log)
-            .where(log.c.tenant_id == tenant_id, *_conditions(which))
-            .order_by(log.c.created_at.desc(), log.c.id.desc())
-            .limit(validate_limit(limit) + 1)
-        )
-        if cursor:
-            last = decode_cursor(cursor, logged_at=_parse_time, id=UUID)
-            query = query.where(tuple_(log.c.created_at, log.c.id) < tuple(last.values()))
+        query = select(log).where(log.c.tenant_id == tenant_id, *_conditions(which))
+        key = {"logged_at": log.c.created_at.desc(), "id": log.c.id.desc()}
         async with Transaction(self._database, tenant_id) as tx:
-            entries = [_to_entry(row) for row in await tx.connection.execute(query)]
-        return page_of(
-            entries, limit, lambda entry: encode_cursor(logged_at=entry.created_at, id=entry.id)
-        )
+            page = await select_page(tx.connection, query, limit, cursor or None, **key)
+        return page.map(_to_entry)
 
     async def record_export(self, tenant_id: TenantId, what: ExportKind, name: str = "") -> None:
         entry = {"tenant": tenant_id, "action": f"{what}.exported", "subject": name}
         async with Transaction(self._database, tenant_id) as tx:
             await tx.connection.execute(_WRITE, entry)
             await tx.commit()
-
-
-def _parse_time(value: str) -> datetime:
-    return datetime.fromisoformat(value).astimezone(UTC)
 
 
 def _conditions(filters: AuditFilter) -> Iterator[ColumnElement[bool]]:
@@ -86,21 +65,21 @@ def _conditions(filters: AuditFilter) -> Iterator[ColumnElement[bool]]:
         yield log.c.created_at < filters.until
 
 
-def _to_entry(row: Row[Any]) -> AuditEntry:
-    details = dict(row.data)
+def _to_entry(row: RowMapping) -> AuditEntry:
+    details = dict(row["data"])
     return AuditEntry(
-        id=row.id,
-        created_at=row.created_at,
-        action=row.action,
+        id=row["id"],
+        created_at=row["created_at"],
+        action=row["action"],
         actor=AuditActor(
-            kind=ActorKind(row.actor_kind),
-            id=row.actor_id,
-            name=row.actor,
-            via=Via(row.via) if row.via else None,
-            address=row.address,
+            kind=ActorKind(row["actor_kind"]),
+            id=row["actor_id"],
+            name=row["actor"],
+            via=Via(row["via"]) if row["via"] else None,
+            address=row["address"],
         ),
-        subject=row.subject,
-        subject_id=row.subject_id,
+        subject=row["subject"],
+        subject_id=row["subject_id"],
         changes=[FieldChange(**each) for each in details.pop("changes", ())],
         details=details,
     )

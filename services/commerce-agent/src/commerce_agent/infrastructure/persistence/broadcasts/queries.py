@@ -14,15 +14,10 @@ from commerce_agent.application.queries.broadcast_queries import (
     RecipientRow,
     RecipientStatus,
 )
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.domain.entities.broadcast import Broadcast, BroadcastNotFound
 from commerce_agent.domain.value_objects.ids import BroadcastId
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.broadcasts.recipients import (
     HAS_CONSENT,
     IS_PAID,
@@ -119,11 +114,10 @@ class SqlBroadcastQueries:
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Broadcast]:
         """List broadcasts, newest first. Raises `BadCursor`, `BadLimit`."""
-        query = select(broadcasts).filter_by(tenant_id=tenant_id).order_by(broadcasts.c.id.desc())
-        if cursor is not None:
-            query = query.where(broadcasts.c.id < decode_cursor(cursor, id=UUID)["id"])
-        rows = await self._fetch(tenant_id, query.limit(validate_limit(limit) + 1))
-        return page_of([*map(to_broadcast, rows)], limit, lambda last: encode_cursor(id=last.id))
+        query = select(broadcasts).filter_by(tenant_id=tenant_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, id=broadcasts.c.id.desc())
+        return page.map(to_broadcast)
 
     async def progress(
         self, tenant_id: TenantId, broadcast_ids: Collection[BroadcastId]
@@ -163,16 +157,17 @@ class SqlBroadcastQueries:
         cursor: str | None = None,
     ) -> Page[RecipientRow]:
         """List recipients in the order of sending. Raises `BadCursor`, `BadLimit`."""
+        paging = Paging(limit, cursor or None, id=UUID)
         rows = await self._fetch(
             tenant_id,
             _RECIPIENTS,
             broadcast=broadcast_id,
-            after=decode_cursor(cursor, id=UUID)["id"] if cursor else UUID(int=0),
+            after=paging.after.get("id", UUID(int=0)),
             statuses=[each.value for each in RecipientStatus if status in (None, each)],
-            limit=validate_limit(limit) + 1,
+            limit=paging.fetch_limit,
         )
         found = [RecipientRow(**{**row, "status": RecipientStatus(row["status"])}) for row in rows]
-        return page_of(found, limit, lambda last: encode_cursor(id=last.customer_id))
+        return paging.page(found, lambda row: [row.customer_id])
 
     async def count_subscribers(self, tenant_id: TenantId) -> int:
         """Count the customers who may receive marketing."""

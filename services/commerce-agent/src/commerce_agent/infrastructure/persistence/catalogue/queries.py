@@ -8,13 +8,7 @@ from uuid import UUID
 from sqlalchemy import ColumnElement, or_, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.domain.entities.product_errors import ProductNotFound
 from commerce_agent.domain.value_objects.ids import ProductId
@@ -64,10 +58,8 @@ class SqlProductQueries:
         sold_out: bool = False,
         by_name: bool = False,
     ) -> Page[ProductRow]:
-        limit = validate_limit(limit)
-        which = []
-        if cursor is not None:
-            which.append(_after(decode_cursor(cursor, id=UUID)["id"], by_name=by_name))
+        paging = Paging(limit, cursor, id=UUID)
+        which = [_after(paging.after["id"], by_name=by_name)] if paging.after else []
         which += map(_contains, (search or "").replace("\0", "").split())
         if sold_out:
             which.append(
@@ -81,8 +73,8 @@ class SqlProductQueries:
             which.append(products.c.category == category)
         if active is not None:
             which.append(products.c.active.is_(active))
-        rows = await self._select(tenant_id, *which, limit=limit + 1, by_name=by_name)
-        return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
+        rows = await self._select(tenant_id, *which, limit=paging.fetch_limit, by_name=by_name)
+        return paging.page(rows, lambda row: [row.id])
 
     async def _select(
         self,

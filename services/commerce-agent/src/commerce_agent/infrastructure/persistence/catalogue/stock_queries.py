@@ -1,22 +1,15 @@
 """SQL queries on stock levels and their history."""
 
 from collections.abc import Mapping
-from datetime import datetime
 from typing import Any
-from uuid import UUID
 
-from sqlalchemy import Select, func, literal, select, tuple_
+from sqlalchemy import func, select
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.stock_queries import StockLevel, StockMovement
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.stock import MovementKind
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.catalogue.stock import AVAILABLE, IS_LOW
 from commerce_agent.infrastructure.persistence.orders.tables import orders, stock_movements
 from commerce_agent.infrastructure.persistence.tables import products, variants
@@ -69,18 +62,16 @@ class SqlStockQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[StockLevel]:
-        query = _LEVELS.where(variants.c.tenant_id == tenant_id).order_by(variants.c.sku)
+        query = _LEVELS.where(variants.c.tenant_id == tenant_id)
         if product_id is not None:
             query = query.where(variants.c.product_id == product_id)
         if low:
             query = query.where(IS_LOW)
-        if cursor is not None:
-            query = query.where(variants.c.sku > decode_cursor(cursor, sku=str)["sku"])
-        rows = [
-            from_row(StockLevel, row, cost=_cost(row) if with_costs else None)
-            for row in await self._fetch(tenant_id, query, limit)
-        ]
-        return page_of(rows, limit, lambda row: encode_cursor(sku=row.sku))
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, sku=variants.c.sku)
+        return page.map(
+            lambda row: from_row(StockLevel, row, cost=_cost(row) if with_costs else None)
+        )
 
     async def history(
         self,
@@ -97,30 +88,18 @@ class SqlStockQueries:
             wanted.append(variants.c.id == variant_id)
         moves = _MOVEMENTS.where(*wanted).subquery()
         number = select(orders.c.number).filter_by(tenant_id=tenant_id, id=moves.c.order_id)
-        query = select(moves, number.scalar_subquery().label("order_number")).order_by(
-            moves.c.created_at.desc(), moves.c.id.desc()
-        )
-        if cursor is not None:
-            last = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
-            position = literal(last["at"], moves.c.created_at.type), literal(last["id"])
-            query = query.where(tuple_(moves.c.created_at, moves.c.id) < tuple_(*position))
-        rows = [
-            from_row(
+        query = select(moves, number.scalar_subquery().label("order_number"))
+        key = {"at": moves.c.created_at.desc(), "id": moves.c.id.desc()}
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, **key)
+        return page.map(
+            lambda row: from_row(
                 StockMovement,
                 row,
                 kind=MovementKind(row["kind"]),
                 cost=_cost(row) if with_costs else None,
             )
-            for row in await self._fetch(tenant_id, query, limit)
-        ]
-        return page_of(rows, limit, lambda row: encode_cursor(at=row.created_at, id=row.id))
-
-    async def _fetch(
-        self, tenant_id: TenantId, query: Select[*tuple[Any, ...]], limit: int
-    ) -> list[Mapping[Any, Any]]:
-        query = query.limit(validate_limit(limit) + 1)
-        async with Transaction(self._database, tenant_id) as tx:
-            return list((await tx.connection.execute(query, {"tenant": tenant_id})).mappings())
+        )
 
 
 def _cost(row: Mapping[Any, Any]) -> Money | None:

@@ -1,20 +1,14 @@
 """SQL read queries for channels."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
-from uuid import UUID
 
-from sqlalchemy import ColumnElement, select, text
+from sqlalchemy import select, text
 
 from commerce_agent.application.queries.channel_queries import ChannelRow, ChannelTraffic
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.channel import ChannelNotFound
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from shared.kernel.ids import ChannelId, TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
@@ -40,10 +34,12 @@ class SqlChannelQueries:
         self._database = database
 
     async def get(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelRow:
-        found = await self._select(tenant_id, channels.c.id == channel_id)
-        if not found:
+        query = select(channels).filter_by(tenant_id=tenant_id, id=channel_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).mappings().first()
+        if row is None:
             raise ChannelNotFound
-        return found[0]
+        return _to_row(row)
 
     async def traffic(self, tenant_id: TenantId, channel_id: ChannelId) -> ChannelTraffic:
         async with Transaction(self._database, tenant_id) as tx:
@@ -59,27 +55,12 @@ class SqlChannelQueries:
         cursor: str | None = None,
         kind: str | None = None,
     ) -> Page[ChannelRow]:
-        limit = validate_limit(limit)
-        which = []
-        if cursor is not None:
-            which.append(channels.c.id > decode_cursor(cursor, id=UUID)["id"])
+        query = select(channels).filter_by(tenant_id=tenant_id)
         if kind is not None:
-            which.append(channels.c.kind == kind)
-        rows = await self._select(tenant_id, *which, limit=limit + 1)
-        return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
-
-    async def _select(
-        self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int | None = None
-    ) -> Sequence[ChannelRow]:
-        query = (
-            select(channels)
-            .where(channels.c.tenant_id == tenant_id, *which)
-            .order_by(channels.c.id)
-            .limit(limit)
-        )
+            query = query.filter_by(kind=kind)
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(query)).mappings().all()
-        return [_to_row(row) for row in rows]
+            page = await select_page(tx.connection, query, limit, cursor, id=channels.c.id)
+        return page.map(_to_row)
 
 
 def _to_row(row: Mapping[Any, Any]) -> ChannelRow:

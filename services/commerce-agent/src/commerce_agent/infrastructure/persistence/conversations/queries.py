@@ -20,13 +20,7 @@ from commerce_agent.application.queries.conversation_queries import (
     StepRow,
     TurnRow,
 )
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.conversation import HANDED_OVER, ConversationNotFound
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.text.message_text import describe
@@ -42,6 +36,7 @@ from commerce_agent.domain.value_objects.ids import (
 )
 from commerce_agent.domain.value_objects.order_status import TO_FULFIL_STATUSES
 from commerce_agent.domain.value_objects.ticket_status import TicketPriority
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.filters import filter_condition
 from commerce_agent.infrastructure.persistence.conversations.inbox import to_note
@@ -208,16 +203,13 @@ class SqlConversationQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ConversationRow]:
-        limit = validate_limit(limit)
+        paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
         statement, wanted = list_statement(which, self._visibility)
-        values = {"tenant": tenant_id, "limit": limit + 1, **wanted, **_position(cursor)}
+        values = {"tenant": tenant_id, **wanted, **_page_values(paging)}
         async with Transaction(self._database, tenant_id) as tx:
             rows = (await tx.connection.execute(statement, values)).mappings().all()
-        return page_of(
-            [_conversation(row) for row in rows],
-            limit,
-            lambda row: encode_cursor(at=(row.last_message_at or _EPOCH).isoformat(), id=row.id),
-        )
+        found = [_conversation(row) for row in rows]
+        return paging.page(found, lambda row: [(row.last_message_at or _EPOCH).isoformat(), row.id])
 
     async def messages(
         self,
@@ -227,16 +219,13 @@ class SqlConversationQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[MessageRow]:
-        limit = validate_limit(limit)
-        values = {"tenant": tenant_id, "conversation": conversation_id, "limit": limit + 1}
-        position = _position(cursor)
+        paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
+        values = {"tenant": tenant_id, "conversation": conversation_id, **_page_values(paging)}
         await self.get(tenant_id, conversation_id)
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_MESSAGES, values | position)).mappings().all()
-        page = page_of(
-            rows, limit, lambda row: encode_cursor(at=row["place"].isoformat(), id=row["id"])
-        )
-        return Page(tuple(from_row(MessageRow, row) for row in page.data), page.next_cursor)
+            rows = (await tx.connection.execute(_MESSAGES, values)).mappings().all()
+        page = paging.page(rows, lambda row: [row["place"].isoformat(), row["id"]])
+        return page.map(lambda row: from_row(MessageRow, row))
 
     async def activity(
         self,
@@ -246,16 +235,15 @@ class SqlConversationQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ActivityRow]:
-        limit = validate_limit(limit)
-        before = FIRST_PAGE["id"] if cursor is None else decode_cursor(cursor, id=UUID)["id"]
-        values = {"tenant": tenant_id, "conversation": str(conversation_id), "limit": limit + 1}
+        paging = Paging(limit, cursor, id=UUID)
+        values = {"tenant": tenant_id, "conversation": str(conversation_id), **_page_values(paging)}
         await self.get(tenant_id, conversation_id)
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(_ACTIVITY, values | {"id": before})).all()
+            rows = (await tx.connection.execute(_ACTIVITY, values)).all()
         found = [
             ActivityRow(id=row.id, name=row.name, body=row.body, at=row.occurred_at) for row in rows
         ]
-        return page_of(found, limit, lambda row: encode_cursor(id=row.id))
+        return paging.page(found, lambda row: [row.id])
 
     async def notes(
         self,
@@ -265,17 +253,11 @@ class SqlConversationQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[Note]:
-        limit = validate_limit(limit)
-        query = select(notes).where(
-            notes.c.tenant_id == tenant_id, notes.c.conversation_id == conversation_id
-        )
-        if cursor is not None:
-            query = query.where(notes.c.id < decode_cursor(cursor, id=UUID)["id"])
+        query = select(notes).filter_by(tenant_id=tenant_id, conversation_id=conversation_id)
         await self.get(tenant_id, conversation_id)
         async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(query.order_by(notes.c.id.desc()).limit(limit + 1))
-            written = [to_note(row) for row in found.mappings()]
-        return page_of(written, limit, lambda note: encode_cursor(id=note.id))
+            page = await select_page(tx.connection, query, limit, cursor, id=notes.c.id.desc())
+        return page.map(to_note)
 
     async def participants(
         self, tenant_id: TenantId, conversation_id: ConversationId
@@ -322,18 +304,8 @@ def list_statement(
     return visibility.query(f"{shown} ORDER BY {LAST_ACTIVITY_SQL} DESC, c.id DESC"), values
 
 
-def _position(cursor: str | None) -> dict[str, Any]:
-    if cursor is None:
-        return FIRST_PAGE
-    return decode_cursor(cursor, at=_parse_timestamp, id=UUID)
-
-
-def _parse_timestamp(written: str) -> datetime:
-    """Parse a cursor's timestamp. Raises `ValueError` or `OverflowError` if it is invalid."""
-    moment = datetime.fromisoformat(written)
-    if moment.tzinfo is None:
-        raise ValueError("the timestamp has no time zone")
-    return moment.astimezone(UTC)
+def _page_values(paging: Paging) -> dict[str, Any]:
+    return {"limit": paging.fetch_limit, **FIRST_PAGE, **paging.after}
 
 
 def _conversation(row: Mapping[Any, Any]) -> ConversationRow:

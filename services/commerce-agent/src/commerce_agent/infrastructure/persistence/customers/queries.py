@@ -1,29 +1,33 @@
 """SQL read queries for customers and their timelines."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from sqlalchemy import Boolean, ColumnElement, Row, literal_column, or_, select, text
+from sqlalchemy import (
+    Boolean,
+    ColumnElement,
+    Row,
+    RowMapping,
+    Select,
+    literal_column,
+    or_,
+    select,
+    text,
+)
 
 from commerce_agent.application.queries.customer_queries import (
     CustomerRow,
     TimelineEntry,
     TimelineKind,
 )
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.customer import CustomerNotFound
 from commerce_agent.domain.value_objects.contact import VipRule
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.phone import phone_search_digits
 from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
 from commerce_agent.infrastructure.persistence.customers.repository import (
@@ -71,29 +75,20 @@ class SqlCustomerQueries:
         search: str | None = None,
         include_tests: bool = True,
     ) -> Page[CustomerRow]:
-        limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = [] if include_tests else [_IS_REAL]
-        if cursor is not None:
-            which.append(customers.c.id < decode_cursor(cursor, id=UUID)["id"])
         if search is not None and (part := search.replace("\0", "").strip()):
             which.append(_contains(part))
-        rows = await self._select(tenant_id, *which, limit=limit + 1)
-        return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
+        query = _query(tenant_id, *which)
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, id=customers.c.id.desc())
+        return Page(_to_rows(page.data), page.next_cursor)
 
     async def _select(
-        self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int | None = None
+        self, tenant_id: TenantId, which: ColumnElement[bool]
     ) -> Sequence[CustomerRow]:
-        query = (
-            select(*CUSTOMER_COLUMNS, tenants.c.currency, tenants.c.selling)
-            .join(tenants, tenants.c.id == customers.c.tenant_id)
-            .where(customers.c.tenant_id == tenant_id, *which)
-            .order_by(customers.c.id.desc())
-            .limit(limit)
-        )
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(query)).mappings().all()
-        vip = to_selling(rows[0]["selling"]).vip if rows else VipRule()
-        return [_to_row(row, vip) for row in rows]
+            found = await tx.connection.execute(_query(tenant_id, which))
+        return _to_rows(found.mappings().all())
 
 
 def _contains(part: str) -> ColumnElement[bool]:
@@ -101,6 +96,19 @@ def _contains(part: str) -> ColumnElement[bool]:
     if digits := phone_search_digits(part):
         matches.append(customers.c.phone.contains(digits))
     return or_(*matches)
+
+
+def _query(tenant_id: TenantId, *which: ColumnElement[bool]) -> Select[Any]:
+    return (
+        select(*CUSTOMER_COLUMNS, tenants.c.currency, tenants.c.selling)
+        .join(tenants, tenants.c.id == customers.c.tenant_id)
+        .where(customers.c.tenant_id == tenant_id, *which)
+    )
+
+
+def _to_rows(rows: Sequence[RowMapping]) -> tuple[CustomerRow, ...]:
+    vip = to_selling(rows[0]["selling"]).vip if rows else VipRule()
+    return tuple(_to_row(row, vip) for row in rows)
 
 
 def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
@@ -170,16 +178,13 @@ class SqlCustomerTimeline:
         cursor: str | None = None,
     ) -> Page[TimelineEntry]:
         """List entries of these kinds that the viewer may see. Raises `BadCursor`, `BadLimit`."""
-        limit = validate_limit(limit)
-        position = {"at": None, "id": None}
-        if cursor is not None:
-            position = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
+        paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
+        position = {"at": None, "id": None, **paging.after, "limit": paging.fetch_limit}
         query = VisibilityFilter.by(viewer).query(_TIMELINE).add_cte(_THEIRS)
         values = {"tenant": tenant_id, "customer": customer_id, "kinds": sorted(kinds)}
         async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(query, {**values, **position, "limit": limit + 1})
-        entries = [_to_entry(row) for row in rows]
-        return page_of(entries, limit, lambda entry: encode_cursor(at=entry.at, id=entry.id))
+            rows = await tx.connection.execute(query, {**values, **position})
+        return paging.page([_to_entry(row) for row in rows], lambda entry: [entry.at, entry.id])
 
 
 def _to_entry(row: Row[Any]) -> TimelineEntry:

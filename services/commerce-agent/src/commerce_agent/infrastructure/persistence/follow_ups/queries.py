@@ -1,6 +1,5 @@
 """SQL read queries and report metrics for follow-ups."""
 
-from datetime import datetime
 from typing import Any, Final
 from uuid import UUID
 
@@ -9,13 +8,7 @@ from commerce_agent.application.queries.follow_up_queries import (
     FollowUpRow,
     FollowUpStatus,
 )
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.domain.entities.follow_up import FollowUpNotFound
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId
@@ -78,22 +71,16 @@ class SqlFollowUpQueries:
         cursor: str | None = None,
     ) -> Page[FollowUpRow]:
         """List follow-ups, newest first. Raises `BadCursor`, `BadLimit`."""
-        before = (
-            {}
-            if cursor is None
-            else decode_cursor(cursor, before_at=datetime.fromisoformat, before_id=UUID)
-        )
+        paging = Paging(limit, cursor, before_at=parse_timestamp, before_id=UUID)
         rows = await self._select(
             tenant_id,
             conversation_id=which.conversation_id,
             kind=which.kind,
             is_open=which.is_open,
-            limit=validate_limit(limit) + 1,
-            **before,
+            limit=paging.fetch_limit,
+            **paging.after,
         )
-        return page_of(
-            rows, limit, lambda row: encode_cursor(before_at=row.created_at, before_id=row.id)
-        )
+        return paging.page(rows, lambda row: [row.created_at, row.id])
 
     async def _select(self, tenant_id: TenantId, **values: Any) -> tuple[FollowUpRow, ...]:
         given = {name: value for name, value in values.items() if value is not None}

@@ -5,17 +5,12 @@ import builtins
 from sqlalchemy import func, or_, select
 
 from commerce_agent.application.queries.helpdesk_queries import AppliedLabelRow
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.label import AppliedBy, Label, LabelNotFound
 from commerce_agent.domain.entities.quick_reply import QuickReply, QuickReplyNotFound
 from commerce_agent.domain.value_objects.ids import LabelId, QuickReplyId
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.helpdesk.label_repository import to_label
 from commerce_agent.infrastructure.persistence.helpdesk.quick_reply_repository import to_quick_reply
@@ -121,11 +116,7 @@ class SqlHelpdeskQueries:
 
         Raises `BadCursor`, `BadLimit`.
         """
-        limit = validate_limit(limit)
         query = select(quick_replies).where(quick_replies.c.tenant_id == tenant_id)
-        if cursor is not None:
-            after = decode_cursor(cursor, shortcut=str)["shortcut"]
-            query = query.where(quick_replies.c.shortcut > after)
         if category is not None:
             query = query.where(quick_replies.c.category == category)
         if team is not None:
@@ -134,8 +125,7 @@ class SqlHelpdeskQueries:
             columns = (quick_replies.c.shortcut, quick_replies.c.content)
             found = (column.icontains(search, autoescape=True) for column in columns)
             query = query.where(or_(*found))
-        query = query.order_by(quick_replies.c.shortcut).limit(limit + 1)
+        key = quick_replies.c.shortcut
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(query)).mappings().all()
-        replies = [to_quick_reply(row) for row in rows]
-        return page_of(replies, limit, lambda reply: encode_cursor(shortcut=reply.draft.shortcut))
+            page = await select_page(tx.connection, query, limit, cursor, shortcut=key)
+        return page.map(to_quick_reply)

@@ -6,13 +6,7 @@ from uuid import UUID
 from sqlalchemy import RowMapping, func, select, text
 
 from commerce_agent.application.queries.knowledge_queries import EntryRow, QuestionRow
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging
 from commerce_agent.domain.entities.knowledge import (
     EntryKind,
     EntryStatus,
@@ -21,6 +15,7 @@ from commerce_agent.domain.entities.knowledge import (
 )
 from commerce_agent.domain.services.knowledge.personal_details import find_personal_details
 from commerce_agent.domain.value_objects.ids import KnowledgeId
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.knowledge.repository import (
     STAFF_REPLIES,
     SqlKnowledgeRepository,
@@ -63,17 +58,11 @@ class SqlKnowledgeQueries:
         """List entries, newest first. Raises `BadCursor`, `BadLimit`."""
         entry = knowledge_entries.c
         excerpt = func.substr(entry.text, 1, _EXCERPT_LENGTH).label("excerpt")
-        query = (
-            select(*(column for column in entry if column is not entry.text), excerpt)
-            .where(entry.tenant_id == tenant_id)
-            .order_by(entry.id.desc())
-            .limit(validate_limit(limit) + 1)
-        )
-        if cursor is not None:
-            query = query.where(entry.id < decode_cursor(cursor, entry=UUID)["entry"])
+        columns = (column for column in entry if column is not entry.text)
+        query = select(*columns, excerpt).where(entry.tenant_id == tenant_id)
         async with Transaction(self._database, tenant_id) as tx:
-            rows = [_entry_row(row) for row in (await tx.connection.execute(query)).mappings()]
-        return page_of(rows, limit, lambda row: encode_cursor(entry=row.id))
+            page = await select_page(tx.connection, query, limit, cursor, entry=entry.id.desc())
+        return page.map(_entry_row)
 
     async def entry(self, tenant_id: TenantId, entry_id: KnowledgeId) -> KnowledgeEntry:
         """Raises `EntryNotFound`."""
@@ -84,12 +73,12 @@ class SqlKnowledgeQueries:
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[QuestionRow]:
         """List unanswered questions, newest first. Raises `BadCursor`, `BadLimit`."""
-        before = decode_cursor(cursor, question=UUID)["question"] if cursor else _LAST_ID
-        values = {"tenant": tenant_id, "before": before, "limit": validate_limit(limit) + 1}
+        paging = Paging(limit, cursor or None, question=UUID)
+        before = paging.after.get("question", _LAST_ID)
+        values = {"tenant": tenant_id, "before": before, "limit": paging.fetch_limit}
         async with Transaction(self._database, tenant_id) as tx:
             found = await tx.connection.execute(_QUESTIONS, values)
-        rows = [_question_row(**row) for row in found.mappings()]
-        return page_of(rows, limit, lambda row: encode_cursor(question=row.id))
+        return paging.page([_question_row(**row) for row in found.mappings()], lambda row: [row.id])
 
     async def count_questions(self, tenant_id: TenantId) -> int:
         """Count the unanswered questions, each topic once."""

@@ -1,21 +1,13 @@
 """SQL read queries for the orders that wait to be packed."""
 
 from collections.abc import Collection, Mapping, Sequence
-from datetime import datetime
 from typing import Any
-from uuid import UUID
 
-from sqlalchemy import Date, DateTime, Select, cast, func, literal, select, tuple_
+from sqlalchemy import Date, DateTime, Select, cast, func, select
 
 from commerce_agent.application.queries.order_queries import MAX_COUNT, OrderOverview
 from commerce_agent.application.queries.packing_queries import PackingGroup
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.shipment import ShipmentProblem, ShipmentStatus
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.ids import OrderId
@@ -24,8 +16,12 @@ from commerce_agent.domain.value_objects.order_status import (
     FulfilmentStatus,
     OrderStatus,
 )
-from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, overviews_of
-from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT, read_orders
+from commerce_agent.infrastructure.persistence.base.paging import select_page
+from commerce_agent.infrastructure.persistence.orders.queries import (
+    AWAITS_CASH,
+    overview_page,
+)
+from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.shipments import shipments
 from shared.kernel.ids import TenantId
@@ -52,17 +48,11 @@ class SqlPackingQueries:
     async def list(
         self, tenant_id: TenantId, group: PackingGroup, *, limit: int, cursor: str | None = None
     ) -> Page[OrderOverview]:
-        query = _oldest_first(tenant_id, group).limit(validate_limit(limit) + 1)
-        if cursor is not None:
-            after = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
-            position = tuple_(literal(after["at"], orders.c.confirmed_at.type), after["id"])
-            query = query.where(tuple_(orders.c.confirmed_at, orders.c.id) > position)
+        query = _oldest_first(tenant_id, group)
+        key = {"at": orders.c.confirmed_at, "id": orders.c.id}
         async with Transaction(self._database, tenant_id) as tx:
-            found = await read_orders(tx.connection, tenant_id, query)
-            rows = await overviews_of(tx.connection, tenant_id, found)
-        return page_of(
-            rows, limit, lambda row: encode_cursor(at=row.order.confirmed_at, id=row.order.id)
-        )
+            page = await select_page(tx.connection, query, limit, cursor, **key)
+            return await overview_page(tx.connection, tenant_id, page)
 
     async def count(self, tenant_id: TenantId) -> Mapping[PackingGroup, int]:
         capped = (_oldest_first(tenant_id, each).limit(MAX_COUNT) for each in PackingGroup)

@@ -4,10 +4,9 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, time
-from uuid import UUID
 from zoneinfo import ZoneInfo
 
-from sqlalchemy import ColumnElement, false, func, literal, or_, select, text, tuple_
+from sqlalchemy import ColumnElement, RowMapping, false, func, or_, select, text
 from sqlalchemy.ext.asyncio import AsyncConnection
 
 from commerce_agent.application.queries.order_queries import (
@@ -16,24 +15,20 @@ from commerce_agent.application.queries.order_queries import (
     OrderOverview,
     TimelineEntry,
 )
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.phone import phone_search_digits
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.orders.repository import (
     IS_PREPAID,
     ON_CREDIT,
     PAID_AT_HAND_OVER,
     read_orders,
     select_replacement,
+    with_lines,
 )
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.repository import to_payment
@@ -139,7 +134,9 @@ class SqlOrderQueries:
         self._database = database
 
     async def get(self, tenant_id: TenantId, order_id: OrderId) -> Order:
-        found = await self._select(tenant_id, orders.c.id == order_id)
+        query = select(orders).filter_by(tenant_id=tenant_id, id=order_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            found = await read_orders(tx.connection, tenant_id, query)
         if not found:
             raise OrderNotFound
         return found[0]
@@ -155,10 +152,7 @@ class SqlOrderQueries:
         number: str | None = None,
         matching: OrderFilter | None = None,
     ) -> Page[Order]:
-        limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = []
-        if cursor is not None:
-            which.append(orders.c.id < decode_cursor(cursor, id=UUID)["id"])
         if status is not None:
             which.append(orders.c.status == status.value)
         if customer_id is not None:
@@ -168,20 +162,11 @@ class SqlOrderQueries:
         if matching is not None:
             async with Transaction(self._database, tenant_id) as tx:
                 which += await order_conditions(tx.connection, tenant_id, matching)
-        found = await self._select(tenant_id, *which, limit=limit + 1)
-        return page_of(found, limit, lambda order: encode_cursor(id=order.id))
-
-    async def _select(
-        self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int | None = None
-    ) -> Sequence[Order]:
-        query = (
-            select(orders)
-            .where(orders.c.tenant_id == tenant_id, *which)
-            .order_by(orders.c.id.desc())
-            .limit(limit)
-        )
+        query = select(orders).where(orders.c.tenant_id == tenant_id, *which)
         async with Transaction(self._database, tenant_id) as tx:
-            return await read_orders(tx.connection, tenant_id, query)
+            page = await select_page(tx.connection, query, limit, cursor, id=orders.c.id.desc())
+            found = await with_lines(tx.connection, tenant_id, page.data)
+        return Page(tuple(found), page.next_cursor)
 
 
 _IS_PLACED = orders.c.confirmed_at.is_not(None)
@@ -223,23 +208,12 @@ class SqlOrderOverviews:
     async def list(
         self, tenant_id: TenantId, which: OrderFilter, *, limit: int = 50, cursor: str | None = None
     ) -> Page[OrderOverview]:
-        query = (
-            select(orders)
-            .where(orders.c.tenant_id == tenant_id, _IS_PLACED)
-            .order_by(orders.c.confirmed_at.desc(), orders.c.id.desc())
-            .limit(validate_limit(limit) + 1)
-        )
-        if cursor is not None:
-            after = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
-            position = tuple_(literal(after["at"], orders.c.confirmed_at.type), after["id"])
-            query = query.where(tuple_(orders.c.confirmed_at, orders.c.id) < position)
+        query = select(orders).where(orders.c.tenant_id == tenant_id, _IS_PLACED)
+        key = {"at": orders.c.confirmed_at.desc(), "id": orders.c.id.desc()}
         async with Transaction(self._database, tenant_id) as tx:
             query = query.where(*await order_conditions(tx.connection, tenant_id, which))
-            found = await read_orders(tx.connection, tenant_id, query)
-            rows = await overviews_of(tx.connection, tenant_id, found)
-        return page_of(
-            rows, limit, lambda row: encode_cursor(at=row.order.confirmed_at, id=row.order.id)
-        )
+            page = await select_page(tx.connection, query, limit, cursor, **key)
+            return await overview_page(tx.connection, tenant_id, page)
 
     async def count(
         self, tenant_id: TenantId, statuses: Sequence[OrderStatus]
@@ -306,18 +280,18 @@ class SqlOrderOverviews:
     async def _payments(
         self, tenant_id: TenantId, which: str, limit: int, cursor: str | None, *, oldest_first: bool
     ) -> Page[Payment]:
-        query = (
-            select(payments)
-            .where(payments.c.tenant_id == tenant_id, text(f"({which})"))
-            .order_by(payments.c.id if oldest_first else payments.c.id.desc())
-            .limit(validate_limit(limit) + 1)
-        )
-        if cursor is not None:
-            last = decode_cursor(cursor, id=UUID)["id"]
-            query = query.where(payments.c.id > last if oldest_first else payments.c.id < last)
+        query = select(payments).where(payments.c.tenant_id == tenant_id, text(f"({which})"))
+        key = payments.c.id if oldest_first else payments.c.id.desc()
         async with Transaction(self._database, tenant_id) as tx:
-            found = [to_payment(row) for row in (await tx.connection.execute(query)).mappings()]
-        return page_of(found, limit, lambda payment: encode_cursor(id=payment.id))
+            page = await select_page(tx.connection, query, limit, cursor, id=key)
+        return page.map(to_payment)
+
+
+async def overview_page(
+    connection: AsyncConnection, tenant_id: TenantId, page: Page[RowMapping]
+) -> Page[OrderOverview]:
+    found = await with_lines(connection, tenant_id, page.data)
+    return Page(tuple(await overviews_of(connection, tenant_id, found)), page.next_cursor)
 
 
 async def overviews_of(

@@ -1,20 +1,12 @@
 """SQL query for the orders that are part-paid or collected later."""
 
-from datetime import datetime
-from uuid import UUID
+from sqlalchemy import BigInteger, func, literal_column, select
 
-from sqlalchemy import BigInteger, func, literal, literal_column, select, tuple_
-
-from commerce_agent.application.queries.page import (
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
 from commerce_agent.application.queries.receivables import Receivable, Receivables
 from commerce_agent.domain.services.deposits import start_of_day
 from commerce_agent.domain.value_objects.ids import CustomerId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.orders.repository import ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.tables import customers
@@ -66,38 +58,30 @@ class SqlReceivableQueries:
             count, total, overdue = (
                 await tx.connection.execute(sums.select_from(orders).where(*which))
             ).one()
-            if cursor is not None:
-                after = decode_cursor(cursor, due_at=datetime.fromisoformat, id=UUID)
-                position = tuple_(literal(after["due_at"], orders.c.due_at.type), after["id"])
-                which.append(tuple_(orders.c.due_at, orders.c.id) > position)
             query = (
                 select(orders, customers.c.name, customers.c.phone)
                 .add_columns(_DUE.label("due"), is_overdue.label("is_overdue"))
                 .join_from(orders, customers)
                 .where(*which)
-                .order_by(orders.c.due_at, orders.c.id)
-                .limit(validate_limit(limit) + 1)
             )
-            rows = [
-                Receivable(
-                    order_id=row.id,
-                    number=row.number,
-                    customer_id=row.customer_id,
-                    customer_name=row.name,
-                    customer_phone=row.phone,
-                    total=Money(row.total, currency),
-                    paid=Money(row.paid, currency),
-                    due=Money(row.due, currency),
-                    due_at=row.due_at,
-                    is_overdue=row.is_overdue,
-                    collect_later=row.collect_later,
-                    fulfilment_status=FulfilmentStatus(row.fulfilment_status),
-                )
-                for row in await tx.connection.execute(query)
-            ]
+            key = {"due_at": orders.c.due_at, "id": orders.c.id}
+            page = await select_page(tx.connection, query, limit, cursor, **key)
         return Receivables(
-            page=page_of(
-                rows, limit, lambda row: encode_cursor(due_at=row.due_at, id=row.order_id)
+            page=page.map(
+                lambda row: Receivable(
+                    order_id=row["id"],
+                    number=row["number"],
+                    customer_id=row["customer_id"],
+                    customer_name=row["name"],
+                    customer_phone=row["phone"],
+                    total=Money(row["total"], currency),
+                    paid=Money(row["paid"], currency),
+                    due=Money(row["due"], currency),
+                    due_at=row["due_at"],
+                    is_overdue=row["is_overdue"],
+                    collect_later=row["collect_later"],
+                    fulfilment_status=FulfilmentStatus(row["fulfilment_status"]),
+                )
             ),
             count=count,
             total=Money(int(total or 0), currency),

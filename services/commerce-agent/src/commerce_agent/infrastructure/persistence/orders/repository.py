@@ -314,6 +314,12 @@ async def read_orders(
 ) -> list[Order]:
     """Run a query on `orders` and load the orders' lines with one extra statement."""
     rows = (await connection.execute(query)).mappings().all()
+    return await with_lines(connection, tenant_id, rows)
+
+
+async def with_lines(
+    connection: AsyncConnection, tenant_id: TenantId, rows: Sequence[Mapping[Any, Any]]
+) -> list[Order]:
     if not rows:
         return []
     lines_query = (

@@ -4,18 +4,11 @@ from collections.abc import Sequence
 from dataclasses import asdict, fields
 from datetime import datetime, timedelta
 from typing import Any
-from uuid import UUID
 
-from sqlalchemy import Select, func, insert, select, text, tuple_, update
+from sqlalchemy import RowMapping, Select, func, insert, select, text, update
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.payment_checks import ProofOverview, UnpaidCounts
 from commerce_agent.domain.entities.payment_proof import PaymentProof, ProofNotFound, ProofStatus
 from commerce_agent.domain.value_objects.ids import CustomerId, MessageId, OrderId
@@ -24,6 +17,7 @@ from commerce_agent.domain.value_objects.order_status import (
     FulfilmentStatus,
     OrderStatus,
 )
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.orders.queries import AWAITS_CASH, of_test_order
 from commerce_agent.infrastructure.persistence.orders.repository import IS_PREPAID, ON_CREDIT
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -45,7 +39,6 @@ _UNFILED = text(
 )
 _MAX_ORDERS = 20
 _RECENT_PURCHASE = timedelta(days=30)
-_ORDER = (proofs.c.id, proofs.c.order_id)
 
 
 class SqlPaymentProofStore:
@@ -129,21 +122,20 @@ class SqlPaymentCheckQueries:
         include_tests: bool = True,
     ) -> Page[ProofOverview]:
         """List the proofs that wait for staff, oldest first. Raises `BadCursor`, `BadLimit`."""
-        query = _select(tenant_id).where(_IS_WAITING).limit(validate_limit(limit) + 1)
+        query = _select(tenant_id).where(_IS_WAITING)
         if not include_tests:
             query = query.where(text(f"NOT {of_test_order('payment_proofs')}"))
-        if cursor is not None:
-            after = decode_cursor(cursor, id=UUID, order=UUID)
-            query = query.where(tuple_(*_ORDER) > tuple_(after["id"], after["order"]))
-        rows = await self._overviews(tenant_id, query)
-        return page_of(
-            rows, limit, lambda row: encode_cursor(id=row.proof.id, order=row.proof.order_id)
-        )
+        key = {"id": proofs.c.id, "order": proofs.c.order_id}
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, **key)
+            found = await _overviews(tx.connection, tenant_id, page.map(_to_proof).data)
+        return Page(tuple(found), page.next_cursor)
 
     async def of_order(self, tenant_id: TenantId, order_id: OrderId) -> Sequence[ProofOverview]:
         """List an order's proofs, oldest first."""
         query = _select(tenant_id).where(proofs.c.order_id == order_id)
-        return await self._overviews(tenant_id, query)
+        async with Transaction(self._database, tenant_id) as tx:
+            return await _overviews(tx.connection, tenant_id, await _read(tx.connection, query))
 
     async def get(self, tenant_id: TenantId, proof_id: MessageId) -> PaymentProof:
         """Raises `ProofNotFound`."""
@@ -175,40 +167,6 @@ class SqlPaymentCheckQueries:
                 credit={each: found.get((True, each), 0) for each in FulfilmentStatus},
             )
 
-    async def _overviews(self, tenant_id: TenantId, query: Select[Any]) -> list[ProofOverview]:
-        async with Transaction(self._database, tenant_id) as tx:
-            found = await _read(tx.connection, query)
-            same_file = (
-                select(proofs.c.digest, orders.c.id, orders.c.number)
-                .join_from(proofs, orders)
-                .where(
-                    proofs.c.tenant_id == tenant_id, proofs.c.digest.in_({p.digest for p in found})
-                )
-            )
-            uses = (await tx.connection.execute(same_file)).all() if found else []
-            other = orders.alias("other")
-            same_customer = (
-                select(orders.c.id.label("beside"), other.c.id, other.c.number)
-                .join_from(orders, other, other.c.customer_id == orders.c.customer_id)
-                .where(orders.c.tenant_id == tenant_id, other.c.tenant_id == tenant_id)
-                .where(orders.c.id.in_({p.order_id for p in found}), other.c.id != orders.c.id)
-                .where(other.c.status == OrderStatus.CONFIRMED)
-                .order_by(other.c.number)
-            )
-            unpaid = (await tx.connection.execute(same_customer)).all() if found else []
-        return [
-            ProofOverview(
-                proof=proof,
-                also_sent_for={
-                    use.id: use.number
-                    for use in uses
-                    if proof.digest and use.digest == proof.digest and use.id != proof.order_id
-                },
-                other_unpaid={row.id: row.number for row in unpaid if row.beside == proof.order_id},
-            )
-            for proof in found
-        ]
-
 
 def _to_check(tenant_id: TenantId) -> Select[int]:
     return select(func.count()).where(
@@ -216,11 +174,51 @@ def _to_check(tenant_id: TenantId) -> Select[int]:
     )
 
 
+async def _overviews(
+    connection: AsyncConnection, tenant_id: TenantId, found: Sequence[PaymentProof]
+) -> list[ProofOverview]:
+    same_file = (
+        select(proofs.c.digest, orders.c.id, orders.c.number)
+        .join_from(proofs, orders)
+        .where(proofs.c.tenant_id == tenant_id, proofs.c.digest.in_({p.digest for p in found}))
+    )
+    uses = (await connection.execute(same_file)).all() if found else []
+    other = orders.alias("other")
+    same_customer = (
+        select(orders.c.id.label("beside"), other.c.id, other.c.number)
+        .join_from(orders, other, other.c.customer_id == orders.c.customer_id)
+        .where(orders.c.tenant_id == tenant_id, other.c.tenant_id == tenant_id)
+        .where(orders.c.id.in_({p.order_id for p in found}), other.c.id != orders.c.id)
+        .where(other.c.status == OrderStatus.CONFIRMED)
+        .order_by(other.c.number)
+    )
+    unpaid = (await connection.execute(same_customer)).all() if found else []
+    return [
+        ProofOverview(
+            proof=proof,
+            also_sent_for={
+                use.id: use.number
+                for use in uses
+                if proof.digest and use.digest == proof.digest and use.id != proof.order_id
+            },
+            other_unpaid={row.id: row.number for row in unpaid if row.beside == proof.order_id},
+        )
+        for proof in found
+    ]
+
+
 def _select(tenant_id: TenantId) -> Select[Any]:
     columns = (proofs.c[each.name] for each in fields(PaymentProof))
-    return select(*columns).where(proofs.c.tenant_id == tenant_id).order_by(*_ORDER)
+    return (
+        select(*columns)
+        .where(proofs.c.tenant_id == tenant_id)
+        .order_by(proofs.c.id, proofs.c.order_id)
+    )
 
 
 async def _read(connection: AsyncConnection, query: Select[Any]) -> list[PaymentProof]:
-    rows = (await connection.execute(query)).mappings()
-    return [PaymentProof(**{**row, "status": ProofStatus(row["status"])}) for row in rows]
+    return [_to_proof(row) for row in (await connection.execute(query)).mappings()]
+
+
+def _to_proof(row: RowMapping) -> PaymentProof:
+    return PaymentProof(**{**row, "status": ProofStatus(row["status"])})

@@ -1,22 +1,13 @@
 """SQL read queries for payments."""
 
-from collections.abc import Sequence
-from datetime import date
-from uuid import UUID
-
 from sqlalchemy import ColumnElement, select
 
 from commerce_agent.application.ports.payments.stores import Reconciliation
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.domain.entities.payment import Payment, PaymentNotFound
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId, PaymentId
 from commerce_agent.domain.value_objects.payments import PaymentStatus
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.orders.tables import orders
 from commerce_agent.infrastructure.persistence.payments.reconciliations import to_reconciliation
 from commerce_agent.infrastructure.persistence.payments.repository import concerns_order, to_payment
@@ -34,10 +25,12 @@ class SqlPaymentQueries:
 
     async def get(self, tenant_id: TenantId, payment_id: PaymentId) -> Payment:
         """Raises `PaymentNotFound`."""
-        found = await self._select(tenant_id, payments.c.id == payment_id, limit=1)
-        if not found:
+        query = select(payments).filter_by(tenant_id=tenant_id, id=payment_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).mappings().first()
+        if row is None:
             raise PaymentNotFound
-        return found[0]
+        return to_payment(row)
 
     async def list(
         self,
@@ -57,10 +50,7 @@ class SqlPaymentQueries:
 
         Raises `BadCursor`, `BadLimit`.
         """
-        limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = []
-        if cursor is not None:
-            which.append(payments.c.id < decode_cursor(cursor, id=UUID)["id"])
         if order_id is not None:
             which.append(concerns_order(tenant_id, order_id))
         if customer_id is not None:
@@ -72,33 +62,17 @@ class SqlPaymentQueries:
             which.append(payments.c.reference == reference)
         if unapplied:
             which.append(payments.c.unapplied > 0)
-        found = await self._select(tenant_id, *which, limit=limit + 1)
-        return page_of(found, limit, lambda payment: encode_cursor(id=payment.id))
+        query = select(payments).where(payments.c.tenant_id == tenant_id, *which)
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, id=payments.c.id.desc())
+        return page.map(to_payment)
 
     async def reconciliations(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Reconciliation]:
         """List daily reconciliations, newest first. Raises `BadCursor`, `BadLimit`."""
-        limit = validate_limit(limit)
         query = select(reconciliations).where(reconciliations.c.tenant_id == tenant_id)
-        if cursor is not None:
-            query = query.where(
-                reconciliations.c.day < decode_cursor(cursor, day=date.fromisoformat)["day"]
-            )
-        query = query.order_by(reconciliations.c.day.desc()).limit(limit + 1)
+        key = reconciliations.c.day.desc()
         async with Transaction(self._database, tenant_id) as tx:
-            rows = (await tx.connection.execute(query)).mappings().all()
-        found = [to_reconciliation(row) for row in rows]
-        return page_of(found, limit, lambda each: encode_cursor(day=each.day))
-
-    async def _select(
-        self, tenant_id: TenantId, *which: ColumnElement[bool], limit: int
-    ) -> Sequence[Payment]:
-        query = (
-            select(payments)
-            .where(payments.c.tenant_id == tenant_id, *which)
-            .order_by(payments.c.id.desc())
-            .limit(limit)
-        )
-        async with Transaction(self._database, tenant_id) as tx:
-            return [to_payment(row) for row in (await tx.connection.execute(query)).mappings()]
+            page = await select_page(tx.connection, query, limit, cursor, day=key)
+        return page.map(to_reconciliation)

@@ -2,10 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
-from datetime import datetime
 from typing import Any, Final
 from uuid import UUID
-from zoneinfo import ZoneInfo
 
 from sqlalchemy import text
 
@@ -16,13 +14,7 @@ from commerce_agent.application.ports.cash_book import (
     CashEntryOrder,
     CashSum,
 )
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging, parse_timestamp
 from commerce_agent.application.services.reports.figures import Amount
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.period import Period
@@ -124,15 +116,14 @@ class SqlCashBookQueries:
         cursor: str | None,
     ) -> Page[CashEntry]:
         values = parameters(tenant_id, period, zone, which)
-        values |= {"limit": validate_limit(limit) + 1, "before": UUID(int=2**128 - 1)}
-        if cursor is not None:
-            last = decode_cursor(cursor, recorded_at=_moment, id=UUID)
+        paging = Paging(limit, cursor, recorded_at=parse_timestamp, id=UUID)
+        values |= {"limit": paging.fetch_limit, "before": UUID(int=2**128 - 1)}
+        if last := paging.after:
             values |= {"end": min(last["recorded_at"], values["end"]), "before": last["id"]}
         async with Transaction(self._database, tenant_id) as tx:
             await tx.connection.execute(PLAN_ANEW)
             rows = (await tx.connection.execute(ENTRIES, values)).mappings()
-        found = [_to_entry(row) for row in rows]
-        return page_of(found, limit, lambda e: encode_cursor(recorded_at=e.recorded_at, id=e.id))
+        return paging.page([*map(_to_entry, rows)], lambda entry: [entry.recorded_at, entry.id])
 
     async def sums(
         self, tenant_id: TenantId, period: Period, zone: str, which: CashBookFilter
@@ -149,10 +140,6 @@ def parameters(
     """Return the values that both statements need."""
     start, end = bounds(period, zone)
     return asdict(which) | {"tenant": tenant_id, "zone": zone, "start": start, "end": end}
-
-
-def _moment(value: str) -> datetime:
-    return datetime.fromisoformat(value).astimezone(ZoneInfo("UTC"))
 
 
 def _to_entry(row: Mapping[Any, Any]) -> CashEntry:

@@ -1,19 +1,10 @@
 """SQL read models of returns."""
 
 from collections.abc import Collection, Mapping
-from datetime import datetime
-from typing import Any
-from uuid import UUID
 
-from sqlalchemy import Select, func, literal, select, text, tuple_
+from sqlalchemy import func, select, text
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.return_queries import ReturnOverview
 from commerce_agent.domain.entities.order_return import Return, ReturnNotFound, ReturnStatus
 from commerce_agent.domain.value_objects.ids import (
@@ -24,6 +15,7 @@ from commerce_agent.domain.value_objects.ids import (
     TicketId,
 )
 from commerce_agent.domain.value_objects.role import Viewer
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import VisibilityFilter
 from commerce_agent.infrastructure.persistence.orders.queries import of_test_order
 from commerce_agent.infrastructure.persistence.orders.tables import orders
@@ -48,7 +40,6 @@ _OVERVIEWS = (
         (orders.c.tenant_id == returns.c.tenant_id) & (orders.c.id == returns.c.order_id),
     )
     .join_from(orders, customers)
-    .order_by(returns.c.created_at.desc(), returns.c.id.desc())
 )
 _PHOTO_PATHS = """
     SELECT m.id, m.content #>> '{file,path}'
@@ -64,9 +55,12 @@ class SqlReturnQueries:
         self._database = database
 
     async def get(self, tenant_id: TenantId, return_id: ReturnId) -> Return:
-        for each in await self._read(tenant_id, _OVERVIEWS.where(returns.c.id == return_id)):
-            return each.order_return
-        raise ReturnNotFound
+        query = select(returns).filter_by(tenant_id=tenant_id, id=return_id)
+        async with Transaction(self._database, tenant_id) as tx:
+            row = (await tx.connection.execute(query)).mappings().first()
+        if row is None:
+            raise ReturnNotFound
+        return to_return(row)
 
     async def list(
         self,
@@ -79,7 +73,7 @@ class SqlReturnQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Page[ReturnOverview]:
-        query, own = _OVERVIEWS.limit(validate_limit(limit) + 1), returns.c
+        query, own = _OVERVIEWS.where(returns.c.tenant_id == tenant_id), returns.c
         if statuses:
             query = query.where(own.status.in_([each.value for each in statuses]))
         if order_id is not None:
@@ -88,15 +82,10 @@ class SqlReturnQueries:
             query = query.where(own.ticket_id == ticket_id)
         if customer_id is not None:
             query = query.where(orders.c.customer_id == customer_id)
-        if cursor is not None:
-            last = decode_cursor(cursor, at=datetime.fromisoformat, id=UUID)
-            position = literal(last["at"], own.created_at.type), literal(last["id"])
-            query = query.where(tuple_(own.created_at, own.id) < tuple_(*position))
-        return page_of(
-            await self._read(tenant_id, query),
-            limit,
-            lambda each: encode_cursor(at=each.order_return.created_at, id=each.order_return.id),
-        )
+        key = {"at": own.created_at.desc(), "id": own.id.desc()}
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, **key)
+        return page.map(lambda row: from_row(ReturnOverview, row, order_return=to_return(row)))
 
     async def photo_paths(
         self, tenant_id: TenantId, return_id: ReturnId, viewer: Viewer | None
@@ -112,12 +101,3 @@ class SqlReturnQueries:
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(query.group_by(returns.c.status))
         return dict.fromkeys(ReturnStatus, 0) | {ReturnStatus(name): n for name, n in rows}
-
-    async def _read(
-        self, tenant_id: TenantId, query: Select[*tuple[Any, ...]]
-    ) -> tuple[ReturnOverview, ...]:
-        async with Transaction(self._database, tenant_id) as tx:
-            rows = await tx.connection.execute(query.where(returns.c.tenant_id == tenant_id))
-        return tuple(
-            from_row(ReturnOverview, row, order_return=to_return(row)) for row in rows.mappings()
-        )

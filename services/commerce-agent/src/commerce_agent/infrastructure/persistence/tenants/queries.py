@@ -1,20 +1,15 @@
 """SQL read queries for tenants, for the operator."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 from uuid import UUID
 
 from sqlalchemy import ColumnElement, select
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.tenant_queries import TenantRow
 from commerce_agent.domain.entities.tenant import TenantNotFound
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.tenants.repository import to_profile
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -39,26 +34,16 @@ class SqlTenantQueries:
             return await self._one(tenants.c.slug == slug_or_id.replace("\0", ""))
 
     async def list(self, *, limit: int = 50, cursor: str | None = None) -> Page[TenantRow]:
-        limit = validate_limit(limit)
-        which = []
-        if cursor is not None:
-            which.append(tenants.c.id > decode_cursor(cursor, id=UUID)["id"])
-        rows = await self._select(*which, limit=limit + 1)
-        return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
+        async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
+            page = await select_page(connection, select(tenants), limit, cursor, id=tenants.c.id)
+        return page.map(_to_row)
 
     async def _one(self, which: ColumnElement[bool]) -> TenantRow:
-        found = await self._select(which)
-        if not found:
-            raise TenantNotFound
-        return found[0]
-
-    async def _select(
-        self, *which: ColumnElement[bool], limit: int | None = None
-    ) -> Sequence[TenantRow]:
-        query = select(tenants).where(*which).order_by(tenants.c.id).limit(limit)
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
-            rows = (await connection.execute(query)).mappings().all()
-        return [_to_row(row) for row in rows]
+            row = (await connection.execute(select(tenants).where(which))).mappings().first()
+        if row is None:
+            raise TenantNotFound
+        return _to_row(row)
 
 
 def _to_row(row: Mapping[Any, Any]) -> TenantRow:

@@ -1,26 +1,19 @@
 """SQL read queries for tickets."""
 
 import builtins
-from decimal import Decimal
 from typing import Any
-from uuid import UUID
 
 from sqlalchemy import Boolean, ColumnElement, RowMapping, Select, func, literal_column, or_, select
 from sqlalchemy.ext.asyncio import AsyncConnection
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.ticket_queries import TicketFilter, TicketHistoryEntry
 from commerce_agent.domain.entities.ticket import Comment, Ticket, TicketNotFound
 from commerce_agent.domain.entities.ticket_board import BoardNotFound, TicketBoard
 from commerce_agent.domain.entities.ticket_template import TicketTemplate, TicketTemplateNotFound
 from commerce_agent.domain.value_objects.ids import BoardId, TicketId, TicketTemplateId
 from commerce_agent.domain.value_objects.ticket_status import UNSOLVED
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.base.visibility import EVERYTHING, VisibilityFilter
 from commerce_agent.infrastructure.persistence.conversations.trial import not_test_customer
 from commerce_agent.infrastructure.persistence.tickets.boards import to_board, to_template
@@ -63,15 +56,13 @@ class SqlTicketQueries:
         cursor: str | None = None,
     ) -> Page[Ticket]:
         """List tickets, newest first. Raises `BadCursor`, `BadLimit`."""
-        limit = validate_limit(limit)
         wanted = _conditions(which)
         if not which.include_tests:
             wanted.append(_IS_REAL)
-        if cursor is not None:
-            wanted.append(tickets.c.id < decode_cursor(cursor, id=UUID)["id"])
-        query = self._tickets(tenant_id, *wanted).order_by(tickets.c.id.desc()).limit(limit + 1)
-        found = [to_ticket(row) for row in await self._select(tenant_id, query)]
-        return page_of(found, limit, lambda ticket: encode_cursor(id=ticket.id))
+        query = self._tickets(tenant_id, *wanted)
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, id=tickets.c.id.desc())
+        return page.map(to_ticket)
 
     async def to_do(self, tenant_id: TenantId) -> int:
         """Count the unsolved tickets, without those of test customers."""
@@ -93,20 +84,14 @@ class SqlTicketQueries:
 
         Raises `BoardNotFound`, `ColumnNotFound`, `BadCursor`, `BadLimit`.
         """
-        limit = validate_limit(limit)
         board = await self.board(tenant_id, board_id)
         wanted = [tickets.c.board_id == board_id]
         if column is not None:
             wanted.append(tickets.c.status.in_(board.column(column).statuses))
-        if cursor is not None:
-            wanted.append(tickets.c.rank > decode_cursor(cursor, rank=_rank)["rank"])
-        query = self._tickets(tenant_id, *wanted).order_by(tickets.c.rank).limit(limit + 1)
-        page = page_of(
-            await self._select(tenant_id, query),
-            limit,
-            lambda row: encode_cursor(rank=row["rank"]),
-        )
-        return Page(tuple(to_ticket(row) for row in page.data), page.next_cursor)
+        query = self._tickets(tenant_id, *wanted)
+        async with Transaction(self._database, tenant_id) as tx:
+            page = await select_page(tx.connection, query, limit, cursor, rank=tickets.c.rank)
+        return page.map(to_ticket)
 
     async def comments(
         self,
@@ -118,7 +103,7 @@ class SqlTicketQueries:
     ) -> Page[Comment]:
         """List comments, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         page = await self._page_for_ticket(tenant_id, ticket_comments, ticket_id, limit, cursor)
-        return Page(tuple(_comment(row) for row in page.data), page.next_cursor)
+        return page.map(_comment)
 
     async def history(
         self,
@@ -130,7 +115,7 @@ class SqlTicketQueries:
     ) -> Page[TicketHistoryEntry]:
         """List changes, oldest first. Raises `TicketNotFound`, `BadCursor`, `BadLimit`."""
         page = await self._page_for_ticket(tenant_id, ticket_events, ticket_id, limit, cursor)
-        return Page(tuple(from_row(TicketHistoryEntry, row) for row in page.data), page.next_cursor)
+        return page.map(lambda row: from_row(TicketHistoryEntry, row))
 
     async def board(self, tenant_id: TenantId, board_id: BoardId) -> TicketBoard:
         """Raises `BoardNotFound`."""
@@ -174,13 +159,10 @@ class SqlTicketQueries:
         self, tenant_id: TenantId, table: Any, ticket_id: TicketId, limit: int, cursor: str | None
     ) -> Page[RowMapping]:
         """Page through one ticket's rows in ``table``, oldest first."""
-        limit = validate_limit(limit)
         query = select(table).where(table.c.tenant_id == tenant_id, table.c.ticket_id == ticket_id)
-        if cursor is not None:
-            query = query.where(table.c.id > decode_cursor(cursor, id=UUID)["id"])
         await self.get(tenant_id, ticket_id)
-        rows = await self._select(tenant_id, query.order_by(table.c.id).limit(limit + 1))
-        return page_of(rows, limit, lambda row: encode_cursor(id=row["id"]))
+        async with Transaction(self._database, tenant_id) as tx:
+            return await select_page(tx.connection, query, limit, cursor, id=table.c.id)
 
     def _tickets(self, tenant_id: TenantId, *which: ColumnElement[bool]) -> Select[Any]:
         return select(tickets).where(tickets.c.tenant_id == tenant_id, self._is_visible, *which)
@@ -222,17 +204,6 @@ def _conditions(which: TicketFilter) -> list[ColumnElement[bool]]:
         is_number = number.isascii() and number.isdecimal() and len(number) < 10
         wanted.append(or_(in_subject, tickets.c.number == int(number)) if is_number else in_subject)
     return wanted
-
-
-def _rank(written: str) -> Decimal:
-    """Parse a cursor's rank. Raises `ValueError` if it is invalid or out of range."""
-    try:
-        rank = Decimal(written)
-    except ArithmeticError as error:
-        raise ValueError("the rank is not a number") from error
-    if not rank.is_finite() or abs(rank.adjusted()) > 1000:
-        raise ValueError("the rank is out of range")
-    return rank
 
 
 def _comment(row: RowMapping) -> Comment:

@@ -6,18 +6,13 @@ from uuid import UUID
 
 from sqlalchemy import ColumnElement, Row, select, update
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page
 from commerce_agent.application.queries.webhook_delivery_queries import (
     DeliveryAttemptRow,
     DeliveryRow,
     WebhookDeliveryNotFound,
 )
+from commerce_agent.infrastructure.persistence.base.paging import select_page
 from commerce_agent.infrastructure.persistence.tables import webhook_attempts, webhook_deliveries
 from commerce_agent.infrastructure.persistence.webhooks.deliveries import webhook_delivery_task
 from shared.kernel.ids import TenantId
@@ -47,7 +42,6 @@ class SqlWebhookDeliveries:
         cursor: str | None = None,
     ) -> Page[DeliveryRow]:
         """List deliveries, newest first. Raises `BadCursor`, `BadLimit`."""
-        limit = validate_limit(limit)
         which: list[ColumnElement[bool]] = [webhook_deliveries.c.tenant_id == tenant_id]
         if state is not None:
             which.append(webhook_deliveries.c.state == state)
@@ -55,17 +49,10 @@ class SqlWebhookDeliveries:
             which.append(webhook_deliveries.c.job_id == job_id)
         if endpoint_id is not None:
             which.append(webhook_deliveries.c.endpoint_id == endpoint_id)
-        if cursor is not None:
-            which.append(webhook_deliveries.c.id < decode_cursor(cursor, id=UUID)["id"])
-        query = (
-            select(*_DELIVERY_COLUMNS)
-            .where(*which)
-            .order_by(webhook_deliveries.c.id.desc())
-            .limit(limit + 1)
-        )
+        query, key = select(*_DELIVERY_COLUMNS).where(*which), webhook_deliveries.c.id.desc()
         async with Transaction(self._database, tenant_id) as tx:
-            rows = [_delivery(row) for row in await tx.connection.execute(query)]
-        return page_of(rows, limit, lambda row: encode_cursor(id=row.id))
+            page = await select_page(tx.connection, query, limit, cursor, id=key)
+        return page.map(lambda row: DeliveryRow(**row))
 
     async def get(
         self, tenant_id: TenantId, delivery_id: UUID

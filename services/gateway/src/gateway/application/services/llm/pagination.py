@@ -3,13 +3,7 @@
 from collections.abc import Callable, Iterable
 from typing import TypeVar
 
-from commerce_agent.application.queries.page import (
-    Page,
-    decode_cursor,
-    encode_cursor,
-    page_of,
-    validate_limit,
-)
+from commerce_agent.application.queries.page import Page, Paging
 
 T = TypeVar("T")
 
@@ -18,10 +12,9 @@ def paginate_by_key(
     things: Iterable[T], place: Callable[[T], str], *, limit: int, cursor: str | None
 ) -> Page[T]:
     """Return a page ordered by ``place``, a unique sort key. Raises `BadLimit`, `BadCursor`."""
-    limit = validate_limit(limit)
-    after = "" if cursor is None else decode_cursor(cursor, after=str)["after"]
-    rest = sorted((item for item in things if place(item) > after), key=place)
-    return page_of(rest[: limit + 1], limit, lambda last: encode_cursor(after=place(last)))
+    paging = Paging(limit, cursor, after=str)
+    rest = (item for item in things if place(item) > paging.after.get("after", ""))
+    return paging.page(sorted(rest, key=place), lambda item: [place(item)])
 
 
 def newest_first_key(version: int) -> str:
