@@ -67,6 +67,7 @@ class SqlStockQueries:
             query = query.where(variants.c.product_id == product_id)
         if low:
             query = query.where(IS_LOW)
+        query = query.params(tenant=tenant_id)
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, sku=variants.c.sku)
         return page.map(
