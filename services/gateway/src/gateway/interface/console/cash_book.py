@@ -105,5 +105,4 @@ async def _open(view: View, first: date, last: date) -> CashBook:
     method, account, member = (query.get(name, "").replace("\0", "") or None for name in _FILTERS)
     kind = next((each for each in CashEntryKind if each == query.get("kind")), None)
     which = CashBookFilter(kind=kind, method=method, account=account, member=member)
-    books = view.container.cash_book
-    return await books.open(view.tenant_id, first, last, visible_to(view.caller, which))
+    return await view.cash_book.open(view.tenant_id, first, last, visible_to(view.caller, which))

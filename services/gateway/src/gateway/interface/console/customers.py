@@ -41,7 +41,7 @@ async def customers_page(
 ) -> Response:
     return await view.page(
         "console/customers/list.html",
-        customers=await view.container.customer_queries.list(
+        customers=await view.customer_queries.list(
             view.tenant_id, limit=_PAGE_SIZE, cursor=cursor, search=q, include_tests=False
         ),
         q=q,
@@ -53,7 +53,7 @@ async def customers_page(
 async def export_customers(view: CurrentView, format: SheetFormat = SheetFormat.XLSX) -> Response:
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.CUSTOMERS)
-    sheets = replace(view.container.customer_sheets, files=TranslatedFiles())
+    sheets = replace(view.customer_sheets, files=TranslatedFiles())
     content = sheets.export_file(view.tenant_id, format, include_tests=False)
     return sheet_download(content, "customers", format)
 
@@ -80,9 +80,9 @@ async def create_customer(view: CurrentView, form: Annotated[CustomerForm, Form(
 async def customer_page(
     view: CurrentView, customer_id: CustomerId, cursor: str | None = None
 ) -> Response:
-    container, caller = view.container, view.caller
-    customer = await container.customer_queries.get(view.tenant_id, customer_id)
-    timeline = await container.customer_timeline.list(
+    caller = view.caller
+    customer = await view.customer_queries.get(view.tenant_id, customer_id)
+    timeline = await view.customer_timeline.list(
         view.tenant_id,
         customer_id,
         kinds=timeline_kinds(caller),
@@ -94,13 +94,13 @@ async def customer_page(
         "console/customers/profile.html",
         customer=customer,
         timeline=timeline,
-        price_list=await container.price_lists.of_customer(view.tenant_id, customer_id),
+        price_list=await view.price_lists.of_customer(view.tenant_id, customer_id),
     )
 
 
 @router.get("/{customer_id}/edit")
 async def edit_customer_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
-    customer = await view.container.customer_queries.get(view.tenant_id, customer_id)
+    customer = await view.customer_queries.get(view.tenant_id, customer_id)
     return view.fragment("console/customers/form.html", customer=customer)
 
 
@@ -143,7 +143,7 @@ async def erase_customer(
 
 def _writer(view: View) -> CustomerService:
     view.require(Scope.CUSTOMERS_WRITE)
-    return view.container.desk_for(view.caller.viewer).customers
+    return view.customers
 
 
 async def _refuse_known_number(view: View, text: str) -> None:
@@ -151,6 +151,6 @@ async def _refuse_known_number(view: View, text: str) -> None:
     if not text:
         return
     phone = parse_phone(text)
-    found = await view.container.customer_queries.list(view.tenant_id, search=phone)
+    found = await view.customer_queries.list(view.tenant_id, search=phone)
     if any(customer.phone == phone for customer in found.data):
         raise FieldError("phone", _("A customer with this number exists already."))

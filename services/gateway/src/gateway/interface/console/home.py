@@ -50,38 +50,35 @@ async def home_page(view: CurrentView) -> Response:
     if shows("today", Scope.REPORTS_READ):
         values["today"] = await _today(view)
     if shows("setup", Scope.TENANT_WRITE) and not view.is_demo:
-        values["setup"] = await view.container.setup.queries.progress(view.tenant_id)
+        values["setup"] = await view.setup.queries.progress(view.tenant_id)
     return await view.page("console/home.html", max_count=MAX_COUNT, **values)
 
 
 async def _attention(view: View) -> Attention:
-    container, tenant = view.container, view.tenant_id
-    helpdesk = container.desk_for(view.caller.viewer)
-    channels = await container.channel_queries.list(tenant)
-    orders = await container.order_overviews.count(
-        tenant, (OrderStatus.PAID, OrderStatus.PROCESSING)
-    )
-    payments = await container.order_overviews.unsettled_payments(tenant, limit=MAX_COUNT)
-    unpaid = await container.payment_checks.counts(tenant)
+    tenant = view.tenant_id
+    channels = await view.channel_queries.list(tenant)
+    orders = await view.order_overviews.count(tenant, (OrderStatus.PAID, OrderStatus.PROCESSING))
+    payments = await view.order_overviews.unsettled_payments(tenant, limit=MAX_COUNT)
+    unpaid = await view.payment_checks.counts(tenant)
     return Attention(
         numbers_down=sum(map(is_disconnected, channels.data)),
-        model_failures=await helpdesk.inbox_queries.model_failures(tenant),
-        chats=await helpdesk.inbox_queries.needs_person(tenant),
+        model_failures=await view.inbox_queries.model_failures(tenant),
+        chats=await view.inbox_queries.needs_person(tenant),
         to_prepare=orders[OrderStatus.PAID] + unpaid.listed_as(OrderStatus.PAID),
         to_ship=orders[OrderStatus.PROCESSING] + unpaid.listed_as(OrderStatus.PROCESSING),
-        to_pack=(await container.packing_queries.count(tenant))[PackingGroup.READY],
+        to_pack=(await view.packing_queries.count(tenant))[PackingGroup.READY],
         proofs=unpaid.to_check if view.caller.may_collect(Right.CHECK_PROOFS) else 0,
         cash_orders=sum(unpaid.cash.values()),
         payments=len(payments.data) if view.caller.has_right(Right.REFUND) else 0,
-        overdue=(await container.receivables.list(tenant, overdue_only=True, limit=1)).count,
+        overdue=(await view.receivables.list(tenant, overdue_only=True, limit=1)).count,
         returns=await returns_waiting(view),
-        tickets=await helpdesk.ticket_queries.to_do(tenant),
+        tickets=await view.ticket_queries.to_do(tenant),
     )
 
 
 async def _today(view: View) -> dict[str, Any]:
     today = utc_now().astimezone(view.zone).date()
-    reports = await view.container.reports.open(
+    reports = await view.reports.open(
         view.tenant_id, today, today, limit=5, refresh_seconds=_REFRESH_SECONDS
     )
     return {

@@ -50,13 +50,13 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
     router = console_router(base, scope)
 
     async def get_run(view: CurrentView, run_id: UUID) -> ImportRun:
-        run = await view.container.import_wizard.get(view.tenant_id, run_id)
+        run = await view.import_wizard.get(view.tenant_id, run_id)
         if run.kind is not kind:
             raise ImportNotFound
         return run
 
     async def last(view: View) -> LastImport | None:
-        sheets = view.container.catalogue_sheets
+        sheets = view.catalogue_sheets
         return await sheets.last_import(view.tenant_id) if kind is ListKind.PRODUCTS else None
 
     @router.get("")
@@ -73,7 +73,7 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
         content = await file.read()
         if not content:
             raise FieldError("file", _("This file is empty."))
-        wizard = view.container.import_wizard
+        wizard = view.import_wizard
         run = await wizard.upload(view.tenant_id, kind, file.filename or "", content)
         return done(go_to=f"{base}/{run.id}" + ("?from=setup" if is_from_setup(view) else ""))
 
@@ -111,12 +111,12 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
                         raise FieldError(f"column-{number}", message)
                     columns[column.key] = chosen
             options = replace(options, columns=columns)
-        await view.container.import_wizard.preview(run, options)
+        await view.import_wizard.preview(run, options)
         return done(reload=True)
 
     @router.post("/{run_id}/apply")
     async def apply(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
-        await view.container.import_wizard.apply(run)
+        await view.import_wizard.apply(run)
         return done(reload=True)
 
     @router.get("/{run_id}/errors")
@@ -144,5 +144,5 @@ customers_router = _wizard(ListKind.CUSTOMERS, Scope.CUSTOMERS_WRITE)
 
 @products_router.post("/{import_id}/undo")
 async def undo_import(view: CurrentView, import_id: UUID) -> Response:
-    report = await view.container.catalogue_sheets.undo_import(view.tenant_id, import_id)
+    report = await view.catalogue_sheets.undo_import(view.tenant_id, import_id)
     return view.fragment("console/imports/undone.html", report=report, texts=import_texts)

@@ -26,7 +26,7 @@ async def jobs_page(
     view: CurrentView, status: JobStatus | None = None, cursor: Cursor = None
 ) -> Response:
     filters = JobFilter(statuses=frozenset([status] if status else ()))
-    async with view.container.open_jobs(view.tenant_id) as work:
+    async with view.open_jobs(view.tenant_id) as work:
         jobs = await work.jobs.list_jobs(filters, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page("console/jobs/list.html", jobs=jobs, job_status=status)
 
@@ -34,28 +34,28 @@ async def jobs_page(
 @router.get("/failed")
 async def failed_work_page(view: CurrentView, cursor: Cursor = None) -> Response:
     view.require(Scope.WORK_READ)
-    failed = await view.container.dead_letters.list(view.tenant_id, limit=_PAGE_SIZE, cursor=cursor)
+    failed = await view.dead_letters.list(view.tenant_id, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page("console/jobs/failed.html", failed=failed)
 
 
 @router.post("/failed/{dead_letter_id}/retry")
 async def retry_failed_work(view: CurrentView, dead_letter_id: UUID) -> Response:
     view.require(Scope.WORK_WRITE)
-    await view.container.dead_letters.redrive(view.tenant_id, dead_letter_id)
+    await view.dead_letters.redrive(view.tenant_id, dead_letter_id)
     return done(_("It is being tried again."))
 
 
 @router.get("/models")
 async def models_page(view: CurrentView) -> Response:
     view.require(Scope.MODELS_READ)
-    breakers = await view.container.llm_configs.breakers(view.tenant_id)
+    breakers = await view.llm_configs.breakers(view.tenant_id)
     return await view.page("console/jobs/models.html", breakers=breakers)
 
 
 @router.get("/{job_id}")
 async def job_page(view: CurrentView, job_id: UUID) -> Response:
-    job = await view.container.job_looks.get(view.tenant_id, JobId.of(job_id))
-    async with view.container.open_jobs(view.tenant_id) as work:
+    job = await view.job_looks.get(view.tenant_id, JobId.of(job_id))
+    async with view.open_jobs(view.tenant_id) as work:
         prompt = await work.jobs.get_prompt(job.job_id)
         attempts = await work.jobs.list_attempts(job.job_id, limit=MAX_PAGE_SIZE)
     return await view.page("console/jobs/job.html", job=job, prompt=prompt, attempts=attempts.data)
@@ -64,7 +64,7 @@ async def job_page(view: CurrentView, job_id: UUID) -> Response:
 @router.post("/{job_id}/retry")
 async def retry_job(view: CurrentView, job_id: UUID) -> Response:
     view.require(Scope.JOBS_WRITE)
-    async with view.container.open_jobs(view.tenant_id) as work:
+    async with view.open_jobs(view.tenant_id) as work:
         job = await work.jobs.retry_job(JobId.of(job_id))
         await work.commit()
     return done(_("It is being tried again."), go_to=f"/console/jobs/{job.job_id}")
@@ -73,7 +73,7 @@ async def retry_job(view: CurrentView, job_id: UUID) -> Response:
 @router.post("/{job_id}/cancel")
 async def cancel_job(view: CurrentView, job_id: UUID) -> Response:
     view.require(Scope.JOBS_WRITE)
-    async with view.container.open_jobs(view.tenant_id) as work:
+    async with view.open_jobs(view.tenant_id) as work:
         await work.jobs.cancel_job(JobId.of(job_id))
         await work.commit()
     return done(_("The job is cancelled."))

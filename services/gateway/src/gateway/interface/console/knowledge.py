@@ -103,7 +103,7 @@ class AnswerForm(FormModel):
 async def entries_page(
     view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
 ) -> Response:
-    knowledge, tenant = view.container.knowledge, view.tenant_id
+    knowledge, tenant = view.knowledge, view.tenant_id
     return await view.page(
         "console/knowledge/entries.html",
         q=q,
@@ -119,9 +119,7 @@ async def entries_page(
 async def add_entry(view: CurrentView, form: Annotated[EntryForm, Form()]) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     kind = EntryKind.QA if form.kind is EntryKind.QA else EntryKind.TEXT
-    await view.container.knowledge.entries.add(
-        view.tenant_id, title=form.title, text=form.text, kind=kind
-    )
+    await view.knowledge.entries.add(view.tenant_id, title=form.title, text=form.text, kind=kind)
     return done(_("Saved. The AI can use it now."), go_to=after_step(view))
 
 
@@ -130,9 +128,7 @@ async def upload_file(view: CurrentView, file: UploadFile) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     content = await file.read(MAX_FILE_BYTES + 1)
     try:
-        await view.container.knowledge.documents.add_file(
-            view.tenant_id, content, name=file.filename or ""
-        )
+        await view.knowledge.documents.add_file(view.tenant_id, content, name=file.filename or "")
     except UnreadableDocument as error:
         raise FieldError("file", _(_FAILURES[error.reason])) from error
     return done(_("The file is being read."))
@@ -142,7 +138,7 @@ async def upload_file(view: CurrentView, file: UploadFile) -> Response:
 async def add_page(view: CurrentView, form: Annotated[PageForm, Form()]) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
     try:
-        await view.container.knowledge.documents.add_page(view.tenant_id, form.url)
+        await view.knowledge.documents.add_page(view.tenant_id, form.url)
     except UnreadableDocument as error:
         raise FieldError("url", _(_FAILURES[error.reason])) from error
     return done(_("The page is being read."))
@@ -151,7 +147,7 @@ async def add_page(view: CurrentView, form: Annotated[PageForm, Form()]) -> Resp
 @router.get("/questions")
 async def questions_page(view: CurrentView, cursor: str | None = None) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    queries = view.container.knowledge.queries
+    queries = view.knowledge.queries
     return await view.page(
         "console/knowledge/questions.html",
         questions=await queries.questions(view.tenant_id, limit=_QUESTIONS_PER_PAGE, cursor=cursor),
@@ -166,7 +162,7 @@ async def answer_question(
     view.require(Scope.KNOWLEDGE_WRITE)
     if not form.is_for_everyone:
         _warn_of_personal_details(title=form.title, text=form.text)
-    await view.container.knowledge.questions.answer(
+    await view.knowledge.questions.answer(
         view.tenant_id,
         question_id,
         title=form.title,
@@ -180,13 +176,13 @@ async def answer_question(
 @router.post("/questions/{question_id}/dismiss")
 async def dismiss_question(view: CurrentView, question_id: QuestionId) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.container.knowledge.questions.dismiss(view.tenant_id, question_id)
+    await view.knowledge.questions.dismiss(view.tenant_id, question_id)
     return done(_("Question dismissed"), reload=True)
 
 
 @router.get("/{entry_id}")
 async def entry_page(view: CurrentView, entry_id: KnowledgeId) -> Response:
-    entry = await view.container.knowledge.queries.entry(view.tenant_id, entry_id)
+    entry = await view.knowledge.queries.entry(view.tenant_id, entry_id)
     return await view.page(
         "console/knowledge/entry.html", entry=entry, failures=_FAILURES, warnings=_WARNINGS
     )
@@ -197,7 +193,7 @@ async def change_entry(
     view: CurrentView, entry_id: KnowledgeId, form: Annotated[EntryForm, Form()]
 ) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.container.knowledge.entries.change(
+    await view.knowledge.entries.change(
         view.tenant_id, entry_id, title=form.title, text=form.text, expected_version=form.version
     )
     return done(_("Saved. The AI can use it now."), go_to=router.prefix)
@@ -206,14 +202,14 @@ async def change_entry(
 @router.post("/{entry_id}/refresh")
 async def refresh_page(view: CurrentView, entry_id: KnowledgeId) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.container.knowledge.documents.refresh(view.tenant_id, entry_id)
+    await view.knowledge.documents.refresh(view.tenant_id, entry_id)
     return done(_("The page is being read."), go_to=router.prefix)
 
 
 @router.post("/{entry_id}/delete")
 async def delete_entry(view: CurrentView, entry_id: KnowledgeId) -> Response:
     view.require(Scope.KNOWLEDGE_WRITE)
-    await view.container.knowledge.entries.remove(view.tenant_id, entry_id)
+    await view.knowledge.entries.remove(view.tenant_id, entry_id)
     return done(_("Deleted. The AI no longer uses it."), go_to=router.prefix)
 
 

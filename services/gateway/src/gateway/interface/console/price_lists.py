@@ -39,7 +39,7 @@ class ChoiceForm(FormModel):
 
 @router.get("")
 async def price_lists_page(view: CurrentView) -> Response:
-    overviews = await view.container.price_lists.overviews(view.tenant_id)
+    overviews = await view.price_lists.overviews(view.tenant_id)
     return await view.page("console/price_lists/list.html", overviews=overviews)
 
 
@@ -48,7 +48,7 @@ async def create_price_list(view: CurrentView, form: Annotated[PriceListForm, Fo
     view.require(Scope.PRODUCTS_WRITE)
     percent = parse_percent("percent", form.percent)
     with errors_on("name", BadText, PriceListNameTaken), errors_on("percent", BadPriceList):
-        new = await view.container.price_lists.create(view.tenant_id, form.name, percent)
+        new = await view.price_lists.create(view.tenant_id, form.name, percent)
     return done(_("Saved"), go_to=f"/console/price-lists/{new.id}")
 
 
@@ -56,9 +56,8 @@ async def create_price_list(view: CurrentView, form: Annotated[PriceListForm, Fo
 async def price_list_page(
     view: CurrentView, list_id: PriceListId, q: Annotated[str, Query(max_length=100)] = ""
 ) -> Response:
-    container = view.container
-    overview, prices = await container.price_lists.get(view.tenant_id, list_id)
-    found = await container.catalogue_search.search(view.tenant_id, q, limit=_MAX_FOUND)
+    overview, prices = await view.price_lists.get(view.tenant_id, list_id)
+    found = await view.catalogue_search.search(view.tenant_id, q, limit=_MAX_FOUND)
     return await view.page(
         "console/price_lists/price_list.html", overview=overview, prices=prices, found=found, q=q
     )
@@ -70,7 +69,7 @@ async def update_price_list(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     with errors_on("name", BadText, PriceListNameTaken), errors_on("percent", BadPriceList):
-        await view.container.price_lists.change(
+        await view.price_lists.change(
             view.tenant_id,
             list_id,
             name=form.name,
@@ -83,7 +82,7 @@ async def update_price_list(
 @router.post("/{list_id:uuid}/delete")
 async def delete_price_list(view: CurrentView, list_id: PriceListId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.price_lists.remove(view.tenant_id, list_id)
+    await view.price_lists.remove(view.tenant_id, list_id)
     return done(_("Price list deleted."), go_to="/console/price-lists")
 
 
@@ -92,11 +91,11 @@ async def single_prices_dialog(
     view: CurrentView, list_id: PriceListId, product_id: ProductId
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    overview, prices = await view.container.price_lists.get(view.tenant_id, list_id)
+    overview, prices = await view.price_lists.get(view.tenant_id, list_id)
     return view.fragment(
         "console/price_lists/single_prices.html",
         price_list=overview.price_list,
-        product=await view.container.product_queries.get(view.tenant_id, product_id),
+        product=await view.product_queries.get(view.tenant_id, product_id),
         prices={each.variant_id: each.price for each in prices},
     )
 
@@ -108,8 +107,8 @@ async def set_single_prices(
     """Save a field for each variant, named by its id. An empty one removes the single price."""
     view.require(Scope.PRODUCTS_WRITE)
     form = await view.request.form()
-    product = await view.container.product_queries.get(view.tenant_id, product_id)
-    _overview, saved = await view.container.price_lists.get(view.tenant_id, list_id)
+    product = await view.product_queries.get(view.tenant_id, product_id)
+    _overview, saved = await view.price_lists.get(view.tenant_id, list_id)
     old = {each.variant_id: each.price for each in saved}
     prices: dict[VariantId, Money | None] = {}
     new = []
@@ -123,19 +122,18 @@ async def set_single_prices(
             NewPrice(variant.name or product.name, price, old.get(variant.id, variant.price))
         )
     await require_agreement(view, doubts_about(new))
-    await view.container.price_lists.change(view.tenant_id, list_id, prices=prices)
+    await view.price_lists.change(view.tenant_id, list_id, prices=prices)
     return done(_("Saved"))
 
 
 @router.get("/customers/{customer_id}")
 async def choice_dialog(view: CurrentView, customer_id: CustomerId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    lists = view.container.price_lists
     return view.fragment(
         "console/price_lists/choice.html",
         customer_id=customer_id,
-        chosen=await lists.of_customer(view.tenant_id, customer_id),
-        overviews=await lists.overviews(view.tenant_id),
+        chosen=await view.price_lists.of_customer(view.tenant_id, customer_id),
+        overviews=await view.price_lists.overviews(view.tenant_id),
     )
 
 
@@ -144,5 +142,5 @@ async def choose_price_list(
     view: CurrentView, customer_id: CustomerId, form: Annotated[ChoiceForm, Form()]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.price_lists.assign(view.tenant_id, customer_id, form.price_list)
+    await view.price_lists.assign(view.tenant_id, customer_id, form.price_list)
     return done(_("Saved"))

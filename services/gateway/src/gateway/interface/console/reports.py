@@ -73,9 +73,7 @@ async def export_report(
     reports = await _open(view, first, last, limit=_MAX_EXPORTED_ROWS)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.REPORT, name)
     files = TranslatedFiles(name)
-    return await download(
-        replace(view.container.reports, files=files), reports, name, SheetFormat.CSV
-    )
+    return await download(replace(view.reports, files=files), reports, name, SheetFormat.CSV)
 
 
 async def _open(view: View, first: str, last: str, limit: int = 10) -> Reports:
@@ -83,7 +81,7 @@ async def _open(view: View, first: str, last: str, limit: int = 10) -> Reports:
         days = [date.fromisoformat(text) if text else None for text in (first, last)]
     except ValueError as error:
         raise BadPeriod from error
-    return await view.container.reports.open(
+    return await view.reports.open(
         view.tenant_id, *days, limit=limit, refresh_seconds=_REFRESH_SECONDS
     )
 

@@ -23,7 +23,7 @@ _MAX_LENGTH: Final = 100
 @router.get("")
 async def search_page(view: CurrentView, q: str = "") -> Response:
     text = " ".join(q.split())[:_MAX_LENGTH]
-    container, tenant_id, may = view.container, view.tenant_id, view.caller.may
+    tenant_id, may = view.tenant_id, view.caller.may
     found: dict[str, Any] = dict.fromkeys(("pages", "guides", "orders", "customers", "products"))
     if text:
         found["pages"] = _pages(text, view.caller)[:_HITS]
@@ -31,14 +31,14 @@ async def search_page(view: CurrentView, q: str = "") -> Response:
     # The order list reads a lone "#" as no search, and would return every order.
     if text.removeprefix("#") and may(Scope.ORDERS_READ):
         which = OrderFilter(search=text)
-        found["orders"] = (await container.order_overviews.list(tenant_id, which, limit=_HITS)).data
+        found["orders"] = (await view.order_overviews.list(tenant_id, which, limit=_HITS)).data
     if text and may(Scope.CUSTOMERS_READ):
-        customers = await container.customer_queries.list(
+        customers = await view.customer_queries.list(
             tenant_id, limit=_HITS, search=text, include_tests=False
         )
         found["customers"] = customers.data
     if text and may(Scope.PRODUCTS_READ):
-        products = await container.product_queries.list(
+        products = await view.product_queries.list(
             tenant_id, limit=_HITS, search=text, active=True, by_name=True
         )
         found["products"] = products.data

@@ -8,7 +8,6 @@ from commerce_agent.domain.value_objects.locale import Language
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.navigation import SETTINGS_PAGES, visible_pages
 from gateway.interface.console.routing import console_router
-from gateway.interface.console.shop_status import load_status
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n import negotiation
 from gateway.interface.i18n.translations import _
@@ -23,8 +22,7 @@ class LanguageForm(FormModel):
 @router.get("/status")
 async def status_fragment(view: CurrentView) -> Response:
     """Render the banners and counts that every page keeps up to date."""
-    status = await load_status(view.container, view.caller, view.tenant_id)
-    return view.fragment("console/shell/status.html", status=status)
+    return view.fragment("console/shell/status.html", status=await view.status())
 
 
 @router.get("/settings")
@@ -36,8 +34,8 @@ async def settings_page(view: CurrentView) -> Response:
 
 @router.get("/account")
 async def account_page(view: CurrentView) -> Response:
-    me = await view.container.staff.get(view.tenant_id, view.session.session.user_id)
-    two_factor = await view.container.two_factor.status(view.session.session)
+    me = await view.staff.get(view.tenant_id, view.session.session.user_id)
+    two_factor = await view.two_factor.status(view.session.session)
     return await view.page(
         "console/shell/account.html", on_break=not me.available, has_two_factor=two_factor.enabled
     )
@@ -48,14 +46,14 @@ async def set_availability(
     view: CurrentView, on_break: Annotated[bool, Form()] = False
 ) -> Response:
     member = view.session.session.user_id
-    await view.container.staff.change(view.tenant_id, member, available=not on_break)
+    await view.staff.change(view.tenant_id, member, available=not on_break)
     return done(_("You are on a break.") if on_break else _("You are available again."))
 
 
 @router.post("/account/language")
 async def set_language(view: CurrentView, form: Annotated[LanguageForm, Form()]) -> Response:
     """Set the member's language, or let it follow the browser again."""
-    await view.container.login.set_language(view.session.session, form.language)
+    await view.login.set_language(view.session.session, form.language)
     response = done(reload=True)
     response.delete_cookie(negotiation.COOKIE)
     return response

@@ -38,15 +38,15 @@ class ReceiptForm(FormModel):
 async def low_stock_page(view: CurrentView, cursor: str | None = None) -> Response:
     return await view.page(
         "console/stock/low.html",
-        levels=await view.container.stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
-        limit=await view.container.stock.low_stock_limit(view.tenant_id),
+        levels=await view.stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
+        limit=await view.stock.low_stock_limit(view.tenant_id),
     )
 
 
 @router.post("/limit")
 async def set_shop_limit(view: CurrentView, form: Annotated[LimitForm, Form()]) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.stock.set_low_stock_limit(view.tenant_id, form.units())
+    await view.stock.set_low_stock_limit(view.tenant_id, form.units())
     return done(_("Saved"))
 
 
@@ -59,10 +59,10 @@ async def history_page(
 ) -> Response:
     return await view.page(
         "console/stock/product.html",
-        product=await view.container.products.get(view.tenant_id, product_id),
+        product=await view.products.get(view.tenant_id, product_id),
         chosen=variant,
-        limit=await view.container.stock.low_stock_limit(view.tenant_id),
-        movements=await view.container.stock_queries.history(
+        limit=await view.stock.low_stock_limit(view.tenant_id),
+        movements=await view.stock_queries.history(
             view.tenant_id,
             product_id,
             variant_id=variant,
@@ -80,7 +80,7 @@ async def set_variant_limit(
     form: Annotated[LimitForm, Form()],
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.products.update_variant(
+    await view.products.update_variant(
         view.tenant_id, product_id, variant_id, low_stock_at=form.units()
     )
     return done(_("Saved"))
@@ -89,7 +89,7 @@ async def set_variant_limit(
 @router.get("/{product_id:uuid}/receive")
 async def receipt_dialog(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await view.container.product_queries.get(view.tenant_id, product_id)
+    product = await view.product_queries.get(view.tenant_id, product_id)
     return view.fragment("console/stock/receive.html", product=product, receipt_id=new_id())
 
 
@@ -99,12 +99,12 @@ async def receive_goods(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE if form.cost else Scope.STOCK_WRITE)
     cost = parse_money("cost", form.cost, view.shop.currency) if form.cost else None
-    product = await view.container.product_queries.get(view.tenant_id, product_id)
+    product = await view.product_queries.get(view.tenant_id, product_id)
     typed, goods = await view.request.form(), []
     for variant in product.variants:
         field = f"units-{variant.id}"
         if units := parse_count(field, str(typed.get(field) or "0")):
             goods.append(ReceivedGoods(variant.sku, units, cost))
     await require_agreement(view, doubts_about_cost(cost))
-    await view.container.stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
+    await view.stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
     return done(_("Added to the stock: %(count)s", count=sum(each.quantity for each in goods)))

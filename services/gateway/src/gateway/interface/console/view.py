@@ -1,7 +1,7 @@
 """Render a console page inside the shell, or only one of its regions."""
 
 from dataclasses import dataclass
-from typing import Annotated, Any, Final
+from typing import TYPE_CHECKING, Annotated, Any, Final
 from urllib.parse import urlencode
 from zoneinfo import ZoneInfo
 
@@ -13,19 +13,43 @@ from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.interface.console.guide_contents import guide_url
 from gateway.interface.console.navigation import MENU, tabbed_page, visible_pages
-from gateway.interface.console.shop_status import load_status
+from gateway.interface.console.shop_status import ShopStatus, load_status
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
 from gateway.interface.pages import page, region_of
-from gateway.wiring.container import Container
+from gateway.wiring.container import Container, HelpdeskServices
 from shared.kernel.clock import utc_now
 from shared.kernel.demo import DEMO_SLUGS
 from shared.kernel.ids import TenantId
 
 _REGION_HEADER: Final = "x-region"
 
+if TYPE_CHECKING:
+
+    class Services(HelpdeskServices, Container):  # type: ignore[misc]  # both have an `inbox`
+        def __init__(self, request: Request) -> None: ...
+
+else:
+
+    class Services:
+        """What `Service` parameters receive, by name, with the same limit on visible chats.
+
+        Only for released functions, which cannot gain a parameter, and for their helpers.
+        """
+
+        def __init__(self, request):
+            self.request = request
+
+        def __getattr__(self, name):
+            if name in HelpdeskServices.__dataclass_fields__:
+                viewer = self.request.scope["state"]["caller"].viewer
+                return getattr(get_container(self.request).desk_for(viewer), name)
+            if name in Container.__dataclass_fields__ and name != "desk_for":
+                return getattr(get_container(self.request), name)
+            raise AttributeError(name)
+
 
 @dataclass(frozen=True, slots=True)
-class View:
+class View(Services):
     """One request of a signed-in member, with their shop."""
 
     request: Request
@@ -51,7 +75,7 @@ class View:
     @property
     def is_demo(self) -> bool:
         """True in a demo shop of a server that only this machine can reach."""
-        http = self.container.settings.http
+        http = self.settings.http
         return http.demo_enabled and not http.is_public and self.shop.slug in DEMO_SLUGS
 
     @property
@@ -67,8 +91,10 @@ class View:
         """Render a template that extends ``console/layout.html``."""
         if self.region:
             return region_of(template, self.region, **self._context(), status=None, **values)
-        status = await load_status(self.container, self.caller, self.tenant_id)
-        return self.fragment(template, status=status, **values)
+        return self.fragment(template, status=await self.status(), **values)
+
+    async def status(self) -> ShopStatus:
+        return await load_status(self.container, self.caller, self.tenant_id)
 
     def fragment(self, template: str, /, **values: Any) -> Response:
         """Render a template that has no layout, such as a dialog's content."""
@@ -105,8 +131,8 @@ class View:
 
 
 async def get_view(request: Request, session: CurrentSession) -> View:
-    shop = await get_container(request).tenant_queries.get(session.tenant_id)
-    return View(request, session, shop)
+    shop = await Services(request).tenant_queries.get(session.tenant_id)
+    return View(request, session, shop)  # type: ignore[call-arg]  # `Services` has no fields
 
 
 CurrentView = Annotated[View, Depends(get_view)]

@@ -38,11 +38,10 @@ async def audit_log_page(
         since=_midnight(view, first_day) if first_day else None,
         until=_midnight(view, last_day) + timedelta(days=1) if last_day else None,
     )
-    log = view.container.audit_log
     return await view.page(
         "console/settings/audit_log.html",
-        entries=await log.list(view.tenant_id, filters, limit=_PAGE_SIZE, cursor=cursor),
-        members=[(each.id, each.name) for each in await view.container.staff.list(view.tenant_id)],
+        entries=await view.audit_log.list(view.tenant_id, filters, limit=_PAGE_SIZE, cursor=cursor),
+        members=[(each.id, each.name) for each in await view.staff.list(view.tenant_id)],
         categories=[(value, _(label)) for value, label in CATEGORIES.items()],
         sentence=sentence,
         origin=origin,

@@ -38,7 +38,7 @@ class ScheduleForm(FormModel):
 
 @router.get("")
 async def broadcasts_page(view: CurrentView, cursor: str | None = None) -> Response:
-    queries, tenant = view.container.broadcasts.queries, view.tenant_id
+    queries, tenant = view.broadcasts.queries, view.tenant_id
     page = await queries.list(tenant, limit=_BROADCASTS_PER_PAGE, cursor=cursor)
     keyword = SUBSCRIBE_KEYWORD[view.shop.language]
     return await view.page(
@@ -63,14 +63,14 @@ async def broadcast_page(
     status: RecipientStatus | None = None,
     cursor: str | None = None,
 ) -> Response:
-    queries, tenant = view.container.broadcasts.queries, view.tenant_id
+    queries, tenant = view.broadcasts.queries, view.tenant_id
     broadcast = await queries.get(tenant, broadcast_id)
-    channel = await view.container.channel_queries.get(tenant, broadcast.draft.channel_id)
+    channel = await view.channel_queries.get(tenant, broadcast.draft.channel_id)
     values: dict[str, Any] = {"preview": None, "report": None, "recipients": None}
     # the progress is polled, so each region loads only what it shows
     confirms_cost = broadcast.is_editable and channel.capabilities.charges
     if view.region in (None, "message") or (confirms_cost and view.region != "results"):
-        values["preview"] = await view.container.broadcasts.service.preview(tenant, broadcast.draft)
+        values["preview"] = await view.broadcasts.service.preview(tenant, broadcast.draft)
         values["filters"] = await _filter_names(view, broadcast)
     if broadcast.started_at and view.region in (None, "results"):
         values["report"] = await queries.report(tenant, broadcast_id)
@@ -137,13 +137,13 @@ async def delete(view: CurrentView, broadcast_id: BroadcastId) -> Response:
 
 def _writer(view: View) -> BroadcastService:
     view.require(Scope.BROADCASTS_WRITE)
-    return view.container.broadcasts.service
+    return view.broadcasts.service
 
 
 async def _filter_names(view: View, broadcast: Broadcast) -> dict[str, list[str]]:
-    container, audience = view.container, broadcast.draft.audience
-    labels = await container.desk_for(view.caller.viewer).desk_queries.labels(view.tenant_id)
-    products = await container.product_queries.get_many(view.tenant_id, audience.product_ids)
+    audience = broadcast.draft.audience
+    labels = await view.desk_queries.labels(view.tenant_id)
+    products = await view.product_queries.get_many(view.tenant_id, audience.product_ids)
     return {
         "labels": [label.name for label, _uses in labels if label.id in audience.label_ids],
         "products": [each.name for each in products],

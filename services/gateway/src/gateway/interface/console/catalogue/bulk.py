@@ -56,11 +56,10 @@ async def bulk_page(
     product: ProductId | None = None,
     cursor: str | None = None,
 ) -> Response:
-    queries = view.container.product_queries
     if product:
-        page, products = None, [await queries.get(view.tenant_id, product)]
+        page, products = None, [await view.product_queries.get(view.tenant_id, product)]
     else:
-        page = await queries.list(
+        page = await view.product_queries.list(
             view.tenant_id,
             limit=_PAGE_SIZE,
             cursor=cursor,
@@ -78,7 +77,7 @@ async def save_bulk(view: CurrentView, form: Annotated[BulkForm, Form()]) -> Res
     """Change the ticked products. A variant's field comes before its product's and all's."""
     fields, currency = await view.request.form(), view.shop.currency
     changes, prices = [], []
-    for product in await view.container.product_queries.get_many(view.tenant_id, form.product):
+    for product in await view.product_queries.get_many(view.tenant_id, form.product):
         for variant in product.variants:
             own = first_filled(fields, f"price-{variant.id}", f"price-{product.id}")
             price = money_in(fields, own, currency) or _for_all(fields, form.mode, variant.price)
@@ -99,7 +98,7 @@ async def save_bulk(view: CurrentView, form: Annotated[BulkForm, Form()]) -> Res
         count = _("Variants that would change: %(count)s.", count=len(changes))
         sentences = [count, *(sentences or examples_of(prices))]
     await require_agreement(view, sentences)
-    await view.container.variants.change_many(view.tenant_id, changes)
+    await view.variants.change_many(view.tenant_id, changes)
     return done(_("Variants changed: %(count)s", count=len(changes)), undo=undo_of(prices))
 
 

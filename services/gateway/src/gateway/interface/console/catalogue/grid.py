@@ -91,7 +91,7 @@ class GridForm:
 @router.get("/grid")
 async def grid_fragment(view: CurrentView, product_id: ProductId | None = None) -> Response:
     """Render the cells of the axes that are being typed."""
-    product = await view.container.products.get(view.tenant_id, product_id) if product_id else None
+    product = await view.products.get(view.tenant_id, product_id) if product_id else None
     try:
         typed = FormData(dict(view.request.query_params))
         grid = GridForm.read(typed, view.shop.currency, product)
@@ -103,7 +103,7 @@ async def grid_fragment(view: CurrentView, product_id: ProductId | None = None) 
 
 @router.get("/{product_id}/grid")
 async def grid_page(view: CurrentView, product_id: ProductId) -> Response:
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     axes = axes_on_sale(product)
     typed = [(axis.name, _join(axis.values)) for axis in axes]
     try:
@@ -115,7 +115,7 @@ async def grid_page(view: CurrentView, product_id: ProductId) -> Response:
 
 @router.post("/{product_id}/grid/upload")
 async def save_grid(view: CurrentView, product_id: ProductId) -> Response:
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     fields = await view.request.form()
     expect_version(product.version, count_in(fields, "version"))
     grid = GridForm.read(fields, view.shop.currency, product)
@@ -153,7 +153,7 @@ async def save_grid(view: CurrentView, product_id: ProductId) -> Response:
         changed=changed,
         removed=[each.id for each in removed],
     )
-    await view.container.variants.save_grid(
+    await view.variants.save_grid(
         view.tenant_id, product_id, edit, expected_version=product.version
     )
     undo = undo_of(each for each in prices if each.sku)

@@ -26,7 +26,7 @@ class GroupForm(FormModel):
 
 @router.get("")
 async def group_dialog(view: CurrentView, product_id: ProductId, group: str = "") -> Response:
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     return view.fragment(
         "console/products/option_group.html",
         product=product,
@@ -48,7 +48,7 @@ async def save_group(
         name=form.name, choices=choices, required=form.required, multiple=form.multiple
     )
     others = await _same_category(view, product_id) if form.whole_category else []
-    await view.container.products.save_option_group(
+    await view.products.save_option_group(
         view.tenant_id, product_id, saved, replacing=group, also=others
     )
     return done(_("Options saved"))
@@ -56,8 +56,8 @@ async def save_group(
 
 @router.post("/remove")
 async def remove_group(view: CurrentView, product_id: ProductId, group: str) -> Response:
-    product = await view.container.products.get(view.tenant_id, product_id)
-    await view.container.products.update(
+    product = await view.products.get(view.tenant_id, product_id)
+    await view.products.update(
         view.tenant_id,
         product_id,
         option_groups=[each for each in product.option_groups if each.name != group],
@@ -75,7 +75,7 @@ def _choices(fields: FormData, currency: str) -> Iterator[OptionChoice]:
 
 
 async def _same_category(view: View, product_id: ProductId) -> list[ProductId]:
-    queries = view.container.product_queries
+    queries = view.product_queries
     category = (await queries.get(view.tenant_id, product_id)).category
     page = await queries.list(view.tenant_id, category=category)
     found = list(page.data)

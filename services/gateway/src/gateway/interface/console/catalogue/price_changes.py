@@ -94,7 +94,7 @@ async def undo_prices(view: CurrentView, form: Annotated[UndoForm, Form()]) -> R
         VariantChange(sku=sku, price=Money(old, currency), if_price=Money(new, currency))
         for sku, old, new in form.moves
     ]
-    restored = await view.container.variants.change_many(view.tenant_id, changes)
+    restored = await view.variants.change_many(view.tenant_id, changes)
     if kept := len(changes) - len(restored):
         return done(_("Prices that were changed again and stay as they are: %(count)s", count=kept))
     return done(_("The price change was undone"))

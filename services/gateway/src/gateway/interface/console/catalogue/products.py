@@ -102,7 +102,7 @@ async def products_page(
     show: Shown = Shown.ON_SALE,
     cursor: str | None = None,
 ) -> Response:
-    products = await view.container.product_queries.list(
+    products = await view.product_queries.list(
         view.tenant_id,
         limit=_PAGE_SIZE,
         cursor=cursor,
@@ -127,7 +127,7 @@ async def products_page(
 async def _awaited(view: View) -> list[tuple[tuple[ProductId | None, str | None], int]]:
     """List the sold-out products that most customers wait for, with their number."""
     which = FollowUpFilter(kind=FollowUpKind.BACK_IN_STOCK, is_open=True)
-    queries = view.container.desk_for(view.caller.viewer).follow_ups.queries
+    queries = view.follow_ups.queries
     requests = (await queries.list(view.tenant_id, which, limit=MAX_PAGE_SIZE)).data
     waiting = (each for each in requests if each.status is FollowUpStatus.WAITING)
     return Counter((each.product_id, each.product_name) for each in waiting).most_common(5)
@@ -137,7 +137,7 @@ async def _awaited(view: View) -> list[tuple[tuple[ProductId | None, str | None]
 async def export_products(view: CurrentView, format: SheetFormat = SheetFormat.XLSX) -> Response:
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.PRODUCTS)
-    sheets = replace(view.container.catalogue_sheets, files=TranslatedFiles())
+    sheets = replace(view.catalogue_sheets, files=TranslatedFiles())
     content = sheets.export_file(
         view.tenant_id, format, with_cost=view.caller.may(Scope.PRODUCTS_WRITE)
     )
@@ -165,7 +165,7 @@ async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form
     axes, more_images = await grid.store_photos(view, len(images))
     images = list(dict.fromkeys(images + more_images))
     try:
-        await view.container.products.create(
+        await view.products.create(
             view.tenant_id, ProductDraft(variants=variants, images=images, axes=axes, **terms)
         )
     except SkuTaken as error:
@@ -175,7 +175,7 @@ async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form
 
 @router.get("/{product_id}")
 async def product_page(view: CurrentView, product_id: ProductId) -> Response:
-    product = await view.container.product_queries.get(view.tenant_id, product_id)
+    product = await view.product_queries.get(view.tenant_id, product_id)
     return await view.page(
         "console/products/product.html",
         product=product,
@@ -190,21 +190,21 @@ async def save_product(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     changes = _product_terms(view, form, await view.request.form())
-    await view.container.products.update(view.tenant_id, product_id, **changes)
+    await view.products.update(view.tenant_id, product_id, **changes)
     return done(_("Product saved"), reload=True)
 
 
 @router.post("/{product_id}/archive")
 async def archive_product(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.products.retire(view.tenant_id, product_id)
+    await view.products.retire(view.tenant_id, product_id)
     return done(_("Product archived"))
 
 
 @router.post("/{product_id}/delete")
 async def delete_product(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    if await view.container.products.delete(view.tenant_id, product_id):
+    if await view.products.delete(view.tenant_id, product_id):
         return done(_("Product deleted"), go_to="/console/products")
     return done(_("Archived instead: an order, basket, voucher or broadcast has this product."))
 
@@ -214,14 +214,14 @@ async def duplicate_product(
     view: CurrentView, product_id: ProductId, form: Annotated[CopyForm, Form()]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    copy = await view.container.variants.duplicate(view.tenant_id, product_id, **form.model_dump())
+    copy = await view.variants.duplicate(view.tenant_id, product_id, **form.model_dump())
     return done(_("This is the copy"), go_to=f"/console/products/{copy.id}")
 
 
 @router.post("/{product_id}/restore")
 async def restore_product(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.container.products.update(view.tenant_id, product_id, active=True)
+    await view.products.update(view.tenant_id, product_id, active=True)
     return done(_("The product is on sale again"))
 
 
@@ -230,42 +230,41 @@ async def add_photos(
     view: CurrentView, product_id: ProductId, photos: list[UploadFile]
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    products = view.container.products
-    product = await products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     for path in await store_photos(view, photos, existing=len(product.images)):
-        await products.add_image(view.tenant_id, product_id, path)
+        await view.products.add_image(view.tenant_id, product_id, path)
     return done(_("Photo added"))
 
 
 @router.post("/{product_id}/photos/first")
 async def show_photo_first(view: CurrentView, product_id: ProductId, path: str) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     images = sorted(product.images, key=lambda image: image != path)
-    await view.container.products.update(view.tenant_id, product_id, images=images)
+    await view.products.update(view.tenant_id, product_id, images=images)
     return done(_("Main photo changed"))
 
 
 @router.post("/{product_id}/photos/remove")
 async def remove_photo(view: CurrentView, product_id: ProductId, path: str) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     images = [image for image in product.images if image != path]
-    await view.container.products.update(view.tenant_id, product_id, images=images)
+    await view.products.update(view.tenant_id, product_id, images=images)
     return done(_("Photo removed"))
 
 
 @router.post("/{product_id}/variants")
 async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     draft = _draft(view, await view.request.form(), product.name)
     if not draft.name:
         raise FieldError("variant", _("Give each variant a name."))
     await require_agreement(view, doubts_about([NewPrice(draft.name, draft.price)]))
     try:
         with errors_on("sku", BadProduct):
-            await view.container.products.add_variant(view.tenant_id, product_id, draft)
+            await view.products.add_variant(view.tenant_id, product_id, draft)
     except SkuTaken as error:
         raise _sku_error(error) from error
     return done(_("Variant added"))
@@ -276,7 +275,7 @@ async def variant_dialog(
     view: CurrentView, product_id: ProductId, variant_id: VariantId
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     return view.fragment(
         "console/products/variant.html", product=product, variant=product.variant(variant_id)
     )
@@ -291,7 +290,7 @@ async def save_variant(
 ) -> Response:
     """Save a variant. With ``for_all``, the others get the terms that were changed."""
     view.require(Scope.PRODUCTS_WRITE)
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     variant = product.variant(variant_id)
     terms = _variant_terms(await view.request.form(), variant.price)
     changed = {name: value for name, value in terms.items() if value != getattr(variant, name)}
@@ -301,7 +300,7 @@ async def save_variant(
     if form.for_all:
         others = [each for each in product.variants if each.id != variant_id]
         changes += [VariantChange(sku=each.sku, **changed) for each in others]
-    await view.container.variants.change_many(view.tenant_id, changes)
+    await view.variants.change_many(view.tenant_id, changes)
     return done(_("Variant saved"))
 
 
@@ -314,14 +313,14 @@ async def set_price(
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
     amount = parse_money("price", price, view.shop.currency)
-    product = await view.container.products.get(view.tenant_id, product_id)
+    product = await view.products.get(view.tenant_id, product_id)
     variant = product.variant(variant_id)
     prices = [
         NewPrice(f"{product.name} {variant.name}".strip(), amount, variant.price, variant.sku)
     ]
     await require_agreement(view, doubts_about(prices))
     with errors_on("price", BadProduct):
-        await view.container.products.set_price(view.tenant_id, product_id, variant_id, amount)
+        await view.products.set_price(view.tenant_id, product_id, variant_id, amount)
     return done(_("Price saved"), undo=undo_of(prices))
 
 
@@ -334,7 +333,7 @@ async def set_stock(
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
     units = parse_count("stock", stock)
-    await view.container.products.set_available(view.tenant_id, product_id, variant_id, units)
+    await view.products.set_available(view.tenant_id, product_id, variant_id, units)
     return done(_("Stock saved") if units else _("Marked as sold out"))
 
 
@@ -343,12 +342,12 @@ async def mark_sold_out(
     view: CurrentView, product_id: ProductId, variant_id: VariantId | None = None
 ) -> Response:
     view.require(Scope.STOCK_WRITE)
-    await view.container.products.set_available(view.tenant_id, product_id, variant_id, 0)
+    await view.products.set_available(view.tenant_id, product_id, variant_id, 0)
     return done(_("Marked as sold out"))
 
 
 async def _categories(view: View) -> Sequence[str]:
-    return () if view.region else await view.container.catalogue_search.categories(view.tenant_id)
+    return () if view.region else await view.catalogue_search.categories(view.tenant_id)
 
 
 def _product_terms(view: View, form: ProductForm, fields: FormData) -> dict[str, Any]:

@@ -48,7 +48,7 @@ class ShippingPageForm(ShippingForm, AreaForm, TimesForm):
 
 @router.get("/shipping")
 async def shipping_page(view: CurrentView) -> Response:
-    tenant = await view.container.tenants.get(view.tenant_id)
+    tenant = await view.tenants.get(view.tenant_id)
     rule = tenant.selling.shipping
     blank_rows = min(max(2, 4 - len(rule.tiers)), MAX_TIERS - len(rule.tiers))
     return await view.page(
@@ -59,9 +59,9 @@ async def shipping_page(view: CurrentView) -> Response:
         tiers=[*rule.tiers, *[None] * blank_rows],
         amount=lambda value: None if value is None else Money(value, view.shop.currency),
         couriers=COURIERS,
-        has_test_key=view.container.shipping.settings.has_test_key(tenant),
-        webhook_url=view.container.addresses.courier_webhook(tenant.id),
-        has_sandbox=view.container.settings.http.simulator_enabled,
+        has_test_key=view.shipping.settings.has_test_key(tenant),
+        webhook_url=view.addresses.courier_webhook(tenant.id),
+        has_sandbox=view.settings.http.simulator_enabled,
         has_hours=not opening_hours(tenant.business_hours, tenant.profile.hours).is_always,
         lead_minutes=tenant.delivery.lead_time // timedelta(minutes=1),
     )
@@ -79,7 +79,7 @@ async def save_shipping_page(
 
 @router.post("/shipping")
 async def save_shipping(view: CurrentView, form: Annotated[ShippingForm, Form()]) -> Response:
-    await view.container.tenants.set_shipping(view.tenant_id, await _shipping_rule(view, form))
+    await view.tenants.set_shipping(view.tenant_id, await _shipping_rule(view, form))
     return step_done(view, _("Shipping saved"))
 
 
@@ -88,7 +88,7 @@ async def _shipping_rule(view: CurrentView, form: ShippingForm) -> ShippingRule:
     currency = view.shop.currency
     charge = Charge.DISTANCE if form.by_distance else form.charge or Charge.FLAT
     flat_fee = _fee("flat_fee", form.flat_fee, currency) if charge is Charge.FLAT else 0
-    has_zones = (await view.container.shipping.settings.get(view.tenant_id)).has_fees
+    has_zones = (await view.shipping.settings.get(view.tenant_id)).has_fees
     if charge is Charge.FLAT and not flat_fee:
         raise FieldError("charge", _("Choose what delivery costs. One fee needs an amount."))
     if charge is Charge.ZONES and not has_zones:

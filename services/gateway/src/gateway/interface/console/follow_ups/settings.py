@@ -63,7 +63,7 @@ async def follow_ups_page(
     language: Language | None = None,
     cursor: Annotated[str | None, Query(max_length=500)] = None,
 ) -> Response:
-    tenant = await view.container.tenants.get(view.tenant_id)
+    tenant = await view.tenants.get(view.tenant_id)
     language = language or tenant.language
     values = await examples(view)
     rules = [

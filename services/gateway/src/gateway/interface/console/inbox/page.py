@@ -57,9 +57,8 @@ class InboxPage:
         self._filter, self._conversations, self._customers = wanted, conversations, customers
         self._orders, self._tickets, self._helpdesk = orders, tickets, desks
         self._channels, self._staff = channels, staff
-        helpdesk = view.container.desk_for(view.caller.viewer)
-        self._inbox, self._templates = helpdesk.inbox_queries, helpdesk.chat_templates
-        self._follow_ups = helpdesk.follow_ups.queries
+        self._inbox, self._templates = view.inbox_queries, view.chat_templates
+        self._follow_ups = view.follow_ups.queries
 
     async def page(self, conversation_id: ConversationId | None = None) -> Response:
         """Render the whole inbox, optionally with one chat open, or only the list's tabs."""
@@ -142,7 +141,7 @@ class InboxPage:
             "known": self._known(),
             "mentions": await self._inbox.unread_mentions(self.tenant_id, self.member_id),
             "channels": [channel for channel in channels if channel.active],
-            "has_simulator": self.view.container.settings.http.simulator_enabled,
+            "has_simulator": self.view.settings.http.simulator_enabled,
         }
 
     async def _header(self, conversation_id: ConversationId) -> TemplateContext:

@@ -31,7 +31,7 @@ class CancelForm(FormModel):
 
 @router.post("/prepare")
 async def prepare(view: CurrentView, order_id: OrderId) -> Response:
-    await view.container.orders.prepare(view.tenant_id, order_id)
+    await view.orders.prepare(view.tenant_id, order_id)
     return done(_("The order is being prepared."))
 
 
@@ -43,7 +43,7 @@ async def ship_dialog(view: CurrentView, order_id: OrderId) -> Response:
 @router.post("/ship")
 async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, Form()]) -> Response:
     with errors_on("tracking", BadText):
-        order = await view.container.orders.ship(view.tenant_id, order_id, tracking=form.tracking)
+        order = await view.orders.ship(view.tenant_id, order_id, tracking=form.tracking)
     if order.is_pick_up:
         return done(_("The order is ready for pick-up."))
     return done(_("The order is shipped."))
@@ -51,7 +51,7 @@ async def ship(view: CurrentView, order_id: OrderId, form: Annotated[ShipForm, F
 
 @router.post("/deliver")
 async def deliver(view: CurrentView, order_id: OrderId) -> Response:
-    await view.container.orders.deliver(view.tenant_id, order_id)
+    await view.orders.deliver(view.tenant_id, order_id)
     return done(_("The order is completed."))
 
 
@@ -67,7 +67,7 @@ async def cancel(
     if form.keep_deposit:
         view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
-        order = await view.container.orders.cancel(
+        order = await view.orders.cancel(
             view.tenant_id,
             order_id,
             actor=view.caller.name,
@@ -82,7 +82,7 @@ async def cancel(
 
 @router.post("/payment-link")
 async def create_link(view: CurrentView, order_id: OrderId) -> Response:
-    await view.container.payments.start(view.tenant_id, order_id)
+    await view.payments.start(view.tenant_id, order_id)
     return done(_("The payment link is ready."))
 
 
@@ -100,5 +100,5 @@ async def send_payment_link(view: View, conversation_id: ConversationId, order_i
 
 
 async def order_dialog(view: View, name: str, order_id: OrderId) -> Response:
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
     return view.fragment(f"console/orders/dialogs/{name}.html", order=order)

@@ -23,7 +23,7 @@ from gateway.interface.console.pricing.fields import parse_positive
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView
-from gateway.interface.controllers.crm.payments.collection_controller import proof_file
+from gateway.interface.controllers.crm.payments.collection_controller import get_payment_proof_file
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
 from shared.kernel.errors import DomainError
@@ -61,14 +61,14 @@ class RejectForm(FormModel):
 @files_router.get("/{proof_id:uuid}/file")
 async def download_proof(view: CurrentView, proof_id: MessageId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    return await proof_file(view.container, view.tenant_id, proof_id)
+    return await get_payment_proof_file(proof_id, view.tenant_id, view.request)
 
 
 @router.get("/approve-proof")
 async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
-    proofs = await view.container.payment_checks.of_order(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
+    proofs = await view.payment_checks.of_order(view.tenant_id, order_id)
     waiting = [each for each in proofs if each.proof.status is ProofStatus.WAITING]
     sent_at = waiting[-1].proof.created_at.astimezone(view.zone) if waiting else None
     return view.fragment(
@@ -88,12 +88,12 @@ async def approve(
     form = form or ApproveForm()
     if form.honour_voucher:
         view.require(Scope.PAYMENTS_RECORD)
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
     amount = None
     if form.amount is not None:
         amount = Money(parse_positive("amount", form.amount, order.currency), order.currency)
     try:
-        await view.container.payment_proofs.approve(
+        await view.payment_proofs.approve(
             view.tenant_id,
             order_id,
             actor=view.caller.name,
@@ -137,7 +137,7 @@ async def dismiss_dialog(view: CurrentView, order_id: OrderId) -> Response:
 @router.post("/dismiss-proof")
 async def dismiss(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    await view.container.payment_proofs.dismiss(view.tenant_id, order_id, actor=view.caller.name)
+    await view.payment_proofs.dismiss(view.tenant_id, order_id, actor=view.caller.name)
     return done(_("The file is no longer waiting to be checked."))
 
 
@@ -153,7 +153,7 @@ async def reject(
 ) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
     with errors_on("reason", BadText):
-        await view.container.payment_proofs.reject(
+        await view.payment_proofs.reject(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
         )
     return done(_("The proof is rejected."))
@@ -168,7 +168,7 @@ async def hand_over_dialog(view: CurrentView, order_id: OrderId) -> Response:
 @router.post("/hand-over")
 async def hand_over(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    await view.container.cash_orders.hand_over(view.tenant_id, order_id, actor=view.caller.name)
+    await view.cash_orders.hand_over(view.tenant_id, order_id, actor=view.caller.name)
     return done(_("The order is completed."))
 
 
@@ -184,7 +184,7 @@ async def take_back(
     if form.keep_deposit:
         view.require(Scope.PAYMENTS_RECORD)
     with errors_on("reason", BadText):
-        await view.container.cash_orders.take_back(
+        await view.cash_orders.take_back(
             view.tenant_id,
             order_id,
             actor=view.caller.name,

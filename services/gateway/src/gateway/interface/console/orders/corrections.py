@@ -112,8 +112,8 @@ class CorrectionForm(Decision, ItemsForm):
 @router.get("/correct")
 async def correction_page(view: CurrentView, order_id: OrderId, search: Search = "") -> Response:
     """Show the order as a form, with the customer's waiting request filled in."""
-    container, tenant_id = view.container, view.tenant_id
-    order = await container.order_queries.get(tenant_id, order_id)
+    tenant_id = view.tenant_id
+    order = await view.order_queries.get(tenant_id, order_id)
     require_correctable(order)
     request = order.waiting_request or CorrectionRequest()
     delivery, point = corrected_delivery(order, request), request.location
@@ -131,7 +131,7 @@ async def correction_page(view: CurrentView, order_id: OrderId, search: Search =
         "console/corrections/form.html",
         form=form,
         search=search,
-        products=await container.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS),
+        products=await view.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS),
         **await _summary(view, order, form, _starting_rows(order)),
     )
 
@@ -145,7 +145,7 @@ async def preview(
     add: VariantId | None = None,
 ) -> Response:
     """Draw the rows and the total again, after a change to the form."""
-    order, rows = await view.container.order_queries.get(view.tenant_id, order_id), form.changes()
+    order, rows = await view.order_queries.get(view.tenant_id, order_id), form.changes()
     if add_product and add:
         rows.append(ItemChange(product_id=add_product, variant_id=add, quantity=1))
     return view.fragment(_PREVIEW, **await _summary(view, order, form, rows))
@@ -155,7 +155,7 @@ async def preview(
 async def correct(
     view: CurrentView, order_id: OrderId, form: Annotated[CorrectionForm, Form()]
 ) -> Response:
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
     wanted = replace(form.correction(view, order, form.changes()), expected_total=form.total)
     try:
         corrected = await _correct(view, order_id, wanted)
@@ -169,7 +169,7 @@ async def correct(
 @router.get("/approve-request")
 async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
     """Show what the request would cost, or why it cannot be approved."""
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
     priced = await _trial(view, order, lambda: Correction(actor=view.caller.name))
     return view.fragment("console/corrections/approve.html", **priced)
 
@@ -194,7 +194,7 @@ async def decline(
     view: CurrentView, order_id: OrderId, form: Annotated[Decision, Form()]
 ) -> Response:
     with errors_on("reason", BadText):
-        await view.container.correction_requests.decline(
+        await view.correction_requests.decline(
             view.tenant_id,
             order_id,
             reason=form.reason,
@@ -207,7 +207,7 @@ async def decline(
 async def products_of(view: View, items: Sequence[ItemChange]) -> dict[ProductId, ProductRow]:
     if not (ids := list({each.product_id for each in items if each.product_id})):
         return {}
-    return {e.id: e for e in await view.container.product_queries.get_many(view.tenant_id, ids)}
+    return {e.id: e for e in await view.product_queries.get_many(view.tenant_id, ids)}
 
 
 def requested_items(order: Order) -> list[ItemChange]:
@@ -247,7 +247,7 @@ async def _correct(
     view: View, order_id: OrderId, wanted: Correction, *, is_trial: bool = False
 ) -> CorrectedOrder:
     with stock_errors(), errors_on("recipient_phone", BadPhone):
-        corrections = view.container.corrections
+        corrections = view.corrections
         return await corrections.correct(view.tenant_id, order_id, wanted, is_trial=is_trial)
 
 

@@ -26,7 +26,7 @@ class CollectLaterForm(FormModel):
 
 @router.post("/request-rest")
 async def request_rest(view: CurrentView, order_id: OrderId, with_link: bool = False) -> Response:
-    await view.container.deposits.request_rest(
+    await view.deposits.request_rest(
         view.tenant_id, order_id, actor=view.caller.name, with_link=with_link
     )
     return done(_("The customer is asked for the rest."))
@@ -35,8 +35,8 @@ async def request_rest(view: CurrentView, order_id: OrderId, with_link: bool = F
 @router.get("/collect-later")
 async def collect_later_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
-    order, now = await view.container.order_queries.get(view.tenant_id, order_id), utc_now()
-    term = (await view.container.deposits.settings(view.tenant_id)).term
+    order, now = await view.order_queries.get(view.tenant_id, order_id), utc_now()
+    term = (await view.deposits.settings(view.tenant_id)).term
     due_at = order.due_at if order.due_at and order.due_at > now else now + term
     return view.fragment("console/orders/dialogs/collect_later.html", order=order, due_at=due_at)
 
@@ -48,7 +48,7 @@ async def collect_later(
     view.require(Scope.PAYMENTS_RECORD)
     due_at = datetime.combine(form.due_at, _DUE_TIME, view.zone)
     with errors_on("due_at", BadDueDate):
-        await view.container.deposits.collect_later(
+        await view.deposits.collect_later(
             view.tenant_id, order_id, actor=view.caller.name, due_at=due_at
         )
     return done(_("The customer can pay later."))

@@ -159,40 +159,38 @@ async def new_order_page(
 
     It starts from the order to change, or else from the customer's basket.
     """
-    container, tenant_id = view.container, view.tenant_id
+    tenant_id = view.tenant_id
     if (replaced := await _find_order(view, replaces)) is not None:
         require_changeable(replaced)
         customer, conversation = replaced.customer_id, None
-    chats = container.desk_for(view.caller.viewer).conversation_queries
     if conversation is not None:
-        customer = (await chats.get(tenant_id, conversation)).customer_id
+        customer = (await view.conversation_queries.get(tenant_id, conversation)).customer_id
     if customer is None:
-        found = await container.customer_queries.list(
+        found = await view.customer_queries.list(
             tenant_id, limit=_MAX_RESULTS, search=search, include_tests=False
         )
         return await view.page(
             "console/orders/choose_customer.html", customers=found.data, search=search
         )
-    buyer = await container.customer_queries.get(tenant_id, customer)
-    products = await container.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS)
-    baskets = await container.order_queries.list(
+    buyer = await view.customer_queries.get(tenant_id, customer)
+    products = await view.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS)
+    baskets = await view.order_queries.list(
         tenant_id, customer_id=customer, status=OrderStatus.DRAFT, limit=1
     )
     basket = replaced or next(iter(baskets.data), None)
     if replaced is None and basket and (original := await _find_order(view, basket.replaces)):
         replaced = original if is_changeable(original) else None
-    shipping = (await container.tenants.selling(tenant_id)).shipping
+    shipping = (await view.tenants.selling(tenant_id)).shipping
     form = _starting_form(customer, basket, address=buyer.address, may_pick_up=shipping.pick_up)
     form.replaces = replaced.id if replaced else None
-    payment = await container.payment_settings.get(tenant_id)
+    payment = await view.payment_settings.get(tenant_id)
     if not payment.is_link_only:
         form.payment_method = (basket and basket.payment_method) or payment.methods[0]
     return await view.page(
         "console/orders/new.html",
         replaced=replaced,
         customer=buyer,
-        conversation_id=conversation
-        or await container.order_overviews.latest_chat(tenant_id, customer),
+        conversation_id=conversation or await view.order_overviews.latest_chat(tenant_id, customer),
         search=search,
         products=products,
         shipping=shipping,
@@ -211,12 +209,11 @@ async def add_customer(view: CurrentView, form: Annotated[CustomerForm, Form()])
     with errors_on("phone", BadPhone):
         phone = parse_phone(form.phone) if form.phone else None
     if phone is not None:
-        similar = await view.container.customer_queries.list(view.tenant_id, search=phone)
+        similar = await view.customer_queries.list(view.tenant_id, search=phone)
         if known := next((each for each in similar.data if each.phone == phone), None):
             message = _("This number belongs to a customer that you already have.")
             return done(message, go_to=f"/console/orders/new?customer={known.id}")
-    customers = view.container.desk_for(view.caller.viewer).customers
-    customer = await customers.create(view.tenant_id, name=form.name, phone=phone)
+    customer = await view.customers.create(view.tenant_id, name=form.name, phone=phone)
     return done(go_to=f"/console/orders/new?customer={customer.id}")
 
 
@@ -254,7 +251,7 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
         await _close_replaced(view, form, form.replaces)
     try:
         with stock_errors(), errors_on("location", LocationNeeded, TooFar):
-            order = await view.container.staff_orders.place(
+            order = await view.staff_orders.place(
                 view.tenant_id,
                 new,
                 actor=view.caller.name,
@@ -270,15 +267,15 @@ async def place(view: CurrentView, form: Annotated[OrderForm, Form()]) -> Respon
 
 
 async def _find_order(view: View, order_id: OrderId | None) -> Order | None:
-    return await view.container.order_queries.get(view.tenant_id, order_id) if order_id else None
+    return await view.order_queries.get(view.tenant_id, order_id) if order_id else None
 
 
 async def _close_replaced(view: View, form: OrderForm, order_id: OrderId) -> None:
     """Close the old payment link, unless a first submission has already replaced the order."""
     if not form.is_agreed:
         raise FieldError("is_agreed", _("Ask the customer first."))
-    if is_changeable(await view.container.order_queries.get(view.tenant_id, order_id)):
-        await view.container.orders.changes.close_payment(view.tenant_id, order_id)
+    if is_changeable(await view.order_queries.get(view.tenant_id, order_id)):
+        await view.orders.changes.close_payment(view.tenant_id, order_id)
 
 
 def _with_one_more(
@@ -295,7 +292,7 @@ async def _ask_for_payment(view: View, form: OrderForm, order: Order) -> str:
     """Send the link if that was asked for, and say what happened. The order stands either way."""
     if form.conversation is None or not form.send_link or order.status.is_paid:
         return _("The order is placed.")
-    overview = await view.container.order_overviews.get(view.tenant_id, order.id)
+    overview = await view.order_overviews.get(view.tenant_id, order.id)
     try:
         if not overview.payments:  # a repeated request sends nothing
             await send_payment_link(view, form.conversation, order.id)
@@ -329,7 +326,7 @@ def _starting_form(
 async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> dict[str, Any]:
     """Return the lines with their stock, and the priced order or why it cannot be priced."""
     product_ids = list({each.product_id for each in items})
-    products = await view.container.product_queries.get_many(view.tenant_id, product_ids)
+    products = await view.product_queries.get_many(view.tenant_id, product_ids)
     variants = {variant.id: (each, variant) for each in products for variant in each.variants}
     items = [each for each in items if each.variant_id in variants]
     quote, offer, problem = None, None, ""
@@ -347,7 +344,7 @@ async def _summary(view: View, form: OrderForm, items: Sequence[OrderItem]) -> d
             new = replace(new, deposit=form.deposit_rule(view.shop.currency))
             new = addressed.adjust(view, replace(new, delivery=addressed.delivery()))
             new, offer = await addressed.with_details(view, new)
-            quote = await view.container.staff_orders.quote(view.tenant_id, new)
+            quote = await view.staff_orders.quote(view.tenant_id, new)
         except FieldError as error:
             problem = error.message
         except DomainError as error:

@@ -85,15 +85,15 @@ Filter = Annotated[OrderFilter, Depends(_order_filter)]
 
 @router.get("")
 async def order_list(view: CurrentView, which: Filter, cursor: str | None = None) -> Response:
-    overviews = view.container.order_overviews
+    overviews = view.order_overviews
     return await view.page(
         "console/orders/list.html",
         which=which,
-        owed=await view.container.receivables.list(view.tenant_id, limit=1),
+        owed=await view.receivables.list(view.tenant_id, limit=1),
         is_rest_overdue=is_rest_overdue,
         orders=await overviews.list(view.tenant_id, which, limit=_PAGE_SIZE, cursor=cursor),
         counts=await overviews.count(view.tenant_id, _COUNTED),
-        unpaid=await view.container.payment_checks.counts(view.tenant_id),
+        unpaid=await view.payment_checks.counts(view.tenant_id),
         returns_waiting=await returns_waiting(view),
         may_export=view.caller.has_right(Right.EXPORT),
     )
@@ -105,7 +105,7 @@ async def export(
 ) -> Response:
     view.caller.require_right(Right.EXPORT)
     await audit_export(view.request, view.caller, view.tenant_id, ExportKind.ORDERS)
-    orders = replace(view.container.order_export, files=TranslatedFiles())
+    orders = replace(view.order_export, files=TranslatedFiles())
     content = orders.export_file(view.tenant_id, which, format)
     return sheet_download(content, f"orders-{utc_now().astimezone(view.zone):%Y-%m-%d}", format)
 
@@ -114,14 +114,14 @@ async def export(
 async def latest_test_order(view: CurrentView) -> Response:
     """Lead to the latest test order, or to their empty list."""
     tests = OrderFilter(only_tests=True)
-    found = (await view.container.order_overviews.list(view.tenant_id, tests, limit=1)).data
+    found = (await view.order_overviews.list(view.tenant_id, tests, limit=1)).data
     place = f"/{found[0].order.id}?from=setup" if found else "?tests=true"
     return Response(status_code=303, headers={"location": f"/console/orders{place}"})
 
 
 @router.get("/{order_id:uuid}")
 async def order_page(view: CurrentView, order_id: OrderId) -> Response:
-    overviews = view.container.order_overviews
+    overviews = view.order_overviews
     overview = await without_hidden_chat(view, await overviews.get(view.tenant_id, order_id))
     order, payments = overview.order, await receipts_of(view, order_id)
     replacement = await overviews.find_replacement(order)
@@ -131,12 +131,10 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     timeline = await overviews.timeline(view.tenant_id, order_id)
     linked |= {OrderId(UUID(key)) for each in timeline if (key := each.body.get("applied_to"))}
     others = await overviews.get_many(view.tenant_id, list(linked - {order_id}))
-    settings = await view.container.payment_settings.get(view.tenant_id)
+    settings = await view.payment_settings.get(view.tenant_id)
     theirs = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
     unpaid = (await overviews.list(view.tenant_id, theirs, limit=2)).data if is_payable else ()
-    returns = await view.container.return_queries.list(
-        view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE
-    )
+    returns = await view.return_queries.list(view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE)
     own_returns = [e.order_return for e in returns.data if e.order_return.order_id == order_id]
     return await view.page(
         "console/orders/detail.html",
@@ -160,20 +158,20 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
         **await booking_panel(view, order),
         returns=returns.data,
         is_returnable=bool(returnable(order, own_returns)),
-        proofs=await view.container.payment_checks.of_order(view.tenant_id, order_id),
+        proofs=await view.payment_checks.of_order(view.tenant_id, order_id),
     )
 
 
 @router.get("/{order_id:uuid}/receipt")
 async def receipt(view: CurrentView, order_id: OrderId) -> Response:
-    overview = await view.container.order_overviews.get(view.tenant_id, order_id)
+    overview = await view.order_overviews.get(view.tenant_id, order_id)
     payments = await receipts_of(view, order_id)
     return view.fragment("console/orders/receipt.html", overview=overview, payments=payments)
 
 
 @router.get("/{order_id:uuid}/packing-slip")
 async def packing_slip(view: CurrentView, order_id: OrderId) -> Response:
-    overview = await view.container.order_overviews.get(view.tenant_id, order_id)
+    overview = await view.order_overviews.get(view.tenant_id, order_id)
     return view.fragment("console/orders/packing_slip.html", overview=overview)
 
 
@@ -184,19 +182,19 @@ def awaits_money(order: Order) -> bool:
 
 async def receipts_of(view: View, order_id: OrderId) -> Sequence[Payment]:
     """Return an order's payments, newest first, with those of other orders that paid it."""
-    payments = view.container.payment_queries
+    payments = view.payment_queries
     return (await payments.list(view.tenant_id, order_id=order_id, limit=_MAX_PAYMENTS)).data
 
 
 async def returns_waiting(view: View) -> int:
     """Count the returns whose next step is the shop's."""
-    counts = await view.container.return_queries.counts(view.tenant_id)
+    counts = await view.return_queries.counts(view.tenant_id)
     return sum(count for status, count in counts.items() if status.waits_for_staff)
 
 
 async def _unapplied_money(view: View, order: Order) -> list[Payment]:
     """Return the customer's payments whose money could pay this order."""
-    found = await view.container.payment_queries.list(
+    found = await view.payment_queries.list(
         view.tenant_id, customer_id=order.customer_id, unapplied=True
     )
     return [
@@ -208,9 +206,8 @@ async def without_hidden_chat(view: View, overview: OrderOverview) -> OrderOverv
     """Leave out the customer's chat if the member may not open it."""
     if view.caller.viewer is None or overview.conversation_id is None:
         return overview
-    chats = view.container.desk_for(view.caller.viewer).conversation_queries
     try:
-        await chats.get(view.tenant_id, overview.conversation_id)
+        await view.conversation_queries.get(view.tenant_id, overview.conversation_id)
     except ConversationNotFound:
         return replace(overview, conversation_id=None)
     return overview

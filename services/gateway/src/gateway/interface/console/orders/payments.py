@@ -45,38 +45,38 @@ async def payments_page(
     cursor: str | None = None,
     overdue: bool = False,
 ) -> Response:
-    container, tenant_id = view.container, view.tenant_id
+    tenant_id = view.tenant_id
     values: dict[str, Any]
     if tab == "reconciliation":
-        days = await container.payment_queries.reconciliations(
+        days = await view.payment_queries.reconciliations(
             tenant_id, limit=_PAGE_SIZE, cursor=cursor
         )
         values = {"days": days}
     elif tab == "check":
-        proofs = await container.payment_checks.queue(
+        proofs = await view.payment_checks.queue(
             tenant_id, limit=_PAGE_SIZE, cursor=cursor, include_tests=False
         )
         order_ids = [each.proof.order_id for each in proofs.data]
-        orders = await container.order_overviews.get_many(tenant_id, order_ids)
+        orders = await view.order_overviews.get_many(tenant_id, order_ids)
         values = {"proofs": proofs, "orders": orders}
     elif tab == "owed":
-        owed = await container.receivables.list(
+        owed = await view.receivables.list(
             tenant_id, overdue_only=overdue, limit=_PAGE_SIZE, cursor=cursor
         )
         values = {"owed": owed, "overdue_only": overdue}
     elif tab == "received":
         values = await cash_book_values(view, cursor)
     else:
-        unsettled = container.order_overviews.unsettled_payments
+        unsettled = view.order_overviews.unsettled_payments
         page = await unsettled(tenant_id, limit=_PAGE_SIZE, cursor=cursor)
-        tickets = await container.desk_for(view.caller.viewer).ticket_queries.list(
+        tickets = await view.ticket_queries.list(
             tenant_id,
             TicketFilter(unsolved=True, opened_by=OPENED_BY, include_tests=False),
             limit=_PAGE_SIZE,
         )
-        owed = await container.receivables.list(tenant_id, limit=1)
+        owed = await view.receivables.list(tenant_id, limit=1)
         values = await _with_orders(view, page) | {"tickets": tickets, "owed": owed}
-    values["to_check"] = await container.payment_checks.to_check(tenant_id)
+    values["to_check"] = await view.payment_checks.to_check(tenant_id)
     may_refund = view.caller.has_right(Right.REFUND)
     return await view.page(f"console/payments/{tab}.html", tab=tab, may_refund=may_refund, **values)
 
@@ -84,13 +84,12 @@ async def payments_page(
 @router.get("/tickets/{ticket_id:uuid}/actions")
 async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
     """Show a money ticket's order and what to do about it. Other tickets get an empty response."""
-    tickets = view.container.desk_for(view.caller.viewer).ticket_queries
-    ticket = await tickets.get(view.tenant_id, ticket_id)
+    ticket = await view.ticket_queries.get(view.tenant_id, ticket_id)
     if ticket.opened_by != OPENED_BY:
         return HTMLResponse("")
     overview = payment = None
     if ticket.links.order_id is not None:
-        overview = await view.container.order_overviews.get(view.tenant_id, ticket.links.order_id)
+        overview = await view.order_overviews.get(view.tenant_id, ticket.links.order_id)
         overview = await without_hidden_chat(view, overview)
         payment = next((p for p in overview.payments if p.id == ticket.links.payment_id), None)
     return view.fragment(
@@ -106,7 +105,7 @@ async def ticket_actions(view: CurrentView, ticket_id: TicketId) -> Response:
 @router.get("/{payment_id:uuid}")
 async def payment_page(view: CurrentView, payment_id: PaymentId) -> Response:
     """Lead to the payment's order, whose page shows it."""
-    payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    payment = await view.payment_queries.get(view.tenant_id, payment_id)
     return Response(status_code=303, headers={"location": f"/console/orders/{payment.order_id}"})
 
 
@@ -115,13 +114,13 @@ async def refund_dialog(
     view: CurrentView, payment_id: PaymentId, by_hand: bool = False, order: OrderId | None = None
 ) -> Response:
     _require_refund(view)
-    payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    payment = await view.payment_queries.get(view.tenant_id, payment_id)
     balance, order_id = payment.balance, order or next(iter(payment.applied), payment.order_id)
     left = balance.unapplied + payment.applied.get(order_id, 0)
     return view.fragment(
         "console/payments/refund.html",
         payment=payment,
-        order=await view.container.order_queries.get(view.tenant_id, order_id),
+        order=await view.order_queries.get(view.tenant_id, order_id),
         amount=payment.refund_due or Money(balance.unapplied or left, balance.currency),
         left=left,
         by_hand=by_hand,
@@ -133,10 +132,10 @@ async def refund(
     view: CurrentView, payment_id: PaymentId, form: Annotated[RefundForm, Form()]
 ) -> Response:
     _require_refund(view)
-    balance = (await view.container.payment_queries.get(view.tenant_id, payment_id)).balance
+    balance = (await view.payment_queries.get(view.tenant_id, payment_id)).balance
     amount = parse_money("amount", form.amount, balance.currency)
     try:
-        payment = await view.container.payments.refund(
+        payment = await view.payments.refund(
             view.tenant_id,
             payment_id,
             amount=amount.amount,
@@ -162,7 +161,7 @@ async def refund(
 @router.post("/{payment_id:uuid}/check")
 async def check(view: CurrentView, payment_id: PaymentId) -> Response:
     view.require(Scope.ORDERS_WRITE)
-    await view.container.payments.check(view.tenant_id, payment_id)
+    await view.payments.check(view.tenant_id, payment_id)
     return done(_("Checked with the payment provider."))
 
 
@@ -173,6 +172,6 @@ def _require_refund(view: View) -> None:
 
 async def _with_orders(view: View, payments: Page[Payment]) -> dict[str, Any]:
     order_ids = [each.order_id for each in payments.data]
-    orders = await view.container.order_overviews.get_many(view.tenant_id, order_ids)
+    orders = await view.order_overviews.get_many(view.tenant_id, order_ids)
     shown = {key: await without_hidden_chat(view, each) for key, each in orders.items()}
     return {"payments": payments, "orders": shown}

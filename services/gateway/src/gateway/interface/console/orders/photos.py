@@ -9,7 +9,7 @@ from gateway.interface.console.view import View
 async def line_photos(view: View, *orders: Order) -> dict[VariantId, str | None]:
     """Return the path of each variant's own photo, or else of its product's first."""
     ids = list({line.product_id for order in orders for line in order.lines})
-    products = await view.container.product_queries.get_many(view.tenant_id, ids) if ids else ()
+    products = await view.product_queries.get_many(view.tenant_id, ids) if ids else ()
     return {
         variant.id: image_of(product.axes, variant.attributes) or next(iter(product.images), None)
         for product in products

@@ -63,7 +63,7 @@ async def waive(
     view: CurrentView, order_id: OrderId, form: Annotated[WaiveForm, Form()]
 ) -> Response:
     with errors_on("reason", BadText):
-        await view.container.manual_payments.waive(
+        await view.manual_payments.waive(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
         )
     return done(_("The rest is waived, and the order is paid."))
@@ -73,11 +73,11 @@ async def waive(
 async def reverse_dialog(
     view: CurrentView, order_id: OrderId, payment: PaymentId | None = None
 ) -> Response:
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
     receipts = filter(can_reverse, await receipts_of(view, order_id))
     if (found := next((each for each in receipts if payment in (None, each.id)), None)) is None:
         raise NothingToReverse
-    paid = await view.container.order_overviews.get_many(view.tenant_id, list(found.applied))
+    paid = await view.order_overviews.get_many(view.tenant_id, list(found.applied))
     return view.fragment(
         "console/orders/dialogs/reverse_payment.html",
         order=order,
@@ -91,7 +91,7 @@ async def reverse_payment(
     view: CurrentView, order_id: OrderId, form: Annotated[ReverseForm, Form()]
 ) -> Response:
     with errors_on("reason", BadText):
-        await view.container.manual_payments.reverse(
+        await view.manual_payments.reverse(
             view.tenant_id,
             order_id,
             reason=form.reason,
@@ -106,7 +106,7 @@ async def reverse_payment(
 async def correct_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
     return view.fragment(
         "console/orders/dialogs/correct_payment.html",
-        payment=await view.container.payment_queries.get(view.tenant_id, payment_id),
+        payment=await view.payment_queries.get(view.tenant_id, payment_id),
         accounts=await account_names(view),
     )
 
@@ -115,9 +115,9 @@ async def correct_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
 async def correct(
     view: CurrentView, payment_id: PaymentId, form: Annotated[CorrectForm, Form()]
 ) -> Response:
-    wrong = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    wrong = await view.payment_queries.get(view.tenant_id, payment_id)
     try:
-        await view.container.manual_payments.correct(
+        await view.manual_payments.correct(
             view.tenant_id,
             payment_id,
             actor=view.caller.name,
@@ -136,9 +136,9 @@ async def apply_dialog(
     view: CurrentView, payment_id: PaymentId, order: OrderId | None = None
 ) -> Response:
     """Offer the named order, or else the customer's orders that wait for money."""
-    overviews, tenant_id = view.container.order_overviews, view.tenant_id
-    payment = await view.container.payment_queries.get(tenant_id, payment_id)
-    source = await view.container.order_queries.get(tenant_id, payment.order_id)
+    overviews, tenant_id = view.order_overviews, view.tenant_id
+    payment = await view.payment_queries.get(tenant_id, payment_id)
+    source = await view.order_queries.get(tenant_id, payment.order_id)
     if order is not None:
         rows = [await overviews.get(tenant_id, order)]
     else:
@@ -161,13 +161,13 @@ async def apply_dialog(
 async def apply(
     view: CurrentView, payment_id: PaymentId, form: Annotated[ApplyForm, Form()]
 ) -> Response:
-    order = await view.container.order_queries.get(view.tenant_id, form.order)
+    order = await view.order_queries.get(view.tenant_id, form.order)
     try:
         with (
             errors_on("amount", AmountTooLow, AmountTooHigh, BadApplication),
             errors_on("honour_voucher", VoucherRefused),
         ):
-            await view.container.manual_payments.apply(
+            await view.manual_payments.apply(
                 view.tenant_id,
                 payment_id,
                 order.id,

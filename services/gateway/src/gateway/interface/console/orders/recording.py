@@ -82,8 +82,8 @@ class SharedForm(RecordForm):
 @router.get("/{order_id:uuid}/record-payment")
 async def record_dialog(view: CurrentView, order_id: OrderId) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
-    replacement = await view.container.order_overviews.find_replacement(order)
+    order = await view.order_queries.get(view.tenant_id, order_id)
+    replacement = await view.order_overviews.find_replacement(order)
     return view.fragment(
         "console/orders/dialogs/record_payment.html",
         order=order,
@@ -99,7 +99,7 @@ async def record_payment(
     view: CurrentView, order_id: OrderId, form: Annotated[RecordForm, Form()]
 ) -> Response:
     view.caller.require_may_collect(Right.TAKE_CASH)
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
     return await _record(view, form, [order])
 
 
@@ -118,7 +118,7 @@ async def shared_dialog(view: CurrentView, customer: CustomerId | None = None) -
             )
             for stage in (FulfilmentStatus.DELIVERED, FulfilmentStatus.SHIPPED)
         ]
-    overviews = view.container.order_overviews
+    overviews = view.order_overviews
     pages = [await overviews.list(view.tenant_id, each, limit=_MAX_ORDERS) for each in filters]
     return view.fragment(
         "console/orders/dialogs/shared_payment.html",
@@ -134,14 +134,14 @@ async def record_shared(view: CurrentView, form: Annotated[SharedForm, Form()]) 
     view.require(Scope.PAYMENTS_RECORD)
     if not form.order:
         raise FieldError("order", _("Choose at least one order."))
-    found = await view.container.order_overviews.get_many(view.tenant_id, form.order)
+    found = await view.order_overviews.get_many(view.tenant_id, form.order)
     if found.keys() != set(form.order):
         raise OrderNotFound
     return await _record(view, form, [found[each].order for each in dict.fromkeys(form.order)])
 
 
 async def account_names(view: View) -> list[str]:
-    settings = await view.container.payment_settings.get(view.tenant_id)
+    settings = await view.payment_settings.get(view.tenant_id)
     return [account_name(each) for each in settings.bank_accounts]
 
 
@@ -208,7 +208,7 @@ async def _book(
 ) -> Mismatch | None:
     """Book the money, or return what the member must decide first."""
     try:
-        await view.container.manual_payments.record_many(
+        await view.manual_payments.record_many(
             view.tenant_id,
             dict.fromkeys(each.id for each in orders),
             method=method,

@@ -36,7 +36,7 @@ async def rates_page(view: CurrentView) -> Response:
 @router.post("")
 async def save_rates(view: CurrentView, form: Annotated[RatesForm, Form()]) -> Response:
     entered = {name: _parse_rate(name, text, view.shop.rates) for name, text in form if text}
-    await view.container.tenants.set_cost_rates(view.tenant_id, entered)
+    await view.tenants.set_cost_rates(view.tenant_id, entered)
     return done(_("Saved"), reload=True)
 
 

@@ -65,7 +65,7 @@ async def preview(
     payment, order = await _load(view, payment_id, form.order)
     shares = quote_refund(order, form.items(), left=order.paid)
     amount = sum(each.amount for each in shares)
-    receipts = await view.container.payment_queries.list(view.tenant_id, order_id=order.id)
+    receipts = await view.payment_queries.list(view.tenant_id, order_id=order.id)
     paying = [each for each in receipts.data if order.id in each.applied]
     units_left = sum(each.quantity for each in order.refunds.remaining(order.lines))
     ends = sum(each.units for each in shares) == units_left
@@ -84,7 +84,7 @@ async def refund_items(
 ) -> Response:
     view.caller.require_right(Right.REFUND)
     try:
-        payment = await view.container.payments.refund(
+        payment = await view.payments.refund(
             view.tenant_id,
             payment_id,
             items=form.items(),
@@ -108,6 +108,6 @@ async def _load(
 ) -> tuple[Payment, Order]:
     """Load the receipt with one of the orders that it pays: the given one, or else its first."""
     view.caller.require_right(Right.REFUND)
-    payment = await view.container.payment_queries.get(view.tenant_id, payment_id)
+    payment = await view.payment_queries.get(view.tenant_id, payment_id)
     order_id = order_id or next(iter(payment.applied), payment.order_id)
-    return payment, await view.container.order_queries.get(view.tenant_id, order_id)
+    return payment, await view.order_queries.get(view.tenant_id, order_id)

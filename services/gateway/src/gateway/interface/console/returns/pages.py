@@ -28,7 +28,7 @@ async def return_list(
     tab: Literal["waiting", "expected", "ended"] = "waiting",
     cursor: str | None = None,
 ) -> Response:
-    queries = view.container.return_queries
+    queries = view.return_queries
     counts = await queries.counts(view.tenant_id)
     page = await queries.list(view.tenant_id, statuses=_TABS[tab], limit=_PAGE_SIZE, cursor=cursor)
     return await view.page(
@@ -42,18 +42,18 @@ async def return_list(
 
 @router.get("/{return_id:uuid}")
 async def return_page(view: CurrentView, return_id: ReturnId) -> Response:
-    container, tenant = view.container, view.tenant_id
-    found = await container.return_queries.get(tenant, return_id)
-    original = await container.order_overviews.get(tenant, found.order_id)
+    tenant = view.tenant_id
+    found = await view.return_queries.get(tenant, return_id)
+    original = await view.order_overviews.get(tenant, found.order_id)
     replacement = found.replacement_id
     return await view.page(
         "console/returns/return.html",
         order_return=found,
         overview=await without_hidden_chat(view, original),
-        replacement=replacement and await container.order_queries.get(tenant, replacement),
-        amounts=await container.returns.quote(tenant, return_id),
-        photos=await container.return_queries.photo_paths(tenant, return_id, view.caller.viewer),
-        policy=await container.returns.policy(tenant),
+        replacement=replacement and await view.order_queries.get(tenant, replacement),
+        amounts=await view.returns.quote(tenant, return_id),
+        photos=await view.return_queries.photo_paths(tenant, return_id, view.caller.viewer),
+        policy=await view.returns.policy(tenant),
         may_refund=view.caller.has_right(Right.REFUND),
     )
 

@@ -22,7 +22,7 @@ class PolicyForm(FormModel):
 
 @router.get("")
 async def policy_page(view: CurrentView) -> Response:
-    policy = await view.container.returns.policy(view.tenant_id)
+    policy = await view.returns.policy(view.tenant_id)
     return await view.page("console/returns/policy.html", policy=policy)
 
 
@@ -30,5 +30,5 @@ async def policy_page(view: CurrentView) -> Response:
 async def save_policy(view: CurrentView, form: Annotated[PolicyForm, Form()]) -> Response:
     with errors_on("text", BadText), errors_on("days", BadReturnPolicy):
         policy = ReturnPolicy(text=form.text, days=form.days)
-    await view.container.returns.save_policy(view.tenant_id, policy)
+    await view.returns.save_policy(view.tenant_id, policy)
     return done(_("Saved"))

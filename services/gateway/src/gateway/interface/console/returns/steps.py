@@ -83,13 +83,13 @@ Decision = Annotated[DecisionForm, Form()]
 
 @router.get("/new")
 async def request_dialog(view: CurrentView, order: OrderId) -> Response:
-    placed = await view.container.order_queries.get(view.tenant_id, order)
+    placed = await view.order_queries.get(view.tenant_id, order)
     return view.fragment(
         "console/returns/new.html",
         key=new_id(),
         reasons=list(ReturnReason),
         order=placed,
-        left=await view.container.returns.returnable(view.tenant_id, order),
+        left=await view.returns.returnable(view.tenant_id, order),
         products=await _on_sale(view, (each.product_id for each in placed.lines)),
     )
 
@@ -97,7 +97,7 @@ async def request_dialog(view: CurrentView, order: OrderId) -> Response:
 @router.post("/new")
 async def request(view: CurrentView, form: Annotated[RequestForm, Form()]) -> Response:
     with errors_on("note", BadText):
-        made = await view.container.returns.request(
+        made = await view.returns.request(
             view.tenant_id, form.order, form.items(), actor=view.caller.name, return_id=form.key
         )
     return done(_("The request is recorded."), go_to=f"{router.prefix}/{made.id}")
@@ -109,7 +109,7 @@ async def approve_dialog(view: CurrentView, return_id: ReturnId) -> Response:
     lines = values["order_return"].lines
     return view.fragment(
         "console/returns/approve.html",
-        amounts=await view.container.returns.quote(view.tenant_id, return_id),
+        amounts=await view.returns.quote(view.tenant_id, return_id),
         products=await _on_sale(
             view, (each.product_id for line in lines for each in (line, line.wanted) if each)
         ),
@@ -120,7 +120,7 @@ async def approve_dialog(view: CurrentView, return_id: ReturnId) -> Response:
 @router.post("/{return_id:uuid}/quote")
 async def quote(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     terms = form.terms(view.shop.currency)
-    amounts = await view.container.returns.quote(view.tenant_id, return_id, **terms)
+    amounts = await view.returns.quote(view.tenant_id, return_id, **terms)
     values = await _load(view, return_id)
     return view.fragment("console/returns/_amounts.html", amounts=amounts, **values)
 
@@ -128,7 +128,7 @@ async def quote(view: CurrentView, return_id: ReturnId, form: Decision) -> Respo
 @router.post("/{return_id:uuid}/approve")
 async def approve(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     with errors_on("answer", BadText):
-        await view.container.returns.approve(
+        await view.returns.approve(
             view.tenant_id,
             return_id,
             actor=view.caller.name,
@@ -142,7 +142,7 @@ async def approve(view: CurrentView, return_id: ReturnId, form: Decision) -> Res
 @router.post("/{return_id:uuid}/refuse")
 async def refuse(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     with errors_on("answer", BadText):
-        await view.container.returns.refuse(
+        await view.returns.refuse(
             view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
         )
     return done(_("The return is refused."))
@@ -151,7 +151,7 @@ async def refuse(view: CurrentView, return_id: ReturnId, form: Decision) -> Resp
 @router.post("/{return_id:uuid}/cancel")
 async def cancel(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
     with errors_on("answer", BadText):
-        await view.container.returns.cancel(
+        await view.returns.cancel(
             view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
         )
     return done(_("The return is cancelled."))
@@ -162,7 +162,7 @@ async def receive(
     view: CurrentView, return_id: ReturnId, form: Annotated[LinesForm, Form()]
 ) -> Response:
     written_off = dict(zip(form.line, form.units, strict=False))
-    await view.container.returns.receive(
+    await view.returns.receive(
         view.tenant_id, return_id, actor=view.caller.name, written_off=written_off
     )
     return done(_("The parcel is received."))
@@ -170,7 +170,7 @@ async def receive(
 
 @router.post("/{return_id:uuid}/replace")
 async def replace(view: CurrentView, return_id: ReturnId) -> Response:
-    await view.container.returns.replace(view.tenant_id, return_id, actor=view.caller.name)
+    await view.returns.replace(view.tenant_id, return_id, actor=view.caller.name)
     return done(_("The replacement order is placed."))
 
 
@@ -191,9 +191,7 @@ async def refund(
     view: CurrentView, return_id: ReturnId, by_hand: Annotated[bool, Form()] = False
 ) -> Response:
     view.caller.require_right(Right.REFUND)
-    await view.container.returns.refund(
-        view.tenant_id, return_id, actor=view.caller.name, by_hand=by_hand
-    )
+    await view.returns.refund(view.tenant_id, return_id, actor=view.caller.name, by_hand=by_hand)
     return done(_("The return is completed."))
 
 
@@ -205,11 +203,11 @@ async def step_dialog(
 
 
 async def _load(view: View, return_id: ReturnId) -> dict[str, Any]:
-    found = await view.container.return_queries.get(view.tenant_id, return_id)
-    order = await view.container.order_queries.get(view.tenant_id, found.order_id)
+    found = await view.return_queries.get(view.tenant_id, return_id)
+    order = await view.order_queries.get(view.tenant_id, found.order_id)
     return {"order_return": found, "order": order}
 
 
 async def _on_sale(view: View, product_ids: Iterable[ProductId]) -> dict[ProductId, ProductRow]:
-    products = await view.container.product_queries.get_many(view.tenant_id, list(set(product_ids)))
+    products = await view.product_queries.get_many(view.tenant_id, list(set(product_ids)))
     return {each.id: each for each in for_sale(products)}

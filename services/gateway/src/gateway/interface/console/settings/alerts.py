@@ -47,7 +47,7 @@ class DeviceForm(FormModel):
 
 @router.get("")
 async def alerts_page(view: CurrentView) -> Response:
-    alerts, member = view.container.alert_settings, view.session.session.user_id
+    alerts, member = view.alert_settings, view.session.session.user_id
     preferences = await alerts.preferences(view.tenant_id, member)
     return await view.page(
         "console/settings/alerts.html",
@@ -61,23 +61,22 @@ async def alerts_page(view: CurrentView) -> Response:
 
 @router.post("")
 async def save_preferences(view: CurrentView, form: Annotated[PreferencesForm, Form()]) -> Response:
-    alerts = view.container.alert_settings
     with errors_on("phone", BadPhone):
-        saved = await alerts.set_preferences(
+        saved = await view.alert_settings.set_preferences(
             view.tenant_id,
             view.session.session.user_id,
             kinds=form.kinds,
             phone=form.phone,
             language=current_language.get(),
         )
-    if await alerts.customer_with(view.tenant_id, saved.phone):
+    if await view.alert_settings.customer_with(view.tenant_id, saved.phone):
         return done(_("Saved, but this is a customer's number: their messages are now ignored."))
     return done(_("Saved"), go_to=after_step(view))
 
 
 @router.post("/devices")
 async def add_device(view: CurrentView, form: Annotated[DeviceForm, Form()]) -> Response:
-    await view.container.alert_settings.subscribe(
+    await view.alert_settings.subscribe(
         view.tenant_id,
         view.session.session.user_id,
         PushSubscription(endpoint=form.endpoint, p256dh=form.p256dh, auth=form.auth),
@@ -90,11 +89,11 @@ async def add_device(view: CurrentView, form: Annotated[DeviceForm, Form()]) -> 
 @router.post("/devices/{device_id}/delete")
 async def remove_device(view: CurrentView, device_id: UUID) -> Response:
     member = view.session.session.user_id
-    await view.container.alert_settings.unsubscribe(view.tenant_id, member, device_id)
+    await view.alert_settings.unsubscribe(view.tenant_id, member, device_id)
     return done(_("That device gets no more alerts."))
 
 
 @router.post("/test")
 async def send_test(view: CurrentView) -> Response:
-    await view.container.alert_settings.send_test(view.tenant_id, view.session.session.user_id)
+    await view.alert_settings.send_test(view.tenant_id, view.session.session.user_id)
     return done(_("The test is on its way."))

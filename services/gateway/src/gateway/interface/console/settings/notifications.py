@@ -107,8 +107,8 @@ async def notifications_page(view: CurrentView, language: Language | None = None
     language = language or Language(view.shop.language)
     values = await examples(view)
     templates = [
-        (each, view.container.notices.preview(each.text, language, values))
-        for each in await view.container.notices.list(view.tenant_id)
+        (each, view.notices.preview(each.text, language, values))
+        for each in await view.notices.list(view.tenant_id)
         if each.language == language
     ]
     return await view.page(
@@ -125,7 +125,7 @@ async def notification_dialog(
 ) -> Response:
     template = next(
         each
-        for each in await view.container.notices.list(view.tenant_id)
+        for each in await view.notices.list(view.tenant_id)
         if (each.occasion, each.language) == (occasion, language)
     )
     return view.fragment(
@@ -158,7 +158,7 @@ async def save_notification(
     language: Language,
     form: Annotated[NotificationForm, Form()],
 ) -> Response:
-    notices = view.container.notices
+    notices = view.notices
     usual = editable(DEFAULT_TEMPLATES[occasion][language], LABELS)
     if form.is_sent and form.text.replace("\r\n", "\n") == usual:
         await notices.reset(view.tenant_id, occasion, language)
@@ -173,7 +173,7 @@ async def save_notification(
 async def reset_notification(
     view: CurrentView, occasion: NotificationKind, language: Language
 ) -> Response:
-    await view.container.notices.reset(view.tenant_id, occasion, language)
+    await view.notices.reset(view.tenant_id, occasion, language)
     return done(_("The standard text is back."))
 
 
@@ -184,11 +184,11 @@ def editable(text: str, labels: dict[str, str]) -> str:
 
 async def examples(view: View) -> dict[str, str]:
     """Return the values for a preview, with the shop's order numbers and one of its products."""
-    shop = await view.container.tenants.get(view.tenant_id)
-    products = await view.container.product_queries.list(view.tenant_id, limit=1, active=True)
+    shop = await view.tenants.get(view.tenant_id)
+    products = await view.product_queries.list(view.tenant_id, limit=1, active=True)
     series = shop.order_number(42, at=utc_now()).rpartition("-")[0]
     return examples_for(shop.name, series, *(each.name for each in products.data))
 
 
 async def _preview(view: View, text: str, language: Language) -> str:
-    return view.container.notices.preview(text, language, await examples(view))
+    return view.notices.preview(text, language, await examples(view))

@@ -37,7 +37,7 @@ class QuickReplyUpdateForm(QuickReplyForm):
 async def quick_replies_page(
     view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
 ) -> Response:
-    queries = view.container.desk_for(None).desk_queries
+    queries = view.desk_queries
     search = q.replace("\0", "").strip()
     replies = await queries.quick_replies(view.tenant_id, cursor=cursor, search=search or None)
     return await view.page("console/settings/quick_replies.html", replies=replies, search=search)
@@ -52,15 +52,14 @@ async def new_quick_reply_dialog(view: CurrentView) -> Response:
 async def create_quick_reply(
     view: CurrentView, form: Annotated[QuickReplyForm, Form()]
 ) -> Response:
-    replies = view.container.desk_for(None).quick_replies
     with errors_on("content", Invalid), errors_on("shortcut", BadShortcut, ShortcutTaken):
-        await replies.create(view.tenant_id, ReplyDraft(**form.stored()))
+        await view.quick_replies.create(view.tenant_id, ReplyDraft(**form.stored()))
     return done(_("Saved"))
 
 
 @router.get("/{reply_id}")
 async def quick_reply_dialog(view: CurrentView, reply_id: QuickReplyId) -> Response:
-    reply = await view.container.desk_for(None).desk_queries.quick_reply(view.tenant_id, reply_id)
+    reply = await view.desk_queries.quick_reply(view.tenant_id, reply_id)
     return view.fragment(
         "console/settings/quick_reply.html", reply=reply, placeholders=PLACEHOLDERS
     )
@@ -70,13 +69,12 @@ async def quick_reply_dialog(view: CurrentView, reply_id: QuickReplyId) -> Respo
 async def update_quick_reply(
     view: CurrentView, reply_id: QuickReplyId, form: Annotated[QuickReplyUpdateForm, Form()]
 ) -> Response:
-    replies = view.container.desk_for(None).quick_replies
     with errors_on("content", Invalid), errors_on("shortcut", BadShortcut, ShortcutTaken):
-        await replies.change(view.tenant_id, reply_id, **form.stored())
+        await view.quick_replies.change(view.tenant_id, reply_id, **form.stored())
     return done(_("Saved"))
 
 
 @router.post("/{reply_id}/delete")
 async def delete_quick_reply(view: CurrentView, reply_id: QuickReplyId) -> Response:
-    await view.container.desk_for(None).quick_replies.remove(view.tenant_id, reply_id)
+    await view.quick_replies.remove(view.tenant_id, reply_id)
     return done(_("Quick reply deleted."))

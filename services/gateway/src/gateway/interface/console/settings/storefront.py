@@ -21,16 +21,16 @@ class StorefrontForm(FormModel):
 
 @router.get("")
 async def storefront_page(view: CurrentView) -> Response:
-    tenant = await view.container.tenants.get(view.tenant_id)
+    tenant = await view.tenants.get(view.tenant_id)
     return await view.page(
         "console/settings/storefront.html",
         enabled=tenant.storefront_enabled,
-        url=view.container.settings.http.browser_url + storefront_path(tenant.slug),
-        channel=await order_channel(view.container.channel_queries, view.tenant_id),
+        url=view.settings.http.browser_url + storefront_path(tenant.slug),
+        channel=await order_channel(view.channel_queries, view.tenant_id),
     )
 
 
 @router.post("")
 async def switch_storefront(view: CurrentView, form: Annotated[StorefrontForm, Form()]) -> Response:
-    await view.container.tenants.set_storefront(view.tenant_id, enabled=form.enabled)
+    await view.tenants.set_storefront(view.tenant_id, enabled=form.enabled)
     return done(_("Saved"))

@@ -67,14 +67,13 @@ class RightsForm(FormModel):
 
 @router.get("")
 async def team_page(view: CurrentView) -> Response:
-    staff = view.container.staff
     return await view.page(
         "console/settings/team.html",
-        members=await staff.list(view.tenant_id),
-        rights=await staff.agent_rights(view.tenant_id),
-        expiries=await view.container.password_links.expiries(view.tenant_id),
-        enrolled=await view.container.two_factor.enrolled(view.tenant_id),
-        two_factor_required=await view.container.two_factor.is_required(view.tenant_id),
+        members=await view.staff.list(view.tenant_id),
+        rights=await view.staff.agent_rights(view.tenant_id),
+        expiries=await view.password_links.expiries(view.tenant_id),
+        enrolled=await view.two_factor.enrolled(view.tenant_id),
+        two_factor_required=await view.two_factor.is_required(view.tenant_id),
         roles=ROLES,
         visibilities=VISIBILITIES,
     )
@@ -83,7 +82,7 @@ async def team_page(view: CurrentView) -> Response:
 @router.post("/rights")
 async def set_agent_rights(view: CurrentView, form: Annotated[RightsForm, Form()]) -> Response:
     changes = {Right(name): granted for name, granted in form}
-    await view.container.staff.change_agent_rights(view.tenant_id, changes, by=view.caller)
+    await view.staff.change_agent_rights(view.tenant_id, changes, by=view.caller)
     return done(_("Saved"))
 
 
@@ -92,7 +91,7 @@ async def require_two_factor(
     view: CurrentView, required: Annotated[bool, Form()] = False
 ) -> Response:
     view.require(Scope.ALL)
-    await view.container.two_factor.set_required(view.tenant_id, required=required, by=view.caller)
+    await view.two_factor.set_required(view.tenant_id, required=required, by=view.caller)
     return done(_("Saved"))
 
 
@@ -103,24 +102,21 @@ async def invitation_dialog(view: CurrentView) -> Response:
 
 @router.post("")
 async def invite(view: CurrentView, form: Annotated[InvitationForm, Form()]) -> Response:
-    links = view.container.password_links
     with errors_on("email", BadEmail, AlreadyMember):
-        link = await links.invite(view.tenant_id, **dict(form), by=view.caller)
+        link = await view.password_links.invite(view.tenant_id, **dict(form), by=view.caller)
     return _link_dialog(view, link)
 
 
 @router.get("/{member_id}")
 async def member_dialog(view: CurrentView, member_id: UserId) -> Response:
-    return await _member_dialog(view, await view.container.staff.get(view.tenant_id, member_id))
+    return await _member_dialog(view, await view.staff.get(view.tenant_id, member_id))
 
 
 @router.post("/{member_id}")
 async def update_member(
     view: CurrentView, member_id: UserId, form: Annotated[MemberForm, Form()]
 ) -> Response:
-    member = await view.container.staff.change(
-        view.tenant_id, member_id, **dict(form), by=view.caller
-    )
+    member = await view.staff.change(view.tenant_id, member_id, **dict(form), by=view.caller)
     is_self = member_id == view.caller.member_id
     if is_self and member.role is Role.AGENT:
         return done(_("Saved"), go_to="/console/settings")
@@ -129,40 +125,38 @@ async def update_member(
 
 @router.post("/{member_id}/link")
 async def issue_link(view: CurrentView, member_id: UserId) -> Response:
-    links = view.container.password_links
+    links = view.password_links
     return _link_dialog(view, await links.issue(view.tenant_id, member_id, by=view.caller))
 
 
 @router.post("/{member_id}/reset-two-factor")
 async def reset_two_factor(view: CurrentView, member_id: UserId) -> Response:
     view.require(Scope.ALL)
-    member = await view.container.staff.get(view.tenant_id, member_id)
-    await view.container.two_factor.reset(view.tenant_id, member.id, by=view.caller)
+    member = await view.staff.get(view.tenant_id, member_id)
+    await view.two_factor.reset(view.tenant_id, member.id, by=view.caller)
     return done(_("Two-step sign-in is off."))
 
 
 @router.post("/{member_id}/deactivate")
 async def deactivate(view: CurrentView, member_id: UserId) -> Response:
-    staff = view.container.staff
-    member = await staff.change(view.tenant_id, member_id, active=False, by=view.caller)
+    member = await view.staff.change(view.tenant_id, member_id, active=False, by=view.caller)
     return done(_("%(name)s no longer has access.", name=member.name))
 
 
 @router.post("/{member_id}/reactivate")
 async def reactivate(view: CurrentView, member_id: UserId) -> Response:
-    staff = view.container.staff
-    member = await staff.change(view.tenant_id, member_id, active=True, by=view.caller)
+    member = await view.staff.change(view.tenant_id, member_id, active=True, by=view.caller)
     return done(_("%(name)s has access again.", name=member.name))
 
 
 async def _member_dialog(view: CurrentView, person: Member | None) -> Response:
-    members = await view.container.staff.list(view.tenant_id)
+    members = await view.staff.list(view.tenant_id)
     is_owner = view.caller.may(Scope.ALL)
-    keys = await view.container.authentication.api_keys.list(view.tenant_id)
+    keys = await view.authentication.api_keys.list(view.tenant_id)
     return view.fragment(
         "console/settings/member.html",
         person=person,
-        enrolled=await view.container.two_factor.enrolled(view.tenant_id),
+        enrolled=await view.two_factor.enrolled(view.tenant_id),
         keys=[key.name for key in keys if person and key.active and key.created_by == person.id],
         roles=[
             (role, _(label), _(hint))
@@ -186,7 +180,7 @@ def _link_dialog(view: CurrentView, link: IssuedLink) -> Response:
         url=url,
     )
     share = f"https://wa.me/?text={quote(message, safe='')}"
-    sends_email = view.container.password_links.sends_email
+    sends_email = view.password_links.sends_email
     return view.fragment(
         "console/settings/link.html", link=link, url=url, share=share, sends_email=sends_email
     )

@@ -96,11 +96,10 @@ class MessageForm(FormModel):
 
 @router.get("")
 async def ai_page(view: CurrentView) -> Response:
-    container = view.container
-    tenant = await container.tenants.get(view.tenant_id)
+    tenant = await view.tenants.get(view.tenant_id)
     behaviour = AiBehaviour.of(tenant)
-    model = await container.setup.models.current(view.tenant_id)
-    async with container.open_models(view.tenant_id) as work:
+    model = await view.setup.models.current(view.tenant_id)
+    async with view.open_models(view.tenant_id) as work:
         budget, usage = await work.budget.get(), await work.budget.today()
         configured = await work.models.list(inactive=False)
     real = model if model and model.provider.is_remote else None
@@ -133,13 +132,13 @@ async def ai_page(view: CurrentView) -> Response:
 @router.post("")
 async def save_settings(view: CurrentView, form: Annotated[SettingsForm, Form()]) -> Response:
     """Save the behaviour, and the checking model and the budget if they were changed."""
-    async with view.container.open_models(view.tenant_id) as work:
+    async with view.open_models(view.tenant_id) as work:
         before = await work.budget.get()
     budget = _read_budget(form, before, CostRates("USD") if form.in_dollars else view.shop.rates)
     if budget != before:
         view.require(Scope.MODELS_WRITE)
     saved = await save_behaviour(view, form)
-    if form.checker != _checker_of(await view.container.tenants.get(view.tenant_id)):
+    if form.checker != _checker_of(await view.tenants.get(view.tenant_id)):
         await save_checking_model(view, form)
     if budget != before:
         await _set_limits(view, budget.cost_nanos_per_day, budget.tokens_per_day)
@@ -157,7 +156,7 @@ async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form(
         returns_after=form.returns_after * _MINUTE or None,
     )
     with errors_by_field():
-        await view.container.tenants.set_behaviour(view.tenant_id, behaviour)
+        await view.tenants.set_behaviour(view.tenant_id, behaviour)
     return done(_("Saved. The AI follows this from its next reply."))
 
 
@@ -169,7 +168,7 @@ async def provider_fields(view: CurrentView, provider: str = "openai") -> Respon
         providers=PROVIDERS,
         provider_of=provider_of,
         chosen=provider if provider in PROVIDERS else "openai",
-        model=await view.container.setup.models.current(view.tenant_id),
+        model=await view.setup.models.current(view.tenant_id),
     )
 
 
@@ -180,7 +179,7 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
         raise FieldError("provider", _("Choose one of the options."))
     effort = RECOMMENDED_MODEL.reasoning_effort if _is_recommended(form) else None
     with errors_by_field(), errors_on("base_url", InvalidLLMConfig):
-        outcome = await view.container.setup.models.connect(
+        outcome = await view.setup.models.connect(
             view.tenant_id,
             PROVIDERS[form.provider],
             reasoning_effort=effort,
@@ -192,14 +191,14 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
 @router.post("/model/existing")
 async def choose_model(view: CurrentView, form: Annotated[ExistingModelForm, Form()]) -> Response:
     view.require(Scope.MODELS_WRITE)
-    return _tested(view, await view.container.setup.models.choose(view.tenant_id, form.name))
+    return _tested(view, await view.setup.models.choose(view.tenant_id, form.name))
 
 
 @router.post("/check")
 async def save_checking_model(
     view: CurrentView, form: Annotated[CheckingModelForm, Form()]
 ) -> Response:
-    tenants, models = view.container.tenants, view.container.llm_configs
+    tenants, models = view.tenants, view.llm_configs
     with errors_on("checker", BadCheckingModel):
         if form.checker == _CHAT_MODEL:
             await tenants.set_checking_model(view.tenant_id, None, default=True)
@@ -229,7 +228,7 @@ async def write_in_playground(
     view: CurrentView, form: Annotated[MessageForm, Form()], deliver: Delivery
 ) -> Response:
     view.require(Scope.SIMULATOR)
-    chat = await view.container.setup.playground.send(
+    chat = await view.setup.playground.send(
         view.tenant_id, form.chat, form.text, name=view.caller.name, deliver=deliver
     )
     return view.fragment("console/setup/playground.html", **await _playground(view, chat))
@@ -257,14 +256,14 @@ def _read_budget(form: SettingsForm, before: LLMBudget, rates: CostRates) -> LLM
 
 
 async def _set_limits(view: View, nanos: int | None, tokens: int | None) -> None:
-    async with view.container.open_models(view.tenant_id) as work:
+    async with view.open_models(view.tenant_id) as work:
         budget = await work.budget.get()
         await work.budget.save(replace(budget, cost_nanos_per_day=nanos, tokens_per_day=tokens))
         await work.commit()
 
 
 async def _playground(view: View, address: str | None) -> dict[str, Any]:
-    chat = await view.container.setup.playground.read(view.tenant_id, address) if address else None
+    chat = await view.setup.playground.read(view.tenant_id, address) if address else None
     return {"address": address, "chat": chat}
 
 

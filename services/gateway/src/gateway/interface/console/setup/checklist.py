@@ -9,14 +9,13 @@ from pydantic import BaseModel, Field
 from commerce_agent.domain.entities.member import BadEmail
 from commerce_agent.domain.entities.tenant import UnknownTimezone
 from gateway.application.services.setup.opening import SETUP_PATH, NewShop, SetupLinkInvalid
-from gateway.crm.dependencies import get_container
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.staff import BadPassword, TlsRequired, TooManyLogins
 from gateway.interface.console.forms import done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import LANGUAGES, errors_by_field, time_zones
 from gateway.interface.console.sign_in.login import check_origin
-from gateway.interface.console.view import CurrentView, get_view
+from gateway.interface.console.view import CurrentView, Services, get_view
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import (
     LOGIN,
@@ -59,13 +58,12 @@ async def setup_page(request: Request, token: str | None = None) -> Response:
         return await _link_page(request, token)
     view = await get_view(request, await require_console_session(request))
     view.require(Scope.TENANT_WRITE)
-    setup = view.container.setup
-    progress = await setup.queries.progress(view.tenant_id)
+    progress = await view.setup.queries.progress(view.tenant_id)
     return await view.page(
         "console/setup/checklist.html",
         progress=progress,
         has_simulator=await has_simulator(request, view.tenant_id),
-        address=setup.address,
+        address=view.setup.address,
     )
 
 
@@ -76,7 +74,7 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
         raise TlsRequired
     check_origin(request)
     attribute_to_visitor(request, ActorKind.OPERATOR)  # only the operator has the set-up link
-    container = get_container(request)
+    services = Services(request)
     with (
         errors_by_field(),
         errors_on("email", BadEmail),
@@ -84,9 +82,9 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
         errors_on("timezone", UnknownTimezone),
     ):
         shop = NewShop(**form.model_dump(exclude={"token"}))
-        tenant = await container.setup.opening.open(form.token, shop)
+        tenant = await services.setup.opening.open(form.token, shop)
     try:
-        signed_in = await container.login.sign_in(
+        signed_in = await services.login.sign_in(
             form.email, form.password, tenant=tenant.slug, client=client_address_of(request)
         )
     except TooManyLogins:  # the shop exists, and the sign-in page says how long to wait
@@ -100,7 +98,7 @@ async def create_shop(request: Request, form: Annotated[NewShopForm, Form()]) ->
 @router.post("/own-shop")
 async def leave_demo(view: CurrentView) -> Response:
     """Lead the demo's owner to the form for the installation's first real shop."""
-    links = view.container.setup.links
+    links = view.setup.links
     link = await links.issue_first(demo_slug=DEMO_SLUGS) if view.is_demo else None
     if link is None:
         return done(_("There is a shop already. Sign out, then sign in to it."))
@@ -110,13 +108,13 @@ async def leave_demo(view: CurrentView) -> Response:
 @router.get("/address")
 async def check_address(view: CurrentView) -> Response:
     """Check the public address and render the result."""
-    address = view.container.setup.address
+    address = view.setup.address
     return view.fragment("console/setup/address.html", address=address, state=await address.check())
 
 
 async def _link_page(request: Request, token: str) -> Response:
     try:
-        await get_container(request).setup.opening.check(token)
+        await Services(request).setup.opening.check(token)
     except SetupLinkInvalid:
         response = page(
             "console/setup/link_invalid.html", signed_in=await console_session(request) is not None

@@ -57,14 +57,14 @@ class PinForm(FormModel):
 
 @router.get("")
 async def new_cloud_number_page(view: CurrentView) -> Response:
-    is_https = view.container.setup.address.is_https
+    is_https = view.setup.address.is_https
     return await view.page("console/setup/cloud_new.html", is_https=is_https)
 
 
 @router.post("")
 async def add_cloud_number(view: CurrentView, form: Annotated[CloudForm, Form()]) -> Response:
     with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        channel, _secret = await view.container.channels.create(
+        channel, _secret = await view.channels.create(
             view.tenant_id,
             kind=ChannelKind.WHATSAPP_CLOUD,
             name=form.name or await free_name(view),
@@ -77,16 +77,16 @@ async def add_cloud_number(view: CurrentView, form: Annotated[CloudForm, Form()]
 @router.get("/{channel_id}")
 async def cloud_number_page(view: CurrentView, channel_id: ChannelId) -> Response:
     """Render the remaining steps from what is stored. Only the test button calls Meta."""
-    container, tenant_id = view.container, view.tenant_id
-    channel = await container.channel_queries.get(tenant_id, channel_id)
-    addresses = PublicAddresses(container.settings.http.base_url)
+    tenant_id = view.tenant_id
+    channel = await view.channel_queries.get(tenant_id, channel_id)
+    addresses = PublicAddresses(view.settings.http.base_url)
     return await view.page(
         "console/setup/cloud_number.html",
         channel=channel,
-        verify_token=await container.cloud_setup.verify_token(tenant_id, channel_id),
+        verify_token=await view.cloud_setup.verify_token(tenant_id, channel_id),
         webhook_url=addresses.webhook(tenant_id, channel_id, channel.kind),
-        traffic=await container.channel_queries.traffic(tenant_id, channel_id),
-        is_https=container.setup.address.is_https,
+        traffic=await view.channel_queries.traffic(tenant_id, channel_id),
+        is_https=view.setup.address.is_https,
     )
 
 
@@ -95,16 +95,16 @@ async def change_cloud_number(
     view: CurrentView, channel_id: ChannelId, form: Annotated[CloudForm, Form()]
 ) -> Response:
     with errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        await view.container.channels.update(
+        await view.channels.update(
             view.tenant_id, channel_id, name=form.name or None, **form.settings(needs_secrets=False)
         )
-    await view.container.cloud_setup.check(view.tenant_id, channel_id)
+    await view.cloud_setup.check(view.tenant_id, channel_id)
     return done(_("Number saved"), reload=True)
 
 
 @router.post("/{channel_id}/check")
 async def check_cloud_connection(view: CurrentView, channel_id: ChannelId) -> Response:
-    result = await view.container.cloud_setup.check(view.tenant_id, channel_id)
+    result = await view.cloud_setup.check(view.tenant_id, channel_id)
     return done() if result.problem else done(_("Meta accepts these details"))
 
 
@@ -114,7 +114,7 @@ async def register_with_pin(
 ) -> Response:
     try:
         with errors_on("pin", BadPin):
-            await view.container.cloud_setup.register(view.tenant_id, channel_id, form.pin)
+            await view.cloud_setup.register(view.tenant_id, channel_id, form.pin)
     except MetaRefused as refusal:
         raise FieldError("pin", refusal.detail) from refusal
     return done()
@@ -122,5 +122,5 @@ async def register_with_pin(
 
 @router.post("/{channel_id}/switch-on")
 async def switch_cloud_number_on(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.container.channels.update(view.tenant_id, channel_id, active=True)
+    await view.channels.update(view.tenant_id, channel_id, active=True)
     return done()

@@ -54,7 +54,7 @@ class WahaState:
 
 
 async def waha_state(view: View) -> WahaState:
-    numbers = view.container.setup.numbers
+    numbers = view.setup.numbers
     if numbers.server is None:
         command = _INSTALL
     elif await numbers.is_running():
@@ -83,7 +83,7 @@ class PhoneForm(FormModel):
 
 @router.get("")
 async def numbers_page(view: CurrentView) -> Response:
-    channels = await view.container.channel_queries.list(view.tenant_id, limit=200)
+    channels = await view.channel_queries.list(view.tenant_id, limit=200)
     numbers = [channel for channel in channels.data if not channel.capabilities.simulated]
     waha = None if view.region else await waha_state(view)
     return await view.page("console/setup/numbers.html", numbers=numbers, waha=waha)
@@ -93,7 +93,7 @@ async def numbers_page(view: CurrentView) -> Response:
 async def add_number(view: CurrentView, form: Annotated[NumberForm, Form()]) -> Response:
     """Add a number on the platform's WAHA server and open its page."""
     with errors_by_field(), errors_on("name", ChannelNameTaken):
-        channel = await view.container.setup.numbers.add(
+        channel = await view.setup.numbers.add(
             view.tenant_id, view.shop.slug, form.name or await free_name(view)
         )
     return await _start_and_open(view, channel.id)
@@ -102,7 +102,7 @@ async def add_number(view: CurrentView, form: Annotated[NumberForm, Form()]) -> 
 @router.post("/own-server")
 async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form()]) -> Response:
     with errors_by_field(), errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        channel, _secret = await view.container.channels.create(
+        channel, _secret = await view.channels.create(
             view.tenant_id,
             kind=ChannelKind.WAHA,
             name=form.name or await free_name(view),
@@ -116,11 +116,11 @@ async def add_own_number(view: CurrentView, form: Annotated[OwnServerForm, Form(
 @router.get("/{channel_id}")
 async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
     """Render a number's live state and the next step towards a linked phone."""
-    channel = await view.container.channels.get(view.tenant_id, channel_id)
+    channel = await view.channels.get(view.tenant_id, channel_id)
     if channel.kind is ChannelKind.WHATSAPP_CLOUD:
         return RedirectResponse(f"{_PATH}/cloud/{channel_id}", status_code=303)
     session = await _session(view, channel_id) if channel.active else _state("off")
-    is_on_own_server = channel.base_url == view.container.setup.numbers.server
+    is_on_own_server = channel.base_url == view.setup.numbers.server
     return await view.page(
         "console/setup/number.html",
         channel=channel,
@@ -133,7 +133,7 @@ async def number_page(view: CurrentView, channel_id: ChannelId) -> Response:
 
 @router.get("/{channel_id}/qr.png")
 async def qr_code(view: CurrentView, channel_id: ChannelId) -> Response:
-    image = await view.container.sessions.qr(view.tenant_id, channel_id)
+    image = await view.sessions.qr(view.tenant_id, channel_id)
     return Response(image, media_type="image/png", headers={"cache-control": "no-store"})
 
 
@@ -148,7 +148,7 @@ async def pairing_code(
     )
     try:
         with errors_on("phone", BadPhone):
-            code = await view.container.sessions.pairing_code(view.tenant_id, channel_id, phone)
+            code = await view.sessions.pairing_code(view.tenant_id, channel_id, phone)
     except (WahaRefused, WahaUnavailable) as error:
         message = _("WhatsApp gave no code. Check the number and try again, or scan the QR code.")
         raise FieldError("phone", message) from error
@@ -158,24 +158,23 @@ async def pairing_code(
 @router.post("/{channel_id}/reconnect")
 async def reconnect(view: CurrentView, channel_id: ChannelId) -> Response:
     """Switch the number on and start its session, or restart it if it has failed."""
-    await view.container.channels.update(view.tenant_id, channel_id, active=True)
-    sessions = view.container.sessions
-    state = await sessions.start(view.tenant_id, channel_id)
+    await view.channels.update(view.tenant_id, channel_id, active=True)
+    state = await view.sessions.start(view.tenant_id, channel_id)
     if state.status not in ("working", "starting", "scan_qr_code"):
-        await sessions.restart(view.tenant_id, channel_id)
+        await view.sessions.restart(view.tenant_id, channel_id)
     return done()
 
 
 @router.post("/{channel_id}/unlink")
 async def unlink(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.container.sessions.logout(view.tenant_id, channel_id)
-    await view.container.sessions.start(view.tenant_id, channel_id)
+    await view.sessions.logout(view.tenant_id, channel_id)
+    await view.sessions.start(view.tenant_id, channel_id)
     return done(_("Phone unlinked"))
 
 
 @router.post("/{channel_id}/switch-off")
 async def switch_off(view: CurrentView, channel_id: ChannelId) -> Response:
-    await view.container.channels.update(view.tenant_id, channel_id, active=False)
+    await view.channels.update(view.tenant_id, channel_id, active=False)
     return done(_("Number switched off"))
 
 
@@ -190,27 +189,27 @@ async def change_number(
 ) -> Response:
     changes = {name: value for name, value in form.model_dump().items() if value}
     with errors_by_field(), errors_on("name", ChannelNameTaken), errors_on("base_url", BadChannel):
-        await view.container.channels.update(view.tenant_id, channel_id, **changes)
+        await view.channels.update(view.tenant_id, channel_id, **changes)
     return done(_("Number saved"), reload=True)
 
 
 async def free_name(view: View) -> str:
     """Return a name that none of the shop's numbers has."""
-    taken = {channel.name for channel in await view.container.channels.list(view.tenant_id)}
+    taken = {channel.name for channel in await view.channels.list(view.tenant_id)}
     names = chain(["WhatsApp"], (f"WhatsApp {number}" for number in count(2)))
     return next(name for name in names if name not in taken)
 
 
 async def _start_and_open(view: View, channel_id: ChannelId) -> Response:
     with suppress(DomainError):  # the number's page says what is wrong
-        await view.container.sessions.start(view.tenant_id, channel_id)
+        await view.sessions.start(view.tenant_id, channel_id)
     return done(go_to=f"{_PATH}/{channel_id}" + ("?from=setup" if is_from_setup(view) else ""))
 
 
 async def _session(view: View, channel_id: ChannelId) -> SessionState:
     try:
         async with asyncio.timeout(_STATUS_TIMEOUT_SECONDS):
-            return await view.container.sessions.observe(view.tenant_id, channel_id)
+            return await view.sessions.observe(view.tenant_id, channel_id)
     except WahaUnauthorized:
         return _state("wrong_key")
     except AddressRefused:

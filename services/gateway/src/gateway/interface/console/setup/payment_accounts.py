@@ -50,7 +50,7 @@ async def connect_account(view: CurrentView, form: Annotated[AccountForm, Form()
         is_production = provider.moves_money(form.secret_key) is not False
     view.caller.require_confirmation()
     with _key_errors(form.secret_key):
-        problem = await view.container.setup.payments.connect(
+        problem = await view.setup.payments.connect(
             view.tenant_id,
             provider,
             is_production=is_production,
@@ -66,7 +66,7 @@ async def replace_keys(
 ) -> Response:
     view.caller.require_confirmation()
     with _key_errors(form.secret_key):
-        problem = await view.container.setup.payments.replace_keys(
+        problem = await view.setup.payments.replace_keys(
             view.tenant_id,
             account_id,
             secret_key=form.secret_key or None,
@@ -77,34 +77,33 @@ async def replace_keys(
 
 @router.get("/{account_id}/keys")
 async def keys_dialog(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    account = await view.container.payment_accounts.get(view.tenant_id, account_id)
+    account = await view.payment_accounts.get(view.tenant_id, account_id)
     return view.fragment("console/setup/payment_keys.html", account=account)
 
 
 @router.post("/{account_id}/test")
 async def check_keys(view: CurrentView, account_id: PaymentAccountId) -> Response:
     with _key_errors(""):
-        if problem := await view.container.payment_probe.ask(view.tenant_id, account_id):
+        if problem := await view.payment_probe.ask(view.tenant_id, account_id):
             raise problem
     return done(_("The key works"))
 
 
 @router.post("/{account_id}/use")
 async def use_account(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    accounts = view.container.payment_accounts
-    await accounts.update(view.tenant_id, account_id, active=True, is_default=True)
+    await view.payment_accounts.update(view.tenant_id, account_id, active=True, is_default=True)
     return done(_("New payments go to this account"))
 
 
 @router.post("/{account_id}/use-sessions")
 async def use_sessions(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    await view.container.payment_accounts.update(view.tenant_id, account_id, uses_invoices=False)
+    await view.payment_accounts.update(view.tenant_id, account_id, uses_invoices=False)
     return done(_("New payment links use Xendit's current API"))
 
 
 @router.post("/{account_id}/switch-off")
 async def switch_off_account(view: CurrentView, account_id: PaymentAccountId) -> Response:
-    await view.container.payment_accounts.update(view.tenant_id, account_id, active=False)
+    await view.payment_accounts.update(view.tenant_id, account_id, active=False)
     return done(_("Payment account switched off"))
 
 

@@ -65,8 +65,8 @@ class MethodsForm(FormModel):
 
 @router.get("")
 async def methods_page(view: CurrentView) -> Response:
-    settings = await view.container.payment_settings.get(view.tenant_id)
-    accounts = await view.container.payment_accounts.list(view.tenant_id)
+    settings = await view.payment_settings.get(view.tenant_id)
+    accounts = await view.payment_accounts.list(view.tenant_id)
     provider = next((each for each in accounts if each.is_default), None)
     if provider and provider.provider is PaymentProvider.SANDBOX and not view.is_demo:
         provider = None
@@ -76,8 +76,8 @@ async def methods_page(view: CurrentView) -> Response:
         deposit=deposit_input(settings.deposits.rule, view.shop.currency),
         provider=provider,
         provider_accounts=[each for each in accounts if each.provider in _PROVIDERS],
-        webhook_of=view.container.addresses.payment_webhook,
-        is_https=view.container.setup.address.is_https,
+        webhook_of=view.addresses.payment_webhook,
+        is_https=view.setup.address.is_https,
         all_methods=list(PaymentMethod),
         virtual_accounts=VIRTUAL_ACCOUNTS,
         switched_on=() if settings.is_link_only and provider is None else settings.methods,
@@ -112,11 +112,11 @@ async def save_methods(view: CurrentView, form: Annotated[MethodsForm, Form()]) 
         cash_rounding=form.cash_rounding,
         cod=_cod_rule(form, view.shop.currency),
     )
-    if accounts != (await view.container.payment_settings.get(view.tenant_id)).bank_accounts:
+    if accounts != (await view.payment_settings.get(view.tenant_id)).bank_accounts:
         view.caller.require_confirmation()
-    await view.container.payment_settings.save(view.tenant_id, settings)
+    await view.payment_settings.save(view.tenant_id, settings)
     if deposits is not None:
-        await view.container.deposits.save_settings(view.tenant_id, deposits)
+        await view.deposits.save_settings(view.tenant_id, deposits)
     return step_done(view, _("Payment methods saved"))
 
 
@@ -145,10 +145,10 @@ async def _qris_image(view: View, form: MethodsForm) -> str:
     """Store a newly chosen image, or return the saved one."""
     upload = form.qris_image
     if upload is None or isinstance(upload, str) or not upload.filename:
-        return (await view.container.payment_settings.get(view.tenant_id)).qris_image
+        return (await view.payment_settings.get(view.tenant_id)).qris_image
     view.caller.require_confirmation()
     with errors_on("qris_image", InvalidProductImage):
-        return await view.container.pictures.save(view.tenant_id, await upload.read())
+        return await view.pictures.save(view.tenant_id, await upload.read())
 
 
 def _deposit_terms(form: MethodsForm, currency: str) -> DepositSettings | None:

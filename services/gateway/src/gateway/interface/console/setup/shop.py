@@ -65,7 +65,7 @@ async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Res
         "links": tuple(link if "://" in link else f"https://{link}" for link in links),
     }
     with errors_by_field(), errors_on("links", BadLink), errors_on("timezone", UnknownTimezone):
-        await view.container.tenants.update(
+        await view.tenants.update(
             view.tenant_id,
             name=form.name,
             language=form.language,

@@ -46,9 +46,9 @@ class RetryForm(FormModel):
 async def booking_dialog(
     view: CurrentView, order_ids: Annotated[list[OrderId], Query()]
 ) -> Response:
-    shipping, tenant = view.container.shipping, view.tenant_id
+    shipping, tenant = view.shipping, view.tenant_id
     account = (await shipping.settings.get(tenant)).account
-    rows = await view.container.packing.select(tenant, order_ids)
+    rows = await view.packing.select(tenant, order_ids)
     earlier = await latest_shipments(view, order_ids)
     booked = {key for key, each in earlier.items() if each.status.is_live}
     orders = [each.order for each in rows if each.order.id not in booked]
@@ -77,7 +77,7 @@ async def booking_dialog(
 
 @router.post("/book")
 async def book(view: CurrentView, form: Annotated[BookingForm, Form()]) -> Response:
-    outcomes = await view.container.shipments.book(
+    outcomes = await view.shipments.book(
         view.tenant_id,
         form.order_ids,
         actor=view.caller.name,
@@ -90,7 +90,7 @@ async def book(view: CurrentView, form: Annotated[BookingForm, Form()]) -> Respo
 
 @router.post("/bookings/{shipment_id}/cancel")
 async def cancel(view: CurrentView, shipment_id: ShipmentId) -> Response:
-    shipment = await view.container.shipments.cancel(view.tenant_id, shipment_id)
+    shipment = await view.shipments.cancel(view.tenant_id, shipment_id)
     if shipment.status is ShipmentStatus.CANCELLED:
         return done(_("The booking is cancelled."))
     return done(_("The courier is being asked to cancel the booking."))
@@ -98,7 +98,7 @@ async def cancel(view: CurrentView, shipment_id: ShipmentId) -> Response:
 
 @router.get("/bookings/{shipment_id}/settle")
 async def settle_dialog(view: CurrentView, shipment_id: ShipmentId) -> Response:
-    shipment = await view.container.shipments.get(view.tenant_id, shipment_id)
+    shipment = await view.shipments.get(view.tenant_id, shipment_id)
     return view.fragment("console/shipments/settle.html", shipment=shipment)
 
 
@@ -107,21 +107,19 @@ async def retry(
     view: CurrentView, shipment_id: ShipmentId, form: Annotated[RetryForm, Form()]
 ) -> Response:
     with errors_on("provider_id", BookingNotFound, AlreadyBooked):
-        await view.container.shipments.retry(
-            view.tenant_id, shipment_id, provider_id=form.provider_id
-        )
+        await view.shipments.retry(view.tenant_id, shipment_id, provider_id=form.provider_id)
     return done(_("Biteship is being asked again."))
 
 
 @router.post("/bookings/{shipment_id}/dismiss")
 async def dismiss(view: CurrentView, shipment_id: ShipmentId) -> Response:
-    await view.container.shipments.dismiss(view.tenant_id, shipment_id)
+    await view.shipments.dismiss(view.tenant_id, shipment_id)
     return done(_("The booking is cancelled."))
 
 
 async def booking_panel(view: View, order: Order) -> dict[str, Any]:
     """Return what an order's page shows of its courier."""
     shipment = (await latest_shipments(view, [order.id])).get(order.id)
-    account = (await view.container.shipping.settings.get(view.tenant_id)).account
+    account = (await view.shipping.settings.get(view.tenant_id)).account
     is_wanted = may_leave(order) and needs_courier(order, shipment)
     return {"shipment": shipment, "can_book": bool(account and account.can_book) and is_wanted}

@@ -33,13 +33,12 @@ class SelectionForm(FormModel):
 async def packing_page(
     view: CurrentView, group: PackingGroup = PackingGroup.READY, cursor: str | None = None
 ) -> Response:
-    queries = view.container.packing_queries
-    orders = await queries.list(view.tenant_id, group, limit=_PAGE_SIZE, cursor=cursor)
+    orders = await view.packing_queries.list(view.tenant_id, group, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page(
         "console/shipments/packing.html",
         group=group,
         orders=orders,
-        counts=await queries.count(view.tenant_id),
+        counts=await view.packing_queries.count(view.tenant_id),
         shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
         hold_of=packing_hold,
     )
@@ -51,7 +50,7 @@ async def pick_list_page(
     order_ids: Annotated[list[OrderId] | None, Query()] = None,
     group: PackingGroup = PackingGroup.READY,
 ) -> Response:
-    chosen = await view.container.packing.select(view.tenant_id, order_ids)
+    chosen = await view.packing.select(view.tenant_id, order_ids)
     rows = [each for each in chosen if is_packable(each.order)]
     picks = pick_list(each.order for each in rows)
     return view.fragment(
@@ -67,14 +66,14 @@ async def pick_list_page(
 @router.post("/prepare")
 async def prepare(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
     view.require(Scope.ORDERS_WRITE)
-    outcomes = await view.container.packing.prepare(view.tenant_id, form.order_ids)
+    outcomes = await view.packing.prepare(view.tenant_id, form.order_ids)
     return report(view, outcomes, _("Being prepared: %(count)s.", count=len(outcomes)))
 
 
 @router.post("/ship")
 async def ship(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
     view.require(Scope.ORDERS_WRITE)
-    outcomes = await view.container.packing.ship(view.tenant_id, form.order_ids)
+    outcomes = await view.packing.ship(view.tenant_id, form.order_ids)
     return report(
         view, outcomes, _("Shipped or ready for pick-up: %(count)s.", count=len(outcomes))
     )
@@ -91,5 +90,5 @@ def report(view: View, outcomes: Sequence[StepOutcome], success: str) -> Respons
 
 
 async def latest_shipments(view: View, order_ids: Sequence[OrderId]) -> dict[OrderId, Shipment]:
-    async with view.container.unit_of_work(view.tenant_id) as uow:
+    async with view.unit_of_work(view.tenant_id) as uow:
         return await uow.shipments.latest_of(order_ids)

@@ -34,7 +34,7 @@ class ListForm(FormModel):
 
 @router.get("/orders/{order_id:uuid}/tracking-number")
 async def tracking_number_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    order = await view.container.order_queries.get(view.tenant_id, order_id)
+    order = await view.order_queries.get(view.tenant_id, order_id)
     return view.fragment("console/orders/dialogs/tracking_number.html", order=order)
 
 

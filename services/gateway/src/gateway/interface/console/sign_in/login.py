@@ -6,9 +6,9 @@ from fastapi import APIRouter, Request
 from starlette.responses import RedirectResponse, Response
 
 from gateway.application.services.auth.login import SignedIn
-from gateway.crm.dependencies import get_container
 from gateway.domain.entities.second_factor import CodeRequired, SignInExpired, WrongLoginCode
 from gateway.domain.entities.staff import NoShop, PasswordNotSet, TooManyLogins, WrongLogin
+from gateway.interface.console.view import Services
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import (
     LOGIN,
@@ -84,7 +84,7 @@ async def sign_in(request: Request) -> Response:
 @router.post("/console/logout")
 async def sign_out(request: Request, desk: CurrentSession) -> Response:
     """Revoke the session and delete its cookie."""
-    await get_container(request).login.sign_out(request.cookies[cookie_name(request)])
+    await Services(request).login.sign_out(request.cookies[cookie_name(request)])
     slug = quote(desk.session.tenant_slug)
     response = Response(status_code=204, headers={"hx-redirect": f"{LOGIN}?shop={slug}"})
     delete_session_cookie(request, response)
@@ -100,7 +100,7 @@ async def read_form(request: Request) -> dict[str, str]:
 
 async def _check_credentials(request: Request, form: dict[str, str]) -> SignedIn:
     attribute_to_visitor(request)
-    login, client = get_container(request).login, client_address_of(request)
+    login, client = Services(request).login, client_address_of(request)
     email, shop = form.get("email", ""), form.get("shop", "")
     if "ticket" in form:
         return await login.finish_sign_in(
@@ -125,8 +125,8 @@ async def _login_form(
     refusal: str | None = None,
     password_changed: bool = False,
 ) -> Response:
-    container = get_container(request)
-    settings, shops = container.settings.http, container.setup.links.store
+    services = Services(request)
+    settings, shops = services.settings.http, services.setup.links.store
     has_demo = settings.demo_enabled and not settings.is_public
     return page(
         "console/login.html",
@@ -143,6 +143,6 @@ def check_origin(request: Request) -> None:
     """Check the origin, so that another site cannot sign a browser in to its own account."""
     host = request.headers.get("host", "")
     # behind a proxy that does not pass the Host header on, only PUBLIC_BASE_URL names the origin
-    public = origin_of(get_container(request).settings.http.base_url)
+    public = origin_of(Services(request).settings.http.base_url)
     if request.headers.get("origin") not in (None, public, f"http://{host}", f"https://{host}"):
         raise CsrfCheckFailed

@@ -5,11 +5,11 @@ from urllib.parse import quote
 from fastapi import APIRouter, BackgroundTasks, Request
 from starlette.responses import RedirectResponse, Response
 
-from gateway.crm.dependencies import get_container
 from gateway.domain.entities.password_link import LinkExpired
 from gateway.domain.entities.second_factor import CodeRequired
 from gateway.domain.entities.staff import BadPassword, NoShop, TooManyLogins, WrongLogin
 from gateway.interface.console.sign_in.login import HOME, check_origin, read_form
+from gateway.interface.console.view import Services
 from gateway.interface.http.audit_actor import attribute_to_visitor
 from gateway.interface.http.console_session import (
     LOGIN,
@@ -38,7 +38,7 @@ async def request_link(request: Request, background: BackgroundTasks) -> Respons
     attribute_to_visitor(request)
     form = await read_form(request)
     background.add_task(
-        get_container(request).password_links.request,
+        Services(request).password_links.request,
         form.get("email", "").replace("\0", ""),
         tenant=form.get("shop") or None,
         language=current_language.get(),
@@ -59,17 +59,17 @@ async def join(request: Request, token: str) -> Response:
         return await _join_form(request, token)
     check_origin(request)
     attribute_to_visitor(request)
-    container, form = get_container(request), await read_form(request)
+    services, form = Services(request), await read_form(request)
     password = form.get("password", "")
     if password != form.get("repeated_password"):
         return await _join_form(request, token, refusal=_("The two new passwords differ."))
     try:
-        holder = await container.password_links.redeem(token, password)
+        holder = await services.password_links.redeem(token, password)
     except (BadPassword, LinkExpired) as error:
         return await _join_form(request, token, refusal=error_message(error))
     slug = holder.shop.slug
     try:
-        signed_in = await container.login.sign_in(
+        signed_in = await services.login.sign_in(
             holder.member.email, password, tenant=slug, client=client_address_of(request)
         )
     except (CodeRequired, TooManyLogins, WrongLogin, NoShop):
@@ -81,13 +81,13 @@ async def join(request: Request, token: str) -> Response:
 
 
 def _forgot_form(request: Request, *, shop: str, sent: bool) -> Response:
-    sends_email = get_container(request).password_links.sends_email
+    sends_email = Services(request).password_links.sends_email
     return page("console/forgot_password.html", shop=shop, sent=sent, sends_email=sends_email)
 
 
 async def _join_form(request: Request, token: str, *, refusal: str | None = None) -> Response:
     try:
-        holder = await get_container(request).password_links.holder(token)
+        holder = await Services(request).password_links.holder(token)
     except LinkExpired:
         holder = None
     response = page("console/join.html", holder=holder, open=may_sign_in(request), refusal=refusal)

@@ -32,13 +32,13 @@ Proof = Annotated[PasswordAndCodeForm, Form()]
 @router.get("")
 async def two_factor_page(view: CurrentView) -> Response:
     """Show a started set-up again: a phone may reload the page after a visit to the app."""
-    two_factor = await view.container.two_factor.status(view.session.session)
+    two_factor = await view.two_factor.status(view.session.session)
     return _uncached(await view.page("console/two_factor/page.html", two_factor=two_factor))
 
 
 @router.post("/start")
 async def start(view: CurrentView) -> Response:
-    await view.container.two_factor.start(view.session.session)
+    await view.two_factor.start(view.session.session)
     return done(reload=True)
 
 
@@ -46,7 +46,7 @@ async def start(view: CurrentView) -> Response:
 async def enable(view: CurrentView, form: Proof) -> Response:
     token, client = view.request.cookies[cookie_name(view.request)], client_address_of(view.request)
     with _field_errors():
-        codes = await view.container.two_factor.enable(
+        codes = await view.two_factor.enable(
             view.session.session, token, **form.model_dump(), client=client
         )
     return _recovery_codes(view, codes)
@@ -55,7 +55,7 @@ async def enable(view: CurrentView, form: Proof) -> Response:
 @router.post("/recovery-codes")
 async def renew_recovery_codes(view: CurrentView, form: Proof) -> Response:
     with _field_errors():
-        codes = await view.container.two_factor.renew_recovery_codes(
+        codes = await view.two_factor.renew_recovery_codes(
             view.session.session, **form.model_dump(), client=client_address_of(view.request)
         )
     return _recovery_codes(view, codes)
@@ -64,7 +64,7 @@ async def renew_recovery_codes(view: CurrentView, form: Proof) -> Response:
 @router.post("/disable")
 async def disable(view: CurrentView, form: Proof) -> Response:
     with _field_errors():
-        await view.container.two_factor.disable(
+        await view.two_factor.disable(
             view.session.session, **form.model_dump(), client=client_address_of(view.request)
         )
     return done(_("Two-step sign-in is off."), reload=True)
@@ -72,7 +72,7 @@ async def disable(view: CurrentView, form: Proof) -> Response:
 
 @confirmation.get("")
 async def confirmation_dialog(view: CurrentView) -> Response:
-    two_factor = await view.container.two_factor.status(view.session.session)
+    two_factor = await view.two_factor.status(view.session.session)
     return view.fragment("console/two_factor/confirmation.html", needs_code=two_factor.enabled)
 
 
@@ -80,9 +80,7 @@ async def confirmation_dialog(view: CurrentView) -> Response:
 async def confirm(view: CurrentView, form: Proof) -> None:
     token, client = view.request.cookies[cookie_name(view.request)], client_address_of(view.request)
     with _field_errors():
-        await view.container.login.confirm(
-            view.session.session, token, **form.model_dump(), client=client
-        )
+        await view.login.confirm(view.session.session, token, **form.model_dump(), client=client)
 
 
 @contextmanager

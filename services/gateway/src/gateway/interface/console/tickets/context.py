@@ -21,10 +21,10 @@ def board_label(name: str) -> str:
 
 async def ticket_context(view: View, tickets: Iterable[Ticket]) -> dict[str, Any]:
     """Load the names of the members and of these tickets' customers."""
-    members = await view.container.staff.list(view.tenant_id)
+    members = await view.staff.list(view.tenant_id)
     customer_ids = {each.links.customer_id for each in tickets if each.links.customer_id}
     return {
         "members": {member.id: member for member in members},
-        "customer_names": await view.container.customer_queries.names(view.tenant_id, customer_ids),
+        "customer_names": await view.customer_queries.names(view.tenant_id, customer_ids),
         "board_label": board_label,
     }

@@ -122,9 +122,9 @@ async def ticket_page(
         ticket=ticket,
         comments=comments.data,
         history=history.data,
-        returns=(await view.container.return_queries.list(tenant_id, ticket_id=ticket_id)).data,
+        returns=(await view.return_queries.list(tenant_id, ticket_id=ticket_id)).data,
         boards=[(each.id, board_label(each.name)) for each in await tickets.boards(tenant_id)],
-        order=await view.container.order_queries.get(tenant_id, order_id) if order_id else None,
+        order=await view.order_queries.get(tenant_id, order_id) if order_id else None,
         **await ticket_context(view, [ticket]),
     )
 
