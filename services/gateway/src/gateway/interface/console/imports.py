@@ -10,9 +10,12 @@ from fastapi import APIRouter, Depends, Form, Response, UploadFile
 from commerce_agent.application.ports.imports.import_changes import LastImport
 from commerce_agent.application.ports.imports.import_store import ImportNotFound, ImportRun
 from commerce_agent.application.ports.imports.sheets import SheetFormat, Value
+from commerce_agent.application.services.imports.catalogue_service import CatalogueSheets
 from commerce_agent.application.services.imports.columns import JOINED
 from commerce_agent.application.services.imports.options import IGNORE, ImportOptions, ListKind
+from commerce_agent.application.services.imports.wizard import ImportWizard
 from commerce_agent.domain.services.imports.number_format import NumberFormat
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import import_texts
 from gateway.interface.console.downloads import TranslatedFiles
@@ -49,19 +52,20 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
     base = f"/console/{kind}/import"
     router = console_router(base, scope)
 
-    async def get_run(view: CurrentView, run_id: UUID) -> ImportRun:
-        run = await view.import_wizard.get(view.tenant_id, run_id)
+    async def get_run(view: CurrentView, run_id: UUID, wizard: Service[ImportWizard]) -> ImportRun:
+        run = await wizard.get(view.tenant_id, run_id)
         if run.kind is not kind:
             raise ImportNotFound
         return run
 
-    async def last(view: View) -> LastImport | None:
-        sheets = view.catalogue_sheets
+    async def last(view: View, sheets: CatalogueSheets) -> LastImport | None:
         return await sheets.last_import(view.tenant_id) if kind is ListKind.PRODUCTS else None
 
     @router.get("")
-    async def upload_page(view: CurrentView) -> Response:
-        return await view.page("console/imports/upload.html", kind=kind, last=await last(view))
+    async def upload_page(view: CurrentView, sheets: Service[CatalogueSheets]) -> Response:
+        return await view.page(
+            "console/imports/upload.html", kind=kind, last=await last(view, sheets)
+        )
 
     @router.get("/example")
     async def example_file() -> Response:
@@ -69,22 +73,27 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
         return _csv(f"{kind}-example", [str(name) for name in header], rows)
 
     @router.post("/upload")
-    async def upload(view: CurrentView, file: UploadFile) -> Response:
+    async def upload(
+        view: CurrentView, file: UploadFile, wizard: Service[ImportWizard]
+    ) -> Response:
         content = await file.read()
         if not content:
             raise FieldError("file", _("This file is empty."))
-        wizard = view.import_wizard
         run = await wizard.upload(view.tenant_id, kind, file.filename or "", content)
         return done(go_to=f"{base}/{run.id}" + ("?from=setup" if is_from_setup(view) else ""))
 
     @router.get("/{run_id}")
-    async def run_page(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
+    async def run_page(
+        view: CurrentView,
+        sheets: Service[CatalogueSheets],
+        run: Annotated[ImportRun, Depends(get_run)],
+    ) -> Response:
         return await view.page(
             "console/imports/run.html",
             kind=kind,
             run=run,
             texts=import_texts,
-            last=await last(view),
+            last=await last(view, sheets),
         )
 
     @router.get("/{run_id}/progress")
@@ -96,8 +105,9 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
     @router.post("/{run_id}/preview")
     async def preview(
         view: CurrentView,
-        run: Annotated[ImportRun, Depends(get_run)],
         form: Annotated[ReadingForm, Form()],
+        wizard: Service[ImportWizard],
+        run: Annotated[ImportRun, Depends(get_run)],
     ) -> Response:
         fields = await view.request.form()
         options = ImportOptions(sheet=form.sheet, number_format=form.number_format)
@@ -111,12 +121,14 @@ def _wizard(kind: ListKind, scope: Scope) -> APIRouter:
                         raise FieldError(f"column-{number}", message)
                     columns[column.key] = chosen
             options = replace(options, columns=columns)
-        await view.import_wizard.preview(run, options)
+        await wizard.preview(run, options)
         return done(reload=True)
 
     @router.post("/{run_id}/apply")
-    async def apply(view: CurrentView, run: Annotated[ImportRun, Depends(get_run)]) -> Response:
-        await view.import_wizard.apply(run)
+    async def apply(
+        wizard: Service[ImportWizard], run: Annotated[ImportRun, Depends(get_run)]
+    ) -> Response:
+        await wizard.apply(run)
         return done(reload=True)
 
     @router.get("/{run_id}/errors")
@@ -143,6 +155,8 @@ customers_router = _wizard(ListKind.CUSTOMERS, Scope.CUSTOMERS_WRITE)
 
 
 @products_router.post("/{import_id}/undo")
-async def undo_import(view: CurrentView, import_id: UUID) -> Response:
-    report = await view.catalogue_sheets.undo_import(view.tenant_id, import_id)
+async def undo_import(
+    view: CurrentView, import_id: UUID, catalogue_sheets: Service[CatalogueSheets]
+) -> Response:
+    report = await catalogue_sheets.undo_import(view.tenant_id, import_id)
     return view.fragment("console/imports/undone.html", report=report, texts=import_texts)

@@ -4,8 +4,11 @@ from typing import Any, Final
 
 from fastapi import Response
 
-from commerce_agent.application.queries.order_queries import OrderFilter
+from commerce_agent.application.queries.customer_queries import CustomerQueries
+from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
+from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.domain.value_objects.locale import Language
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Caller, Scope
 from gateway.interface.console.guide_contents import guide_pages
 from gateway.interface.console.navigation import MENU, SETTINGS_PAGES, Link, Page, visible_pages
@@ -21,7 +24,13 @@ _MAX_LENGTH: Final = 100
 
 
 @router.get("")
-async def search_page(view: CurrentView, q: str = "") -> Response:
+async def search_page(
+    view: CurrentView,
+    customer_queries: Service[CustomerQueries],
+    product_queries: Service[ProductQueries],
+    order_overviews: Service[OrderOverviews],
+    q: str = "",
+) -> Response:
     text = " ".join(q.split())[:_MAX_LENGTH]
     tenant_id, may = view.tenant_id, view.caller.may
     found: dict[str, Any] = dict.fromkeys(("pages", "guides", "orders", "customers", "products"))
@@ -31,14 +40,14 @@ async def search_page(view: CurrentView, q: str = "") -> Response:
     # The order list reads a lone "#" as no search, and would return every order.
     if text.removeprefix("#") and may(Scope.ORDERS_READ):
         which = OrderFilter(search=text)
-        found["orders"] = (await view.order_overviews.list(tenant_id, which, limit=_HITS)).data
+        found["orders"] = (await order_overviews.list(tenant_id, which, limit=_HITS)).data
     if text and may(Scope.CUSTOMERS_READ):
-        customers = await view.customer_queries.list(
+        customers = await customer_queries.list(
             tenant_id, limit=_HITS, search=text, include_tests=False
         )
         found["customers"] = customers.data
     if text and may(Scope.PRODUCTS_READ):
-        products = await view.product_queries.list(
+        products = await product_queries.list(
             tenant_id, limit=_HITS, search=text, active=True, by_name=True
         )
         found["products"] = products.data

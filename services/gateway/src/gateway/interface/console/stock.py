@@ -6,8 +6,12 @@ from uuid import UUID
 from fastapi import Form, Response
 from pydantic import Field
 
-from commerce_agent.application.services.stock import MAX_NOTE, ReceivedGoods
+from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.queries.stock_queries import StockQueries
+from commerce_agent.application.services.catalogue import ProductService
+from commerce_agent.application.services.stock import MAX_NOTE, ReceivedGoods, StockService
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.price_changes import doubts_about_cost, require_agreement
 from gateway.interface.console.forms import FormModel, done, parse_count, parse_money
@@ -35,18 +39,25 @@ class ReceiptForm(FormModel):
 
 
 @router.get("")
-async def low_stock_page(view: CurrentView, cursor: str | None = None) -> Response:
+async def low_stock_page(
+    view: CurrentView,
+    stock_queries: Service[StockQueries],
+    stock: Service[StockService],
+    cursor: str | None = None,
+) -> Response:
     return await view.page(
         "console/stock/low.html",
-        levels=await view.stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
-        limit=await view.stock.low_stock_limit(view.tenant_id),
+        levels=await stock_queries.levels(view.tenant_id, low=True, cursor=cursor),
+        limit=await stock.low_stock_limit(view.tenant_id),
     )
 
 
 @router.post("/limit")
-async def set_shop_limit(view: CurrentView, form: Annotated[LimitForm, Form()]) -> Response:
+async def set_shop_limit(
+    view: CurrentView, form: Annotated[LimitForm, Form()], stock: Service[StockService]
+) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.stock.set_low_stock_limit(view.tenant_id, form.units())
+    await stock.set_low_stock_limit(view.tenant_id, form.units())
     return done(_("Saved"))
 
 
@@ -54,15 +65,18 @@ async def set_shop_limit(view: CurrentView, form: Annotated[LimitForm, Form()]) 
 async def history_page(
     view: CurrentView,
     product_id: ProductId,
+    products: Service[ProductService],
+    stock: Service[StockService],
+    stock_queries: Service[StockQueries],
     variant: VariantId | None = None,
     cursor: str | None = None,
 ) -> Response:
     return await view.page(
         "console/stock/product.html",
-        product=await view.products.get(view.tenant_id, product_id),
+        product=await products.get(view.tenant_id, product_id),
         chosen=variant,
-        limit=await view.stock.low_stock_limit(view.tenant_id),
-        movements=await view.stock_queries.history(
+        limit=await stock.low_stock_limit(view.tenant_id),
+        movements=await stock_queries.history(
             view.tenant_id,
             product_id,
             variant_id=variant,
@@ -78,33 +92,38 @@ async def set_variant_limit(
     product_id: ProductId,
     variant_id: VariantId,
     form: Annotated[LimitForm, Form()],
+    products: Service[ProductService],
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    await view.products.update_variant(
-        view.tenant_id, product_id, variant_id, low_stock_at=form.units()
-    )
+    await products.update_variant(view.tenant_id, product_id, variant_id, low_stock_at=form.units())
     return done(_("Saved"))
 
 
 @router.get("/{product_id:uuid}/receive")
-async def receipt_dialog(view: CurrentView, product_id: ProductId) -> Response:
+async def receipt_dialog(
+    view: CurrentView, product_id: ProductId, product_queries: Service[ProductQueries]
+) -> Response:
     view.require(Scope.STOCK_WRITE)
-    product = await view.product_queries.get(view.tenant_id, product_id)
+    product = await product_queries.get(view.tenant_id, product_id)
     return view.fragment("console/stock/receive.html", product=product, receipt_id=new_id())
 
 
 @router.post("/{product_id:uuid}/receive")
 async def receive_goods(
-    view: CurrentView, product_id: ProductId, form: Annotated[ReceiptForm, Form()]
+    view: CurrentView,
+    product_id: ProductId,
+    form: Annotated[ReceiptForm, Form()],
+    product_queries: Service[ProductQueries],
+    stock: Service[StockService],
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE if form.cost else Scope.STOCK_WRITE)
     cost = parse_money("cost", form.cost, view.shop.currency) if form.cost else None
-    product = await view.product_queries.get(view.tenant_id, product_id)
+    product = await product_queries.get(view.tenant_id, product_id)
     typed, goods = await view.request.form(), []
     for variant in product.variants:
         field = f"units-{variant.id}"
         if units := parse_count(field, str(typed.get(field) or "0")):
             goods.append(ReceivedGoods(variant.sku, units, cost))
     await require_agreement(view, doubts_about_cost(cost))
-    await view.stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
+    await stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
     return done(_("Added to the stock: %(count)s", count=sum(each.quantity for each in goods)))

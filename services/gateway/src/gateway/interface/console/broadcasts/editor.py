@@ -8,11 +8,7 @@ from fastapi import Form, Response, UploadFile
 from commerce_agent.application.queries.channel_queries import ChannelRow
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.queries.product_queries import ProductRow
-from commerce_agent.domain.entities.broadcast import (
-    BadBroadcastMessage,
-    Broadcast,
-    BroadcastDraft,
-)
+from commerce_agent.domain.entities.broadcast import BadBroadcastMessage, Broadcast, BroadcastDraft
 from commerce_agent.domain.services.broadcasts.limits import BadBroadcastPace, sending_limits
 from commerce_agent.domain.services.broadcasts.texts import VARIABLES
 from commerce_agent.domain.services.customer_texts.order_notifications import UnknownPlaceholder
@@ -24,7 +20,8 @@ from commerce_agent.domain.value_objects.ids import (
     WhatsAppTemplateId,
 )
 from commerce_agent.domain.value_objects.text import BadText
-from gateway.application.services.product_images import InvalidProductImage
+from gateway.application.services.product_images import InvalidProductImage, ProductImageService
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.broadcasts.texts import PLACEHOLDERS, TEXTS
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
@@ -124,9 +121,11 @@ async def preview(view: CurrentView, form: Submitted) -> Response:
 
 
 @router.post("/poster/upload")
-async def upload_poster(view: CurrentView, poster_file: UploadFile) -> Response:
+async def upload_poster(
+    view: CurrentView, poster_file: UploadFile, pictures: Service[ProductImageService]
+) -> Response:
     with errors_on("poster_file", InvalidProductImage):
-        poster = await view.pictures.save(view.tenant_id, await poster_file.read())
+        poster = await pictures.save(view.tenant_id, await poster_file.read())
     return view.fragment("console/broadcasts/poster.html", poster=poster)
 
 

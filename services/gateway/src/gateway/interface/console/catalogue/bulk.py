@@ -7,9 +7,11 @@ from fastapi import Form, Query, Response
 from pydantic import Field
 from starlette.datastructures import FormData
 
-from commerce_agent.application.services.variants import VariantChange
+from commerce_agent.application.queries.product_queries import ProductQueries
+from commerce_agent.application.services.variants import VariantChange, VariantService
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.pricing import divide_half_up
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.fields import count_in, first_filled, money_in, text_in
 from gateway.interface.console.catalogue.price_changes import (
@@ -51,15 +53,16 @@ class BulkForm(FormModel):
 @router.get("")
 async def bulk_page(
     view: CurrentView,
+    product_queries: Service[ProductQueries],
     q: Annotated[str, Query(max_length=100)] = "",
     category: str = "",
     product: ProductId | None = None,
     cursor: str | None = None,
 ) -> Response:
     if product:
-        page, products = None, [await view.product_queries.get(view.tenant_id, product)]
+        page, products = None, [await product_queries.get(view.tenant_id, product)]
     else:
-        page = await view.product_queries.list(
+        page = await product_queries.list(
             view.tenant_id,
             limit=_PAGE_SIZE,
             cursor=cursor,
@@ -73,11 +76,16 @@ async def bulk_page(
 
 
 @router.post("")
-async def save_bulk(view: CurrentView, form: Annotated[BulkForm, Form()]) -> Response:
+async def save_bulk(
+    view: CurrentView,
+    form: Annotated[BulkForm, Form()],
+    product_queries: Service[ProductQueries],
+    variants: Service[VariantService],
+) -> Response:
     """Change the ticked products. A variant's field comes before its product's and all's."""
     fields, currency = await view.request.form(), view.shop.currency
     changes, prices = [], []
-    for product in await view.product_queries.get_many(view.tenant_id, form.product):
+    for product in await product_queries.get_many(view.tenant_id, form.product):
         for variant in product.variants:
             own = first_filled(fields, f"price-{variant.id}", f"price-{product.id}")
             price = money_in(fields, own, currency) or _for_all(fields, form.mode, variant.price)
@@ -98,7 +106,7 @@ async def save_bulk(view: CurrentView, form: Annotated[BulkForm, Form()]) -> Res
         count = _("Variants that would change: %(count)s.", count=len(changes))
         sentences = [count, *(sentences or examples_of(prices))]
     await require_agreement(view, sentences)
-    await view.variants.change_many(view.tenant_id, changes)
+    await variants.change_many(view.tenant_id, changes)
     return done(_("Variants changed: %(count)s", count=len(changes)), undo=undo_of(prices))
 
 

@@ -8,13 +8,15 @@ from typing import Any
 from fastapi import Response
 from starlette.datastructures import FormData
 
-from commerce_agent.application.services.variants import GridEdit, VariantChange
+from commerce_agent.application.services.catalogue import ProductService
+from commerce_agent.application.services.variants import GridEdit, VariantChange, VariantService
 from commerce_agent.domain.entities.product import Product
 from commerce_agent.domain.entities.variant import Variant, VariantDraft
 from commerce_agent.domain.services.optimistic_lock import expect_version
 from commerce_agent.domain.services.variant_grid import Cell, axes_on_sale, grid_of
 from commerce_agent.domain.value_objects.axes import MAX_AXES, Axis, validate_axes
 from commerce_agent.domain.value_objects.ids import ProductId
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.fields import (
     count_in,
@@ -89,9 +91,11 @@ class GridForm:
 
 
 @router.get("/grid")
-async def grid_fragment(view: CurrentView, product_id: ProductId | None = None) -> Response:
+async def grid_fragment(
+    view: CurrentView, products: Service[ProductService], product_id: ProductId | None = None
+) -> Response:
     """Render the cells of the axes that are being typed."""
-    product = await view.products.get(view.tenant_id, product_id) if product_id else None
+    product = await products.get(view.tenant_id, product_id) if product_id else None
     try:
         typed = FormData(dict(view.request.query_params))
         grid = GridForm.read(typed, view.shop.currency, product)
@@ -102,8 +106,10 @@ async def grid_fragment(view: CurrentView, product_id: ProductId | None = None) 
 
 
 @router.get("/{product_id}/grid")
-async def grid_page(view: CurrentView, product_id: ProductId) -> Response:
-    product = await view.products.get(view.tenant_id, product_id)
+async def grid_page(
+    view: CurrentView, product_id: ProductId, products: Service[ProductService]
+) -> Response:
+    product = await products.get(view.tenant_id, product_id)
     axes = axes_on_sale(product)
     typed = [(axis.name, _join(axis.values)) for axis in axes]
     try:
@@ -114,8 +120,13 @@ async def grid_page(view: CurrentView, product_id: ProductId) -> Response:
 
 
 @router.post("/{product_id}/grid/upload")
-async def save_grid(view: CurrentView, product_id: ProductId) -> Response:
-    product = await view.products.get(view.tenant_id, product_id)
+async def save_grid(
+    view: CurrentView,
+    product_id: ProductId,
+    products: Service[ProductService],
+    variants: Service[VariantService],
+) -> Response:
+    product = await products.get(view.tenant_id, product_id)
     fields = await view.request.form()
     expect_version(product.version, count_in(fields, "version"))
     grid = GridForm.read(fields, view.shop.currency, product)
@@ -153,9 +164,7 @@ async def save_grid(view: CurrentView, product_id: ProductId) -> Response:
         changed=changed,
         removed=[each.id for each in removed],
     )
-    await view.variants.save_grid(
-        view.tenant_id, product_id, edit, expected_version=product.version
-    )
+    await variants.save_grid(view.tenant_id, product_id, edit, expected_version=product.version)
     undo = undo_of(each for each in prices if each.sku)
     return done(_("Variants saved"), go_to=f"/console/products/{product_id}", undo=undo)
 

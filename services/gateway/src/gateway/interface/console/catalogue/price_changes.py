@@ -6,9 +6,10 @@ from typing import Annotated, Final, NamedTuple
 from fastapi import Form, Response
 from pydantic import Field, Json, TypeAdapter
 
-from commerce_agent.application.services.variants import VariantChange
+from commerce_agent.application.services.variants import VariantChange, VariantService
 from commerce_agent.domain.services.price_doubts import PriceDoubt, doubt_price
 from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, Question, Undo, done
 from gateway.interface.console.routing import console_router
@@ -87,14 +88,16 @@ def undo_of(prices: Iterable[NewPrice]) -> Undo | None:
 
 
 @router.post("")
-async def undo_prices(view: CurrentView, form: Annotated[UndoForm, Form()]) -> Response:
+async def undo_prices(
+    view: CurrentView, form: Annotated[UndoForm, Form()], variants: Service[VariantService]
+) -> Response:
     """Put the old prices back, except where somebody has changed the price again."""
     currency = view.shop.currency
     changes = [
         VariantChange(sku=sku, price=Money(old, currency), if_price=Money(new, currency))
         for sku, old, new in form.moves
     ]
-    restored = await view.variants.change_many(view.tenant_id, changes)
+    restored = await variants.change_many(view.tenant_id, changes)
     if kept := len(changes) - len(restored):
         return done(_("Prices that were changed again and stay as they are: %(count)s", count=kept))
     return done(_("The price change was undone"))

@@ -13,13 +13,15 @@ from starlette.datastructures import FormData
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter, FollowUpStatus
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
-from commerce_agent.application.services.variants import VariantChange
+from commerce_agent.application.services.catalogue import ProductService
+from commerce_agent.application.services.variants import VariantChange, VariantService
 from commerce_agent.domain.entities.product import ProductDraft
 from commerce_agent.domain.entities.product_errors import BadProduct, SkuTaken
 from commerce_agent.domain.entities.variant import VariantDraft
 from commerce_agent.domain.services.imports.cells import make_sku
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.catalogue.fields import (
@@ -202,19 +204,24 @@ async def archive_product(view: CurrentView, product_id: ProductId) -> Response:
 
 
 @router.post("/{product_id}/delete")
-async def delete_product(view: CurrentView, product_id: ProductId) -> Response:
+async def delete_product(
+    view: CurrentView, product_id: ProductId, products: Service[ProductService]
+) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    if await view.products.delete(view.tenant_id, product_id):
+    if await products.delete(view.tenant_id, product_id):
         return done(_("Product deleted"), go_to="/console/products")
     return done(_("Archived instead: an order, basket, voucher or broadcast has this product."))
 
 
 @router.post("/{product_id}/duplicate")
 async def duplicate_product(
-    view: CurrentView, product_id: ProductId, form: Annotated[CopyForm, Form()]
+    view: CurrentView,
+    product_id: ProductId,
+    form: Annotated[CopyForm, Form()],
+    variants: Service[VariantService],
 ) -> Response:
     view.require(Scope.PRODUCTS_WRITE)
-    copy = await view.variants.duplicate(view.tenant_id, product_id, **form.model_dump())
+    copy = await variants.duplicate(view.tenant_id, product_id, **form.model_dump())
     return done(_("This is the copy"), go_to=f"/console/products/{copy.id}")
 
 

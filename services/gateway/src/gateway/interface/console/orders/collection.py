@@ -9,12 +9,14 @@ from starlette.responses import Response
 from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.services.payments.booking import AlreadyPaid
 from commerce_agent.application.services.payments.payment_service import NothingToPay
+from commerce_agent.application.services.payments.proofs import PaymentProofService
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.payment_proof import ProofStatus
 from commerce_agent.domain.entities.voucher import VoucherRefused
 from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountTooLow
 from commerce_agent.domain.value_objects.ids import MessageId, OrderId
 from commerce_agent.domain.value_objects.text import BadText
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import CancelForm, order_dialog
@@ -135,9 +137,11 @@ async def dismiss_dialog(view: CurrentView, order_id: OrderId) -> Response:
 
 
 @router.post("/dismiss-proof")
-async def dismiss(view: CurrentView, order_id: OrderId) -> Response:
+async def dismiss(
+    view: CurrentView, order_id: OrderId, payment_proofs: Service[PaymentProofService]
+) -> Response:
     view.caller.require_may_collect(Right.CHECK_PROOFS)
-    await view.payment_proofs.dismiss(view.tenant_id, order_id, actor=view.caller.name)
+    await payment_proofs.dismiss(view.tenant_id, order_id, actor=view.caller.name)
     return done(_("The file is no longer waiting to be checked."))
 
 

@@ -8,8 +8,11 @@ from fastapi import Form
 from pydantic import Field, NaiveDatetime
 from starlette.responses import Response
 
+from commerce_agent.application.ports.catalogue import CatalogueSearch
+from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.orders.correction_pricing import ShippingChoice
+from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectedOrder, Correction
 from commerce_agent.domain.entities.order import MAX_NOTE, Order, RecapOutdated
 from commerce_agent.domain.services.order_corrections import corrected_delivery, require_correctable
@@ -19,6 +22,7 @@ from commerce_agent.domain.value_objects.phone import BadPhone
 from commerce_agent.domain.value_objects.pricing import MAX_REASON
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.text import BadText
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.orders.actions import order_dialog
@@ -110,10 +114,16 @@ class CorrectionForm(Decision, ItemsForm):
 
 
 @router.get("/correct")
-async def correction_page(view: CurrentView, order_id: OrderId, search: Search = "") -> Response:
+async def correction_page(
+    view: CurrentView,
+    order_id: OrderId,
+    order_queries: Service[OrderQueries],
+    catalogue_search: Service[CatalogueSearch],
+    search: Search = "",
+) -> Response:
     """Show the order as a form, with the customer's waiting request filled in."""
     tenant_id = view.tenant_id
-    order = await view.order_queries.get(tenant_id, order_id)
+    order = await order_queries.get(tenant_id, order_id)
     require_correctable(order)
     request = order.waiting_request or CorrectionRequest()
     delivery, point = corrected_delivery(order, request), request.location
@@ -131,7 +141,7 @@ async def correction_page(view: CurrentView, order_id: OrderId, search: Search =
         "console/corrections/form.html",
         form=form,
         search=search,
-        products=await view.catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS),
+        products=await catalogue_search.search(tenant_id, search, limit=_MAX_RESULTS),
         **await _summary(view, order, form, _starting_rows(order)),
     )
 
@@ -141,11 +151,12 @@ async def preview(
     view: CurrentView,
     order_id: OrderId,
     form: Annotated[CorrectionForm, Form()],
+    order_queries: Service[OrderQueries],
     add_product: ProductId | None = None,
     add: VariantId | None = None,
 ) -> Response:
     """Draw the rows and the total again, after a change to the form."""
-    order, rows = await view.order_queries.get(view.tenant_id, order_id), form.changes()
+    order, rows = await order_queries.get(view.tenant_id, order_id), form.changes()
     if add_product and add:
         rows.append(ItemChange(product_id=add_product, variant_id=add, quantity=1))
     return view.fragment(_PREVIEW, **await _summary(view, order, form, rows))
@@ -153,9 +164,12 @@ async def preview(
 
 @router.post("/correct")
 async def correct(
-    view: CurrentView, order_id: OrderId, form: Annotated[CorrectionForm, Form()]
+    view: CurrentView,
+    order_id: OrderId,
+    form: Annotated[CorrectionForm, Form()],
+    order_queries: Service[OrderQueries],
 ) -> Response:
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    order = await order_queries.get(view.tenant_id, order_id)
     wanted = replace(form.correction(view, order, form.changes()), expected_total=form.total)
     try:
         corrected = await _correct(view, order_id, wanted)
@@ -167,9 +181,11 @@ async def correct(
 
 
 @router.get("/approve-request")
-async def approve_dialog(view: CurrentView, order_id: OrderId) -> Response:
+async def approve_dialog(
+    view: CurrentView, order_id: OrderId, order_queries: Service[OrderQueries]
+) -> Response:
     """Show what the request would cost, or why it cannot be approved."""
-    order = await view.order_queries.get(view.tenant_id, order_id)
+    order = await order_queries.get(view.tenant_id, order_id)
     priced = await _trial(view, order, lambda: Correction(actor=view.caller.name))
     return view.fragment("console/corrections/approve.html", **priced)
 
@@ -191,10 +207,13 @@ async def decline_dialog(view: CurrentView, order_id: OrderId) -> Response:
 
 @router.post("/decline-request")
 async def decline(
-    view: CurrentView, order_id: OrderId, form: Annotated[Decision, Form()]
+    view: CurrentView,
+    order_id: OrderId,
+    form: Annotated[Decision, Form()],
+    correction_requests: Service[CorrectionRequests],
 ) -> Response:
     with errors_on("reason", BadText):
-        await view.correction_requests.decline(
+        await correction_requests.decline(
             view.tenant_id,
             order_id,
             reason=form.reason,

@@ -10,7 +10,11 @@ from fastapi import Depends, Query
 from starlette.responses import Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
-from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverview
+from commerce_agent.application.queries.order_queries import (
+    OrderFilter,
+    OrderOverview,
+    OrderOverviews,
+)
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.payments.corrections import can_reverse
 from commerce_agent.domain.entities.conversation import ConversationNotFound
@@ -23,6 +27,7 @@ from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.role import Right
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
@@ -111,10 +116,12 @@ async def export(
 
 
 @router.get("/test")
-async def latest_test_order(view: CurrentView) -> Response:
+async def latest_test_order(
+    view: CurrentView, order_overviews: Service[OrderOverviews]
+) -> Response:
     """Lead to the latest test order, or to their empty list."""
     tests = OrderFilter(only_tests=True)
-    found = (await view.order_overviews.list(view.tenant_id, tests, limit=1)).data
+    found = (await order_overviews.list(view.tenant_id, tests, limit=1)).data
     place = f"/{found[0].order.id}?from=setup" if found else "?tests=true"
     return Response(status_code=303, headers={"location": f"/console/orders{place}"})
 

@@ -7,8 +7,13 @@ from pydantic import Field
 from starlette.responses import Response
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.queries.order_queries import OrderFilter
+from commerce_agent.application.queries.order_queries import (
+    OrderFilter,
+    OrderOverviews,
+    OrderQueries,
+)
 from commerce_agent.application.services.payments.corrections import NothingToReverse, can_reverse
+from commerce_agent.application.services.payments.manual_payments import ManualPaymentService
 from commerce_agent.application.services.payments.receipts import BadReceipt
 from commerce_agent.domain.entities.payment import BadApplication
 from commerce_agent.domain.entities.voucher import VoucherRefused
@@ -16,6 +21,8 @@ from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountT
 from commerce_agent.domain.value_objects.ids import OrderId, PaymentId
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.text import BadText
+from commerce_agent.infrastructure.persistence.payments.queries import SqlPaymentQueries
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.actions import order_dialog
@@ -60,10 +67,13 @@ async def waive_dialog(view: CurrentView, order_id: OrderId) -> Response:
 
 @router.post("/orders/{order_id:uuid}/waive")
 async def waive(
-    view: CurrentView, order_id: OrderId, form: Annotated[WaiveForm, Form()]
+    view: CurrentView,
+    order_id: OrderId,
+    form: Annotated[WaiveForm, Form()],
+    manual_payments: Service[ManualPaymentService],
 ) -> Response:
     with errors_on("reason", BadText):
-        await view.manual_payments.waive(
+        await manual_payments.waive(
             view.tenant_id, order_id, reason=form.reason, actor=view.caller.name
         )
     return done(_("The rest is waived, and the order is paid."))
@@ -103,21 +113,27 @@ async def reverse_payment(
 
 
 @router.get("/payments/{payment_id:uuid}/correct")
-async def correct_dialog(view: CurrentView, payment_id: PaymentId) -> Response:
+async def correct_dialog(
+    view: CurrentView, payment_id: PaymentId, payment_queries: Service[SqlPaymentQueries]
+) -> Response:
     return view.fragment(
         "console/orders/dialogs/correct_payment.html",
-        payment=await view.payment_queries.get(view.tenant_id, payment_id),
+        payment=await payment_queries.get(view.tenant_id, payment_id),
         accounts=await account_names(view),
     )
 
 
 @router.post("/payments/{payment_id:uuid}/correct")
 async def correct(
-    view: CurrentView, payment_id: PaymentId, form: Annotated[CorrectForm, Form()]
+    view: CurrentView,
+    payment_id: PaymentId,
+    form: Annotated[CorrectForm, Form()],
+    payment_queries: Service[SqlPaymentQueries],
+    manual_payments: Service[ManualPaymentService],
 ) -> Response:
-    wrong = await view.payment_queries.get(view.tenant_id, payment_id)
+    wrong = await payment_queries.get(view.tenant_id, payment_id)
     try:
-        await view.manual_payments.correct(
+        await manual_payments.correct(
             view.tenant_id,
             payment_id,
             actor=view.caller.name,
@@ -133,12 +149,17 @@ async def correct(
 
 @router.get("/payments/{payment_id:uuid}/apply")
 async def apply_dialog(
-    view: CurrentView, payment_id: PaymentId, order: OrderId | None = None
+    view: CurrentView,
+    payment_id: PaymentId,
+    order_overviews: Service[OrderOverviews],
+    payment_queries: Service[SqlPaymentQueries],
+    order_queries: Service[OrderQueries],
+    order: OrderId | None = None,
 ) -> Response:
     """Offer the named order, or else the customer's orders that wait for money."""
-    overviews, tenant_id = view.order_overviews, view.tenant_id
-    payment = await view.payment_queries.get(tenant_id, payment_id)
-    source = await view.order_queries.get(tenant_id, payment.order_id)
+    overviews, tenant_id = order_overviews, view.tenant_id
+    payment = await payment_queries.get(tenant_id, payment_id)
+    source = await order_queries.get(tenant_id, payment.order_id)
     if order is not None:
         rows = [await overviews.get(tenant_id, order)]
     else:
@@ -159,15 +180,19 @@ async def apply_dialog(
 
 @router.post("/payments/{payment_id:uuid}/apply")
 async def apply(
-    view: CurrentView, payment_id: PaymentId, form: Annotated[ApplyForm, Form()]
+    view: CurrentView,
+    payment_id: PaymentId,
+    form: Annotated[ApplyForm, Form()],
+    order_queries: Service[OrderQueries],
+    manual_payments: Service[ManualPaymentService],
 ) -> Response:
-    order = await view.order_queries.get(view.tenant_id, form.order)
+    order = await order_queries.get(view.tenant_id, form.order)
     try:
         with (
             errors_on("amount", AmountTooLow, AmountTooHigh, BadApplication),
             errors_on("honour_voucher", VoucherRefused),
         ):
-            await view.manual_payments.apply(
+            await manual_payments.apply(
                 view.tenant_id,
                 payment_id,
                 order.id,

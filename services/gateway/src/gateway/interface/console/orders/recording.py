@@ -9,7 +9,7 @@ from pydantic import Field
 from starlette.responses import Response
 
 from commerce_agent.application.ports.catalogue import OutOfStock
-from commerce_agent.application.queries.order_queries import OrderFilter
+from commerce_agent.application.queries.order_queries import OrderFilter, OrderOverviews
 from commerce_agent.application.services.payments.booking import AlreadyPaid, ReceiptOptions
 from commerce_agent.application.services.payments.payment_service import NothingToPay
 from commerce_agent.application.services.payments.receipts import BadReceipt, account_name
@@ -20,6 +20,7 @@ from commerce_agent.domain.services.receipt_shares import AmountTooHigh, AmountT
 from commerce_agent.domain.value_objects.ids import CustomerId, OrderId
 from commerce_agent.domain.value_objects.order_status import FulfilmentStatus, OrderStatus
 from commerce_agent.domain.value_objects.payments import ManualMethod, PaymentMethod
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
 from gateway.interface.console.orders.pages import awaits_money, receipts_of
@@ -104,7 +105,9 @@ async def record_payment(
 
 
 @router.get("/shared-payment")
-async def shared_dialog(view: CurrentView, customer: CustomerId | None = None) -> Response:
+async def shared_dialog(
+    view: CurrentView, order_overviews: Service[OrderOverviews], customer: CustomerId | None = None
+) -> Response:
     """Offer a customer's unpaid orders, or else the COD parcels that a courier may remit for."""
     view.require(Scope.PAYMENTS_RECORD)
     filters = [OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=customer)]
@@ -118,8 +121,9 @@ async def shared_dialog(view: CurrentView, customer: CustomerId | None = None) -
             )
             for stage in (FulfilmentStatus.DELIVERED, FulfilmentStatus.SHIPPED)
         ]
-    overviews = view.order_overviews
-    pages = [await overviews.list(view.tenant_id, each, limit=_MAX_ORDERS) for each in filters]
+    pages = [
+        await order_overviews.list(view.tenant_id, each, limit=_MAX_ORDERS) for each in filters
+    ]
     return view.fragment(
         "console/orders/dialogs/shared_payment.html",
         rows=[row for page in pages for row in reversed(page.data) if awaits_money(row.order)],
@@ -130,11 +134,13 @@ async def shared_dialog(view: CurrentView, customer: CustomerId | None = None) -
 
 
 @router.post("/shared-payment")
-async def record_shared(view: CurrentView, form: Annotated[SharedForm, Form()]) -> Response:
+async def record_shared(
+    view: CurrentView, form: Annotated[SharedForm, Form()], order_overviews: Service[OrderOverviews]
+) -> Response:
     view.require(Scope.PAYMENTS_RECORD)
     if not form.order:
         raise FieldError("order", _("Choose at least one order."))
-    found = await view.order_overviews.get_many(view.tenant_id, form.order)
+    found = await order_overviews.get_many(view.tenant_id, form.order)
     if found.keys() != set(form.order):
         raise OrderNotFound
     return await _record(view, form, [found[each].order for each in dict.fromkeys(form.order)])

@@ -5,8 +5,10 @@ from typing import Annotated, Final
 
 from fastapi import Form, Response
 
+from commerce_agent.application.services.tenants import TenantService
 from commerce_agent.domain.services.imports.cells import bare_number, possible_values
 from commerce_agent.domain.value_objects.cost_rates import BadRate, CostRates
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -34,9 +36,11 @@ async def rates_page(view: CurrentView) -> Response:
 
 
 @router.post("")
-async def save_rates(view: CurrentView, form: Annotated[RatesForm, Form()]) -> Response:
+async def save_rates(
+    view: CurrentView, form: Annotated[RatesForm, Form()], tenants: Service[TenantService]
+) -> Response:
     entered = {name: _parse_rate(name, text, view.shop.rates) for name, text in form if text}
-    await view.tenants.set_cost_rates(view.tenant_id, entered)
+    await tenants.set_cost_rates(view.tenant_id, entered)
     return done(_("Saved"), reload=True)
 
 

@@ -4,8 +4,12 @@ from typing import Final, Literal
 
 from fastapi import Response
 
+from commerce_agent.application.queries.order_queries import OrderOverviews, OrderQueries
+from commerce_agent.application.queries.return_queries import ReturnQueries
+from commerce_agent.application.services.returns.return_service import ReturnService
 from commerce_agent.domain.entities.order_return import ReturnStatus
 from commerce_agent.domain.value_objects.ids import MessageId, ReturnId
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.orders.pages import without_hidden_chat
 from gateway.interface.console.routing import console_router
@@ -25,12 +29,14 @@ _TABS: Final = {
 @router.get("")
 async def return_list(
     view: CurrentView,
+    return_queries: Service[ReturnQueries],
     tab: Literal["waiting", "expected", "ended"] = "waiting",
     cursor: str | None = None,
 ) -> Response:
-    queries = view.return_queries
-    counts = await queries.counts(view.tenant_id)
-    page = await queries.list(view.tenant_id, statuses=_TABS[tab], limit=_PAGE_SIZE, cursor=cursor)
+    counts = await return_queries.counts(view.tenant_id)
+    page = await return_queries.list(
+        view.tenant_id, statuses=_TABS[tab], limit=_PAGE_SIZE, cursor=cursor
+    )
     return await view.page(
         "console/returns/list.html",
         tab=tab,
@@ -41,19 +47,26 @@ async def return_list(
 
 
 @router.get("/{return_id:uuid}")
-async def return_page(view: CurrentView, return_id: ReturnId) -> Response:
+async def return_page(
+    view: CurrentView,
+    return_id: ReturnId,
+    return_queries: Service[ReturnQueries],
+    order_overviews: Service[OrderOverviews],
+    returns: Service[ReturnService],
+    order_queries: Service[OrderQueries],
+) -> Response:
     tenant = view.tenant_id
-    found = await view.return_queries.get(tenant, return_id)
-    original = await view.order_overviews.get(tenant, found.order_id)
+    found = await return_queries.get(tenant, return_id)
+    original = await order_overviews.get(tenant, found.order_id)
     replacement = found.replacement_id
     return await view.page(
         "console/returns/return.html",
         order_return=found,
         overview=await without_hidden_chat(view, original),
-        replacement=replacement and await view.order_queries.get(tenant, replacement),
-        amounts=await view.returns.quote(tenant, return_id),
-        photos=await view.return_queries.photo_paths(tenant, return_id, view.caller.viewer),
-        policy=await view.returns.policy(tenant),
+        replacement=replacement and await order_queries.get(tenant, replacement),
+        amounts=await returns.quote(tenant, return_id),
+        photos=await return_queries.photo_paths(tenant, return_id, view.caller.viewer),
+        policy=await returns.policy(tenant),
         may_refund=view.caller.has_right(Right.REFUND),
     )
 

@@ -6,20 +6,16 @@ from typing import Annotated, Any, Literal
 from fastapi import Form, Response
 from pydantic import Field
 
+from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.queries.product_queries import ProductRow, for_sale
 from commerce_agent.application.services.payments.refunds import split_refund
-from commerce_agent.application.services.returns.return_service import ReturnItem
+from commerce_agent.application.services.returns.return_service import ReturnItem, ReturnService
 from commerce_agent.domain.entities.order import MAX_LINES
 from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
 from commerce_agent.domain.services.returns import credit_shares
-from commerce_agent.domain.value_objects.ids import (
-    LineId,
-    OrderId,
-    ProductId,
-    ReturnId,
-    VariantId,
-)
+from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, ReturnId, VariantId
 from commerce_agent.domain.value_objects.text import BadText
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.orders.pages import receipts_of
@@ -82,34 +78,43 @@ Decision = Annotated[DecisionForm, Form()]
 
 
 @router.get("/new")
-async def request_dialog(view: CurrentView, order: OrderId) -> Response:
-    placed = await view.order_queries.get(view.tenant_id, order)
+async def request_dialog(
+    view: CurrentView,
+    order: OrderId,
+    order_queries: Service[OrderQueries],
+    returns: Service[ReturnService],
+) -> Response:
+    placed = await order_queries.get(view.tenant_id, order)
     return view.fragment(
         "console/returns/new.html",
         key=new_id(),
         reasons=list(ReturnReason),
         order=placed,
-        left=await view.returns.returnable(view.tenant_id, order),
+        left=await returns.returnable(view.tenant_id, order),
         products=await _on_sale(view, (each.product_id for each in placed.lines)),
     )
 
 
 @router.post("/new")
-async def request(view: CurrentView, form: Annotated[RequestForm, Form()]) -> Response:
+async def request(
+    view: CurrentView, form: Annotated[RequestForm, Form()], returns: Service[ReturnService]
+) -> Response:
     with errors_on("note", BadText):
-        made = await view.returns.request(
+        made = await returns.request(
             view.tenant_id, form.order, form.items(), actor=view.caller.name, return_id=form.key
         )
     return done(_("The request is recorded."), go_to=f"{router.prefix}/{made.id}")
 
 
 @router.get("/{return_id:uuid}/approve")
-async def approve_dialog(view: CurrentView, return_id: ReturnId) -> Response:
+async def approve_dialog(
+    view: CurrentView, return_id: ReturnId, returns: Service[ReturnService]
+) -> Response:
     values = await _load(view, return_id)
     lines = values["order_return"].lines
     return view.fragment(
         "console/returns/approve.html",
-        amounts=await view.returns.quote(view.tenant_id, return_id),
+        amounts=await returns.quote(view.tenant_id, return_id),
         products=await _on_sale(
             view, (each.product_id for line in lines for each in (line, line.wanted) if each)
         ),
@@ -118,17 +123,21 @@ async def approve_dialog(view: CurrentView, return_id: ReturnId) -> Response:
 
 
 @router.post("/{return_id:uuid}/quote")
-async def quote(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+async def quote(
+    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
+) -> Response:
     terms = form.terms(view.shop.currency)
-    amounts = await view.returns.quote(view.tenant_id, return_id, **terms)
+    amounts = await returns.quote(view.tenant_id, return_id, **terms)
     values = await _load(view, return_id)
     return view.fragment("console/returns/_amounts.html", amounts=amounts, **values)
 
 
 @router.post("/{return_id:uuid}/approve")
-async def approve(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+async def approve(
+    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
+) -> Response:
     with errors_on("answer", BadText):
-        await view.returns.approve(
+        await returns.approve(
             view.tenant_id,
             return_id,
             actor=view.caller.name,
@@ -140,37 +149,42 @@ async def approve(view: CurrentView, return_id: ReturnId, form: Decision) -> Res
 
 
 @router.post("/{return_id:uuid}/refuse")
-async def refuse(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+async def refuse(
+    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
+) -> Response:
     with errors_on("answer", BadText):
-        await view.returns.refuse(
-            view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
-        )
+        await returns.refuse(view.tenant_id, return_id, actor=view.caller.name, answer=form.answer)
     return done(_("The return is refused."))
 
 
 @router.post("/{return_id:uuid}/cancel")
-async def cancel(view: CurrentView, return_id: ReturnId, form: Decision) -> Response:
+async def cancel(
+    view: CurrentView, return_id: ReturnId, form: Decision, returns: Service[ReturnService]
+) -> Response:
     with errors_on("answer", BadText):
-        await view.returns.cancel(
-            view.tenant_id, return_id, actor=view.caller.name, answer=form.answer
-        )
+        await returns.cancel(view.tenant_id, return_id, actor=view.caller.name, answer=form.answer)
     return done(_("The return is cancelled."))
 
 
 @router.post("/{return_id:uuid}/receive")
 async def receive(
-    view: CurrentView, return_id: ReturnId, form: Annotated[LinesForm, Form()]
+    view: CurrentView,
+    return_id: ReturnId,
+    form: Annotated[LinesForm, Form()],
+    returns: Service[ReturnService],
 ) -> Response:
     written_off = dict(zip(form.line, form.units, strict=False))
-    await view.returns.receive(
+    await returns.receive(
         view.tenant_id, return_id, actor=view.caller.name, written_off=written_off
     )
     return done(_("The parcel is received."))
 
 
 @router.post("/{return_id:uuid}/replace")
-async def replace(view: CurrentView, return_id: ReturnId) -> Response:
-    await view.returns.replace(view.tenant_id, return_id, actor=view.caller.name)
+async def replace(
+    view: CurrentView, return_id: ReturnId, returns: Service[ReturnService]
+) -> Response:
+    await returns.replace(view.tenant_id, return_id, actor=view.caller.name)
     return done(_("The replacement order is placed."))
 
 
@@ -188,10 +202,13 @@ async def refund_dialog(view: CurrentView, return_id: ReturnId) -> Response:
 
 @router.post("/{return_id:uuid}/refund")
 async def refund(
-    view: CurrentView, return_id: ReturnId, by_hand: Annotated[bool, Form()] = False
+    view: CurrentView,
+    return_id: ReturnId,
+    returns: Service[ReturnService],
+    by_hand: Annotated[bool, Form()] = False,
 ) -> Response:
     view.caller.require_right(Right.REFUND)
-    await view.returns.refund(view.tenant_id, return_id, actor=view.caller.name, by_hand=by_hand)
+    await returns.refund(view.tenant_id, return_id, actor=view.caller.name, by_hand=by_hand)
     return done(_("The return is completed."))
 
 

@@ -10,6 +10,9 @@ from commerce_agent.domain.entities.member import AlreadyMember, BadEmail, Membe
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
 from gateway.application.services.auth.password_links import IssuedLink
+from gateway.application.services.auth.staff import StaffService
+from gateway.application.services.auth.two_factor import TwoFactor
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -88,10 +91,10 @@ async def set_agent_rights(view: CurrentView, form: Annotated[RightsForm, Form()
 
 @router.post("/two-factor")
 async def require_two_factor(
-    view: CurrentView, required: Annotated[bool, Form()] = False
+    view: CurrentView, two_factor: Service[TwoFactor], required: Annotated[bool, Form()] = False
 ) -> Response:
     view.require(Scope.ALL)
-    await view.two_factor.set_required(view.tenant_id, required=required, by=view.caller)
+    await two_factor.set_required(view.tenant_id, required=required, by=view.caller)
     return done(_("Saved"))
 
 
@@ -130,10 +133,15 @@ async def issue_link(view: CurrentView, member_id: UserId) -> Response:
 
 
 @router.post("/{member_id}/reset-two-factor")
-async def reset_two_factor(view: CurrentView, member_id: UserId) -> Response:
+async def reset_two_factor(
+    view: CurrentView,
+    member_id: UserId,
+    staff: Service[StaffService],
+    two_factor: Service[TwoFactor],
+) -> Response:
     view.require(Scope.ALL)
-    member = await view.staff.get(view.tenant_id, member_id)
-    await view.two_factor.reset(view.tenant_id, member.id, by=view.caller)
+    member = await staff.get(view.tenant_id, member_id)
+    await two_factor.reset(view.tenant_id, member.id, by=view.caller)
     return done(_("Two-step sign-in is off."))
 
 

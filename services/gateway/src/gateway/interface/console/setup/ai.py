@@ -8,9 +8,10 @@ from typing import Annotated, Any, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.services.tenants import AiBehaviour
+from commerce_agent.application.services.tenants import AiBehaviour, TenantService
 from commerce_agent.domain.entities.tenant import Tenant, Tone
 from commerce_agent.domain.value_objects.cost_rates import USD, CostRates
+from gateway.application.ports.llm_work import LLMUnitOfWorkFactory
 from gateway.application.services.llm.configs import BadCheckingModel, choose_checking_model
 from gateway.application.services.setup.chat_cost import cost_of_100_chats
 from gateway.application.services.setup.model_choice import (
@@ -19,6 +20,7 @@ from gateway.application.services.setup.model_choice import (
     RECOMMENDED_MODEL,
     provider_of,
 )
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
 from gateway.interface.console.routing import console_router
@@ -130,15 +132,20 @@ async def ai_page(view: CurrentView) -> Response:
 
 
 @router.post("")
-async def save_settings(view: CurrentView, form: Annotated[SettingsForm, Form()]) -> Response:
+async def save_settings(
+    view: CurrentView,
+    form: Annotated[SettingsForm, Form()],
+    open_models: Service[LLMUnitOfWorkFactory],
+    tenants: Service[TenantService],
+) -> Response:
     """Save the behaviour, and the checking model and the budget if they were changed."""
-    async with view.open_models(view.tenant_id) as work:
+    async with open_models(view.tenant_id) as work:
         before = await work.budget.get()
     budget = _read_budget(form, before, CostRates("USD") if form.in_dollars else view.shop.rates)
     if budget != before:
         view.require(Scope.MODELS_WRITE)
     saved = await save_behaviour(view, form)
-    if form.checker != _checker_of(await view.tenants.get(view.tenant_id)):
+    if form.checker != _checker_of(await tenants.get(view.tenant_id)):
         await save_checking_model(view, form)
     if budget != before:
         await _set_limits(view, budget.cost_nanos_per_day, budget.tokens_per_day)

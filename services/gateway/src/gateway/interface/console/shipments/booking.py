@@ -10,6 +10,9 @@ from commerce_agent.application.ports.delivery import (
     CourierKeyRefused,
     CouriersUnavailable,
 )
+from commerce_agent.application.services.delivery import DeliveryService
+from commerce_agent.application.services.shipments.booking import ShipmentService
+from commerce_agent.application.services.shipments.packing import PackingService
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.shipment import (
     AlreadyBooked,
@@ -21,6 +24,7 @@ from commerce_agent.domain.entities.shipment import (
 from commerce_agent.domain.services.delivery.couriers import CollectionMethod, NoShippingRate
 from commerce_agent.domain.services.packing import packing_hold
 from commerce_agent.domain.value_objects.ids import OrderId, ShipmentId
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
@@ -44,11 +48,14 @@ class RetryForm(FormModel):
 
 @router.get("/book")
 async def booking_dialog(
-    view: CurrentView, order_ids: Annotated[list[OrderId], Query()]
+    view: CurrentView,
+    order_ids: Annotated[list[OrderId], Query()],
+    shipping: Service[DeliveryService],
+    packing: Service[PackingService],
 ) -> Response:
-    shipping, tenant = view.shipping, view.tenant_id
+    tenant = view.tenant_id
     account = (await shipping.settings.get(tenant)).account
-    rows = await view.packing.select(tenant, order_ids)
+    rows = await packing.select(tenant, order_ids)
     earlier = await latest_shipments(view, order_ids)
     booked = {key for key, each in earlier.items() if each.status.is_live}
     orders = [each.order for each in rows if each.order.id not in booked]
@@ -76,8 +83,10 @@ async def booking_dialog(
 
 
 @router.post("/book")
-async def book(view: CurrentView, form: Annotated[BookingForm, Form()]) -> Response:
-    outcomes = await view.shipments.book(
+async def book(
+    view: CurrentView, form: Annotated[BookingForm, Form()], shipments: Service[ShipmentService]
+) -> Response:
+    outcomes = await shipments.book(
         view.tenant_id,
         form.order_ids,
         actor=view.caller.name,
@@ -89,31 +98,40 @@ async def book(view: CurrentView, form: Annotated[BookingForm, Form()]) -> Respo
 
 
 @router.post("/bookings/{shipment_id}/cancel")
-async def cancel(view: CurrentView, shipment_id: ShipmentId) -> Response:
-    shipment = await view.shipments.cancel(view.tenant_id, shipment_id)
+async def cancel(
+    view: CurrentView, shipment_id: ShipmentId, shipments: Service[ShipmentService]
+) -> Response:
+    shipment = await shipments.cancel(view.tenant_id, shipment_id)
     if shipment.status is ShipmentStatus.CANCELLED:
         return done(_("The booking is cancelled."))
     return done(_("The courier is being asked to cancel the booking."))
 
 
 @router.get("/bookings/{shipment_id}/settle")
-async def settle_dialog(view: CurrentView, shipment_id: ShipmentId) -> Response:
-    shipment = await view.shipments.get(view.tenant_id, shipment_id)
+async def settle_dialog(
+    view: CurrentView, shipment_id: ShipmentId, shipments: Service[ShipmentService]
+) -> Response:
+    shipment = await shipments.get(view.tenant_id, shipment_id)
     return view.fragment("console/shipments/settle.html", shipment=shipment)
 
 
 @router.post("/bookings/{shipment_id}/retry")
 async def retry(
-    view: CurrentView, shipment_id: ShipmentId, form: Annotated[RetryForm, Form()]
+    view: CurrentView,
+    shipment_id: ShipmentId,
+    form: Annotated[RetryForm, Form()],
+    shipments: Service[ShipmentService],
 ) -> Response:
     with errors_on("provider_id", BookingNotFound, AlreadyBooked):
-        await view.shipments.retry(view.tenant_id, shipment_id, provider_id=form.provider_id)
+        await shipments.retry(view.tenant_id, shipment_id, provider_id=form.provider_id)
     return done(_("Biteship is being asked again."))
 
 
 @router.post("/bookings/{shipment_id}/dismiss")
-async def dismiss(view: CurrentView, shipment_id: ShipmentId) -> Response:
-    await view.shipments.dismiss(view.tenant_id, shipment_id)
+async def dismiss(
+    view: CurrentView, shipment_id: ShipmentId, shipments: Service[ShipmentService]
+) -> Response:
+    await shipments.dismiss(view.tenant_id, shipment_id)
     return done(_("The booking is cancelled."))
 
 

@@ -6,11 +6,12 @@ from typing import Annotated, Final
 from fastapi import Form, Query, Response
 from pydantic import Field
 
-from commerce_agent.application.queries.packing_queries import PackingGroup
-from commerce_agent.application.services.shipments.packing import StepOutcome
+from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
+from commerce_agent.application.services.shipments.packing import PackingService, StepOutcome
 from commerce_agent.domain.entities.shipment import Shipment
 from commerce_agent.domain.services.packing import is_packable, packing_hold, pick_list
 from commerce_agent.domain.value_objects.ids import OrderId
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done
 from gateway.interface.console.routing import console_router
@@ -31,14 +32,17 @@ class SelectionForm(FormModel):
 
 @router.get("")
 async def packing_page(
-    view: CurrentView, group: PackingGroup = PackingGroup.READY, cursor: str | None = None
+    view: CurrentView,
+    packing_queries: Service[PackingQueries],
+    group: PackingGroup = PackingGroup.READY,
+    cursor: str | None = None,
 ) -> Response:
-    orders = await view.packing_queries.list(view.tenant_id, group, limit=_PAGE_SIZE, cursor=cursor)
+    orders = await packing_queries.list(view.tenant_id, group, limit=_PAGE_SIZE, cursor=cursor)
     return await view.page(
         "console/shipments/packing.html",
         group=group,
         orders=orders,
-        counts=await view.packing_queries.count(view.tenant_id),
+        counts=await packing_queries.count(view.tenant_id),
         shipments=await latest_shipments(view, [each.order.id for each in orders.data]),
         hold_of=packing_hold,
     )
@@ -47,10 +51,11 @@ async def packing_page(
 @router.get("/pick-list")
 async def pick_list_page(
     view: CurrentView,
+    packing: Service[PackingService],
     order_ids: Annotated[list[OrderId] | None, Query()] = None,
     group: PackingGroup = PackingGroup.READY,
 ) -> Response:
-    chosen = await view.packing.select(view.tenant_id, order_ids)
+    chosen = await packing.select(view.tenant_id, order_ids)
     rows = [each for each in chosen if is_packable(each.order)]
     picks = pick_list(each.order for each in rows)
     return view.fragment(
@@ -64,16 +69,20 @@ async def pick_list_page(
 
 
 @router.post("/prepare")
-async def prepare(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
+async def prepare(
+    view: CurrentView, form: Annotated[SelectionForm, Form()], packing: Service[PackingService]
+) -> Response:
     view.require(Scope.ORDERS_WRITE)
-    outcomes = await view.packing.prepare(view.tenant_id, form.order_ids)
+    outcomes = await packing.prepare(view.tenant_id, form.order_ids)
     return report(view, outcomes, _("Being prepared: %(count)s.", count=len(outcomes)))
 
 
 @router.post("/ship")
-async def ship(view: CurrentView, form: Annotated[SelectionForm, Form()]) -> Response:
+async def ship(
+    view: CurrentView, form: Annotated[SelectionForm, Form()], packing: Service[PackingService]
+) -> Response:
     view.require(Scope.ORDERS_WRITE)
-    outcomes = await view.packing.ship(view.tenant_id, form.order_ids)
+    outcomes = await packing.ship(view.tenant_id, form.order_ids)
     return report(
         view, outcomes, _("Shipped or ready for pick-up: %(count)s.", count=len(outcomes))
     )

@@ -5,6 +5,7 @@ from typing import Annotated
 from fastapi import Form, Response, UploadFile
 from pydantic import Field
 
+from commerce_agent.application.queries.order_queries import OrderQueries
 from commerce_agent.application.services.imports.header import MissingColumn
 from commerce_agent.application.services.imports.options import ImportOptions
 from commerce_agent.application.services.shipments.tracking_numbers import (
@@ -33,8 +34,10 @@ class ListForm(FormModel):
 
 
 @router.get("/orders/{order_id:uuid}/tracking-number")
-async def tracking_number_dialog(view: CurrentView, order_id: OrderId) -> Response:
-    order = await view.order_queries.get(view.tenant_id, order_id)
+async def tracking_number_dialog(
+    view: CurrentView, order_id: OrderId, order_queries: Service[OrderQueries]
+) -> Response:
+    order = await order_queries.get(view.tenant_id, order_id)
     return view.fragment("console/orders/dialogs/tracking_number.html", order=order)
 
 

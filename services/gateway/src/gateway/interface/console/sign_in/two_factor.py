@@ -7,6 +7,9 @@ from typing import Annotated
 from fastapi import Form, Response
 from pydantic import BaseModel, Field
 
+from gateway.application.services.auth.login import StaffLogin
+from gateway.application.services.auth.two_factor import TwoFactor
+from gateway.crm.dependencies import Service
 from gateway.domain.entities.second_factor import WrongCode
 from gateway.domain.entities.staff import WrongPassword
 from gateway.interface.console.forms import done, errors_on
@@ -71,16 +74,16 @@ async def disable(view: CurrentView, form: Proof) -> Response:
 
 
 @confirmation.get("")
-async def confirmation_dialog(view: CurrentView) -> Response:
-    two_factor = await view.two_factor.status(view.session.session)
-    return view.fragment("console/two_factor/confirmation.html", needs_code=two_factor.enabled)
+async def confirmation_dialog(view: CurrentView, two_factor: Service[TwoFactor]) -> Response:
+    status = await two_factor.status(view.session.session)
+    return view.fragment("console/two_factor/confirmation.html", needs_code=status.enabled)
 
 
 @confirmation.post("", status_code=204)
-async def confirm(view: CurrentView, form: Proof) -> None:
+async def confirm(view: CurrentView, form: Proof, login: Service[StaffLogin]) -> None:
     token, client = view.request.cookies[cookie_name(view.request)], client_address_of(view.request)
     with _field_errors():
-        await view.login.confirm(view.session.session, token, **form.model_dump(), client=client)
+        await login.confirm(view.session.session, token, **form.model_dump(), client=client)
 
 
 @contextmanager
