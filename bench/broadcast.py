@@ -30,7 +30,7 @@ from tests.support import rows
 from tests.support.commerce.subscribers import add_subscribers
 from tests.support.fakes import meta_webhooks
 from tests.support.servers.redis import RedisForTests
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 MESSAGES = 10_000
 PER_MINUTE = 600

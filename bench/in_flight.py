@@ -28,7 +28,7 @@ from bench.shop import Shop, a_shop, open_conversations
 from tests.support import rows
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.redis import RedisForTests
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 TURNS = 1000
 """In flight at once."""

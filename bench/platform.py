@@ -23,7 +23,7 @@ from shared.persistence.database import open_database
 from shared.security.crypto import new_secret_key
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 ROOT = Path(__file__).parents[1]
 _MODULES = {

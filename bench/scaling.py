@@ -16,7 +16,7 @@ from bench.report import Row, ratios, row
 from bench.runner import Options
 from shared.kernel.ids import new_id
 from tests.support.servers.rabbitmq import RabbitForTests
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 MODEL_SECONDS = 1.0
 SLOTS = 8

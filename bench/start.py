@@ -15,8 +15,8 @@ from bench.machine import descendants, resident_mib
 from bench.platform import ROOT, python_path
 from bench.report import Row, ratios, row
 from bench.runner import Options
-from tests.support.servers.stack import until
 from tests.support.servers.up import Up
+from tests.support.waiting import until
 
 SERVICES = {
     "gateway": ("gateway.main",),

@@ -7,7 +7,8 @@ from commerce_agent.domain.value_objects.role import Role
 from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems, sign_in
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.servers.stack import a_product, until
+from tests.support.servers.stack import a_product
+from tests.support.waiting import until
 
 
 @pytest.mark.browser

@@ -12,7 +12,8 @@ from tests.support.console import DESKTOP, PHONE, sign_in
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.servers.stack import Json, Shop, Stack, a_product, until
+from tests.support.servers.stack import Json, Shop, Stack, a_product
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 
@@ -129,9 +130,7 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
         await field.press("Shift+Enter")
         await field.press_sequentially("saya Sari.")
         await field.press("Enter")
-        await waha.until(
-            lambda: waha.texts(CUSTOMER) == [ANSWER, "Halo kak,\nsaya Sari."], seconds=30
-        )
+        await until(lambda: waha.texts(CUSTOMER) == [ANSWER, "Halo kak,\nsaya Sari."])
         await page.locator("#talk-head .by-person").wait_for()
         assert await field.input_value() == ""
         await thread.locator(".by-staff .tick.sent").wait_for(timeout=TIMEOUT_MS)

@@ -10,7 +10,8 @@ from tests.support.browser import TIMEOUT_MS, a_file, looking
 from tests.support.console import DESKTOP, sign_in
 from tests.support.fakes.fake_waha import FakeWaha, Sent, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.servers.stack import Stack, until
+from tests.support.servers.stack import Stack
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 

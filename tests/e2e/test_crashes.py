@@ -15,7 +15,8 @@ from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Hang, LlmReq
 from tests.support.fakes.fake_waha import Delay, FakeWaha
 from tests.support.fakes.fake_waha import Hang as HangingCall
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.servers.stack import Shop, Stack, until
+from tests.support.servers.stack import Shop, Stack
+from tests.support.waiting import until
 
 ANSWER = "Siap Kak Ani, sudah dicatat."
 
@@ -86,7 +87,7 @@ async def test_a_messenger_killed_after_the_send_does_not_send_again(
     llm.rule = lambda request: Say(ANSWER)
     waha.fault("/api/sendText", HangingCall(done=True))
     await shop.receives(shop.hooks.message("halo"))
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
     stack.kill("messenger")
     [sent] = waha.sent[CUSTOMER]
     await shop.receives(shop.hooks.own(ANSWER, source="api", native_id=sent.native_id))
@@ -102,7 +103,7 @@ async def test_a_messenger_killed_after_the_send_finds_it_without_an_echo(
     llm.rule = lambda request: Say(ANSWER)
     waha.fault("/api/sendText", HangingCall(done=True))
     await shop.receives(shop.hooks.message("halo"))
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
     stack.kill("messenger")
     stack.start("messenger")
     await _answered_once(shop, waha)
@@ -169,7 +170,7 @@ async def test_a_model_outage_is_one_holding_line_per_customer_and_then_answers(
     chats = [f"62812300001{n}@c.us" for n in range(3)]
     for chat in chats:
         await shop.receives(shop.hooks.message("halo, buka?", chat=chat))
-    await waha.until(lambda: all(waha.texts(chat) for chat in chats), seconds=30)
+    await until(lambda: all(waha.texts(chat) for chat in chats))
     for minute in (4, 8, 12):
         await stack.database.jump(minute * 60)
         await until(lambda: _nothing_is_due(stack))

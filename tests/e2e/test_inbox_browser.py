@@ -4,7 +4,8 @@ import pytest
 
 from tests.support.browser import TIMEOUT_MS, looking
 from tests.support.console import DESKTOP, page_problems, sign_in
-from tests.support.servers.stack import a_product, until
+from tests.support.servers.stack import a_product
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 

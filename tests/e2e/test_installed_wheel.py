@@ -20,8 +20,8 @@ from tests.support.fakes.fake_llm_services import OpenAiReasoning
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import Drip, FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
-from tests.support.servers.stack import until
 from tests.support.servers.up import ROOT, Up, clean_environment
+from tests.support.waiting import until
 
 SHOP = "/v1/crm/tenants/toko-ombak"
 TIMEOUT_SECONDS = 120
@@ -157,14 +157,14 @@ async def _buy(api, waha, midtrans):
             )
             return response.status_code == 200
 
-        await until(accepted, seconds=TIMEOUT_SECONDS)
+        await until(accepted)
 
     async def receive(pattern):
         def found():
             return re.search(pattern, "\n".join(waha.texts(CUSTOMER)), re.IGNORECASE)
 
         try:
-            return await until(found, seconds=TIMEOUT_SECONDS)
+            return await until(found)
         except TimeoutError:
             pytest.fail(f"{pattern} is not in {waha.texts(CUSTOMER)}")
 
@@ -177,9 +177,9 @@ async def _buy(api, waha, midtrans):
     waha.fault("/sendText", Drip(0.002), Drip(0.002))
     await write("halo, mau 2 kaos ombak ukuran M, diambil di toko")
     await receive(r"Total.*Rp178\.000")
-    await until(is_recorded_as_sent, seconds=TIMEOUT_SECONDS)
+    await until(is_recorded_as_sent)
     await write("oke kak, saya ambil jam 4 ya")
-    [(reference, page)] = await until(midtrans.pages.items, seconds=TIMEOUT_SECONDS)
+    [(reference, page)] = await until(midtrans.pages.items)
     await receive(page.token)
 
     midtrans.pay(reference, method="dana")

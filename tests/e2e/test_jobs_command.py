@@ -16,8 +16,9 @@ from shared.kernel.ids import TenantId, new_id
 from tests.support.fakes.fake_llm import FakeLlm, Fault
 from tests.support.fakes.receiver import Receiver, verified
 from tests.support.servers.postgres import PostgresForTests
-from tests.support.servers.stack import Stack, until
+from tests.support.servers.stack import Stack
 from tests.support.servers.up import COMMAND, ai_platform
+from tests.support.waiting import until
 
 
 @dataclass

@@ -13,7 +13,8 @@ from tests.support.fakes.fake_llm import FakeLlm
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.servers.fork_server import SERVICES
 from tests.support.servers.postgres import PostgresForTests
-from tests.support.servers.stack import Shop, Stack, until
+from tests.support.servers.stack import Shop, Stack
+from tests.support.waiting import until
 
 COPIES = 2000
 GROWING = (
@@ -68,7 +69,7 @@ async def test_messages_and_jobs_do_not_scan_the_shops_history(
 async def serve(shop: Shop, waha: FakeWaha, chat: str) -> None:
     """A new customer is answered and reads it, staff look in and take over, and a job is done."""
     await shop.receives(shop.hooks.message("halo kak", chat=chat))
-    await waha.until(lambda: bool(waha.texts(chat)), seconds=30)
+    await until(lambda: bool(waha.texts(chat)))
     [sent] = waha.sent[chat]
     await shop.receives(shop.hooks.own(source="api", chat=chat, native_id=sent.native_id))
     await shop.receives(shop.hooks.ack(sent.native_id, chat=chat))

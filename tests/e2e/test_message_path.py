@@ -8,7 +8,8 @@ import pytest
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Engine
-from tests.support.servers.stack import Shop, Stack, a_product, until
+from tests.support.servers.stack import Shop, Stack, a_product
+from tests.support.waiting import until
 
 OTHER = "6281230000002@c.us"
 THIRD = "6281230000003@c.us"
@@ -50,7 +51,7 @@ async def test_a_signed_message_gets_exactly_one_reply_through_the_right_session
         message = shop.hooks.message("kopi susu berapa kak?")
         await shop.receives(message)
         await shop.receives(message)  # WAHA retries
-        await waha.until(lambda: bool(waha.texts()), seconds=30)
+        await until(lambda: bool(waha.texts()))
         await until(lambda: _all_sent(shop))
         assert waha.texts(CUSTOMER) == ["Kopi Susu Rp18.000 ya kak."]
         [sent] = waha.sent[CUSTOMER]
@@ -69,12 +70,12 @@ async def test_a_changed_price_is_in_the_next_answer(
     llm.rule = price_seller
     shop = await a_coffee_shop(stack, llm, waha)
     await shop.receives(shop.hooks.message("berapa kopi susu?"))
-    await waha.until(lambda: len(waha.texts(CUSTOMER)) == 1, seconds=30)
+    await until(lambda: len(waha.texts(CUSTOMER)) == 1)
     await stack.database.execute(
         "UPDATE variants SET price = 21500 WHERE tenant_id = $1 AND sku = 'KS-1'", shop.id
     )
     await shop.receives(shop.hooks.message("sekarang berapa?"))
-    await waha.until(lambda: len(waha.texts(CUSTOMER)) == 2, seconds=30)
+    await until(lambda: len(waha.texts(CUSTOMER)) == 2)
     assert waha.texts(CUSTOMER) == ["Kopi Susu Rp18.000 ya kak.", "Kopi Susu Rp21.500 ya kak."]
 
 
@@ -88,7 +89,7 @@ async def test_twenty_bubbles_at_once_are_one_turn_and_none_is_lost(
     now = int(time.time())
     await asyncio.gather(*(shop.receives(shop.hooks.message(line, at=now)) for line in lines))
     accepted.set()
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
     await until(lambda: _all_sent(shop))
     assert len(waha.texts(CUSTOMER)) == 1
     received = customer_lines(llm.requests[-1])
@@ -118,7 +119,7 @@ async def test_a_bubble_that_arrives_while_the_model_thinks_is_answered_in_the_s
     await until(lambda: llm.requests)
     await shop.receives(shop.hooks.message("tanpa gula"))
     accepted.set()
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
     await until(lambda: _all_sent(shop))
     assert waha.texts(CUSTOMER) == ["Baik kak: kopi hitam dan tanpa gula"]
 
@@ -134,7 +135,7 @@ async def test_two_shops_and_the_same_phone_never_mix(
         one.receives(one.hooks.message("rahasia-satu")),
         two.receives(two.hooks.message("rahasia-dua")),
     )
-    await waha.until(lambda: len(waha.texts(CUSTOMER)) == 2, seconds=30)
+    await until(lambda: len(waha.texts(CUSTOMER)) == 2)
     by_session = {sent.session: sent.text for sent in waha.sent[CUSTOMER]}
     assert by_session == {
         one.hooks.session: "Halo kak, rahasia-satu",
@@ -165,7 +166,7 @@ async def test_a_message_typed_on_the_phone_pauses_the_ai(
     assert waha.texts(CUSTOMER) == []
     llm.rule = lambda request: Say("Sama-sama kak")
     await shop.call("POST", f"/conversations/{conversation['id']}/return-to-ai")
-    await waha.until(lambda: waha.texts(CUSTOMER) == ["Sama-sama kak"], seconds=30)
+    await until(lambda: waha.texts(CUSTOMER) == ["Sama-sama kak"])
 
 
 async def test_a_cart_is_answered_and_described_despite_the_automatic_greeting(
@@ -176,7 +177,7 @@ async def test_a_cart_is_answered_and_described_despite_the_automatic_greeting(
     now, cart = int(time.time()), {"message": {"orderMessage": {"itemCount": 3}}}
     await shop.receives(shop.hooks.message(None, _data=cart, at=now))
     await shop.receives(shop.hooks.own("Terima kasih sudah menghubungi Toko Kopi.", at=now))
-    await waha.until(lambda: waha.texts(CUSTOMER) == ["Pesanannya apa saja, kak?"])
+    await until(lambda: waha.texts(CUSTOMER) == ["Pesanannya apa saja, kak?"])
 
     [conversation] = await shop.conversations()
     assert (conversation["owner"], conversation["unread"]) == ("ai", 1)
@@ -197,7 +198,7 @@ async def test_staff_answer_in_the_inbox_and_the_ai_keeps_quiet(
     path = f"/conversations/{conversation['id']}/messages"
     await shop.call("POST", path, {"text": "Halo kak, dengan Sari di sini."})
     taken_over.set()
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
     await _no_turn_is_left(stack, shop)
     assert waha.texts(CUSTOMER) == ["Halo kak, dengan Sari di sini."]
 
@@ -212,7 +213,7 @@ async def test_the_lid_twin_of_a_known_phone_is_the_same_message(
     await shop.receives(
         shop.hooks.message("halo", chat=lid, native_id=native_id, alternate=CUSTOMER)
     )
-    await waha.until(lambda: bool(waha.texts()), seconds=30)
+    await until(lambda: bool(waha.texts()))
     await until(lambda: _inbox_done(stack, shop, 2))
     await _no_turn_is_left(stack, shop)
     stored = await stack.database.fetchval(
@@ -250,7 +251,7 @@ async def test_nothing_private_reaches_the_logs(stack: Stack, llm: FakeLlm, waha
     llm.rule = lambda request: Say("Jawaban kenari-keluar")
     shop = await a_coffee_shop(stack, llm, waha)
     await shop.receives(shop.hooks.message("kenari-masuk"))
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
     logs = stack.logs
     for private in (
         "kenari-masuk", "kenari-keluar", CUSTOMER.partition("@")[0], shop.key, shop.hooks.secret,

@@ -7,7 +7,8 @@ import pytest
 from tests.support.fakes.fake_llm import CallTools
 from tests.support.fakes.model_services import SERVICES, serving
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.servers.stack import a_product, until
+from tests.support.servers.stack import a_product
+from tests.support.waiting import until
 
 ANSWER = "Kopi Susu Rp18.000 ya kak."
 
@@ -28,7 +29,7 @@ async def test_a_reasoning_model_serves_a_chat(stack, waha, name):
         await shop.call("PATCH", "", {"llm_config_name": "kasir"})
 
         await shop.receives(shop.hooks.message("kopi susu berapa kak?"))
-        await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=60)
+        await until(lambda: bool(waha.texts(CUSTOMER)))
 
     assert (waha.texts(CUSTOMER), llm.refusals) == ([ANSWER], [])
     secret = next(iter(llm.service.issued.values()))

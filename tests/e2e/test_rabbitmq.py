@@ -11,7 +11,8 @@ from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
 from tests.support.servers.rabbitmq import RabbitForTests
-from tests.support.servers.stack import Stack, until
+from tests.support.servers.stack import Stack
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.rabbitmq
 
@@ -64,7 +65,7 @@ async def test_a_worker_killed_over_rabbitmq_leaves_nothing_undone(
     await until(lambda: llm.requests)
     stack.kill("commerce-agent")
     stack.start("commerce-agent")
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=40)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
 
     async def settled() -> bool:
         return await stack.database.fetchval("SELECT count(*) FROM queue_messages") == 0

@@ -9,7 +9,8 @@ from playwright.async_api import expect
 from commerce_agent.domain.value_objects.role import Role
 from tests.support.browser import TIMEOUT_MS, looking
 from tests.support.console import DESKTOP, PHONE, page_problems, sign_in
-from tests.support.servers.stack import a_product, until
+from tests.support.servers.stack import a_product
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 

@@ -11,6 +11,7 @@ from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
 from tests.support.servers.stack import Stack
 from tests.support.storefront import a_dress, add_to_basket, order_in_simulator, order_message
+from tests.support.waiting import until
 
 
 @pytest.mark.browser
@@ -59,6 +60,6 @@ async def test_code_fills_the_basket_on_waha_and_the_ai_may_link_to_the_page(
         return "\n".join(waha.texts(CUSTOMER))
 
     told = (url, "Rp370.000", "Sage / L sedang tidak tersedia", "Navy / XL belum masuk keranjang")
-    await waha.until(lambda: all(each in said() for each in told), seconds=20)
+    await until(lambda: all(each in said() for each in told))
     assert url in str(prompts[0].messages[0])
     assert "Rp370.000" in prompts[0].tool_results[0]

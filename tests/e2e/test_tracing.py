@@ -5,7 +5,8 @@ from aiohttp.test_utils import TestServer as Server
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.servers.stack import Stack, until
+from tests.support.servers.stack import Stack
+from tests.support.waiting import until
 
 
 class Receiver:

@@ -6,8 +6,9 @@ from tests.support.commerce.cloud_shop import CREDENTIALS
 from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.meta_webhooks import change, text
 from tests.support.fakes.unreliable_meta import FINAL, TEMPORARY, UnreliableMeta
-from tests.support.servers.stack import LONG_LEASES, Stack, a_product, until
+from tests.support.servers.stack import LONG_LEASES, Stack, a_product
 from tests.support.servers.up import ai_platform
+from tests.support.waiting import until
 
 PHONES = [f"62813000001{number:02}" for number in range(12)]
 _BUSY = """

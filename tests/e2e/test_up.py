@@ -9,7 +9,6 @@ import socket
 import stat
 import subprocess
 import tempfile
-import time
 import urllib.error
 import urllib.request
 from collections.abc import Iterator
@@ -24,6 +23,7 @@ from ai_platform.embedded.data_dir import runtime_dir
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.processes import commands, wait_until_gone
 from tests.support.servers.up import COMMAND, Up, ai_platform, clean_environment
+from tests.support.waiting import until_sync
 
 _FACTS = {
     "base_url",
@@ -76,16 +76,11 @@ def _assert_audited(data_dir: Path) -> None:
     assert "No violations found" in told.stdout
 
 
-def _wait_for_ready(url: str, *, timeout: float = 60.0) -> None:
-    deadline = time.monotonic() + timeout
-    while True:
-        try:
-            if _status(f"{url}/ready") == 200:
-                return
-        except OSError:
-            pass
-        assert time.monotonic() < deadline, f"{url} did not come back"
-        time.sleep(0.1)
+def _is_ready(url: str) -> bool:
+    try:
+        return _status(f"{url}/ready") == 200
+    except OSError:
+        return False
 
 
 @pytest.fixture(scope="module")
@@ -330,12 +325,9 @@ def test_it_stops_in_order_though_nobody_reads_what_it_says(used: Path) -> None:
     try:
         assert process.stdout is not None
         process.stdout.close()
-        deadline = time.monotonic() + 60
-        while not (used / "run.json").exists():
-            assert time.monotonic() < deadline
-            time.sleep(0.1)
+        until_sync((used / "run.json").exists)
         process.send_signal(signal.SIGTERM)
-        assert process.wait(40) == 0
+        assert process.wait() == 0
     finally:
         process.kill()
         process.wait()
@@ -385,10 +377,7 @@ def test_a_supervisor_killed_while_it_starts_leaves_nothing_behind(folder: Path)
     data_dir = folder / "early"
     for moment in ("credentials.json", "logs/worker.log"):
         with Up(data_dir) as up:
-            deadline = time.monotonic() + 60
-            while not (data_dir / moment).exists():
-                assert time.monotonic() < deadline
-                time.sleep(0.01)
+            until_sync((data_dir / moment).exists)
             up.stop(signal.SIGKILL, timeout=5)
         gone = wait_until_gone(str(data_dir), str(runtime_dir(data_dir)), timeout=10)
         assert gone == {}, moment
@@ -402,11 +391,11 @@ def test_crashed_process_is_restarted_and_reported(used: Path) -> None:
         for kind, module in (("worker", "embedded.worker"), ("web", "embedded.web")):
             os.kill(_pid(up.data_dir, module), signal.SIGKILL)
             up.until(f"{kind} ended by SIGKILL")
-            _wait_for_ready(up.base_url)
+            until_sync(lambda: _is_ready(up.base_url))
         postgres = int((up.data_dir / "postgres" / "postmaster.pid").read_text().split()[0])
         os.kill(postgres, signal.SIGKILL)
         up.until("PostgreSQL ended by SIGKILL")
-        _wait_for_ready(up.base_url)
+        until_sync(lambda: _is_ready(up.base_url))
         facts = _facts(up.data_dir)
         products = f"{up.base_url}/v1/crm/tenants/{facts['tenant_id']}/products"
         assert _status(products, facts["api_key"]) == 200

@@ -8,7 +8,8 @@ import httpx2
 from shared.kernel.ids import TenantId
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
-from tests.support.servers.stack import Json, Stack, until
+from tests.support.servers.stack import Json, Stack
+from tests.support.waiting import until
 
 SLUG = "kopi-senja"
 
@@ -38,7 +39,7 @@ async def test_two_settings_and_a_start_connect_a_number(tmp_path: Path) -> None
             (webhook,) = config["webhooks"]
             assert webhook["url"].startswith(f"{stack.base_url}/v1/crm/webhook/whatsapp/")
             await _deliver(webhook, "halo, ada kopi apa?")
-            await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=30)
+            await until(lambda: bool(waha.texts(CUSTOMER)))
 
             assert waha.sent[CUSTOMER][0].session == "default"
             found = await stack.call("GET", f"/v1/crm/tenants/{SLUG}/customers", key=key)

@@ -6,7 +6,8 @@ from tests.support.fakes.fake_biteship import FakeBiteship
 from tests.support.fakes.fake_waha import Hang
 from tests.support.gateway.bookings import COURIER_ACCOUNT
 from tests.support.gateway.packing import PackingShop, ids
-from tests.support.servers.stack import KILL_LEASES, Stack, until
+from tests.support.servers.stack import KILL_LEASES, Stack
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.slow
 

@@ -1,6 +1,5 @@
 """Processes are killed during a broadcast: every recipient ends sent, failed or unknown, once."""
 
-import asyncio
 from collections import Counter
 
 import pytest
@@ -9,7 +8,8 @@ from tests.support import rows
 from tests.support.commerce.subscribers import add_subscribers
 from tests.support.fakes.fake_meta import FakeMeta
 from tests.support.fakes.fake_waha import Hang
-from tests.support.servers.stack import KILL_LEASES, Stack, until
+from tests.support.servers.stack import KILL_LEASES, Stack
+from tests.support.waiting import until
 
 SERVICES = ("commerce-agent", "messenger", "gateway")
 SETTINGS = {
@@ -48,7 +48,6 @@ async def test_50_a_broadcast_survives_kills_and_repeats_nobody(
             found = (await stack.call("GET", url, key=key))["status"]
             if found == "paused":
                 await stack.call("POST", f"{url}/resume", key=key)
-            await asyncio.sleep(0.05)
             return found
 
         async def has_reached(count):

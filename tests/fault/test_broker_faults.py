@@ -20,10 +20,11 @@ from shared.messaging.relay import Relay
 from shared.messaging.topology import BROKER_TIMEOUT_SECONDS, declare, queue_name
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.faults.broker import BROKER_ONLY, EVERY, LEADERLESS, wired
-from tests.support.faults.live_platform import Customers, until
+from tests.support.faults.live_platform import Customers
 from tests.support.queue_bench import SqlBench, open_bench, quick
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests, all_names, installed_broker
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.rabbitmq, pytest.mark.whole]
 
@@ -75,7 +76,7 @@ async def test_row_05_a_killed_broker_costs_no_webhook_and_finds_its_consumers_i
             await asyncio.to_thread(broker.remember)  # a broker at work has had its queues for long
             await asyncio.to_thread(broker.kill)
             await asyncio.to_thread(broker.start)
-            assert await until(bus.is_attached, seconds=BACK) < BACK
+            await until(bus.is_attached, seconds=BACK)
         customers.assert_all_accepted()
         assert len(customers.answers) > 10, "customers wrote during the whole outage"
         await customers.all_answered()
@@ -301,7 +302,7 @@ async def test_row_08_an_alarm_makes_the_relay_wait_and_say_so_and_the_gateway_d
             assert bus.live.logged("hints_not_published")[0]["error"] == "TimeoutError"
             unpublished = await bus.live.count("queue_messages", "attempts = 0")
             assert unpublished == len(customers.answers) - 1
-        assert await customers.are_answered_again(seconds=BACK) < BACK
+        await customers.are_answered_again(seconds=BACK)
         await customers.all_answered()
         await bus.live.rest()
 
@@ -446,8 +447,7 @@ async def _keep_until_thrown_out(broker: RabbitForTests) -> None:
         channel.close_callbacks.add(lambda *_: closed.set())
         await queue.consume(keep)
         await channel.default_exchange.publish(aio_pika.Message(b"kept"), queue.name)
-        async with asyncio.timeout(20):
-            await closed.wait()
+        await closed.wait()
         stack.pop_all()  # what is closed cannot be closed again
 
 
@@ -536,7 +536,7 @@ async def test_purging_every_queue_costs_no_more_than_10_s(
                 if name.startswith(bus.names):
                     await (await channel.get_queue(name, ensure=False)).purge()
         assert (await broker.counts(bus.names[0]))[0] == 0
-        assert await until(is_waiting, seconds=BACK) < BACK
+        await until(is_waiting, seconds=BACK)
 
         thinking.go_on()
         await customers.all_answered()

@@ -10,16 +10,12 @@ from redis.asyncio import Redis
 
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
-from tests.support.faults.live_platform import (
-    Customers,
-    Live,
-    open_live,
-    until,
-)
+from tests.support.faults.live_platform import Customers, Live, open_live
 from tests.support.gateway.app import is_problem
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
+from tests.support.waiting import until
 
 FAULTS = {
     "down": lambda proxy: (proxy.refuse(), proxy.reset()),
@@ -46,7 +42,7 @@ class Wired:
         """The customer writes, and waits for each answer."""
         for text in texts:
             await self.live.receives(self.live.hooks.message(text))
-            await until(lambda said=f"Jawaban untuk: {text}": said in self.live.said(), seconds=60)
+            await until(lambda said=f"Jawaban untuk: {text}": said in self.live.said())
 
     def past(self, text: str) -> list[str]:
         """What had been said before, as the turn knew it that answered ``text``."""

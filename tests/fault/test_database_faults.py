@@ -33,13 +33,13 @@ from tests.support.faults.live_platform import (
     assert_prompt,
     at_work,
     open_live,
-    until,
 )
 from tests.support.faults.whole_path import WholePath, open_path
 from tests.support.gateway.app import is_problem
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.stack import a_product
+from tests.support.waiting import until
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -206,8 +206,8 @@ async def test_row_10_a_restart_is_503_at_once_and_the_pools_are_back_in_5_s(
             await until(lambda: reads[-1].status == 503)
             await start(server)
             before = len(customers.answers)
-            assert await until(lambda: 200 in customers.statuses[before:]) < 5
-            assert await until(lambda: reads[-1].status == 200) < 5
+            await until(lambda: 200 in customers.statuses[before:], seconds=5)
+            await until(lambda: reads[-1].status == 200, seconds=5)
         thinking.go_on()
 
         assert_prompt(customers.answers)
@@ -327,7 +327,7 @@ async def test_row_12_no_transaction_is_open_while_a_model_or_whatsapp_is_waited
     await thinking.entered()
     assert await open_transactions(path) == []
     thinking.go_on()
-    await waha.until(lambda: "sendText" in waha.paths())
+    await until(lambda: "sendText" in waha.paths())
     assert await open_transactions(path) == []
     await settling
     assert path.said() == ["Jawaban untuk: halo"]

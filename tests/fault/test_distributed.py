@@ -26,7 +26,8 @@ from tests.support.servers.fork_server import SERVICES, ForkedService, spawn
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import PostgresForTests
 from tests.support.servers.rabbitmq import RabbitForTests
-from tests.support.servers.stack import KILL_LEASES, Shop, Stack, until
+from tests.support.servers.stack import KILL_LEASES, Shop, Stack
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.rabbitmq
 

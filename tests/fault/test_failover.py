@@ -17,10 +17,11 @@ import pytest
 from ai_platform.embedded.postgres import SUPERUSER
 from ai_platform.embedded.unprivileged import Unprivileged
 from tests.support.faults.broker import BROKER_ONLY, EVERY, LEADERLESS, wired
-from tests.support.faults.live_platform import Customers, open_live, until
+from tests.support.faults.live_platform import Customers, open_live
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import PostgresForTests, installed_bin_dir
 from tests.support.servers.rabbitmq import RabbitForTests, installed_broker
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.whole
 
@@ -76,9 +77,7 @@ async def synchronous_standby(primary, database):
             await admin.execute("ALTER SYSTEM SET synchronous_standby_names = '*'")
             await admin.execute("SELECT pg_reload_conf()")
             is_synchronous = "SELECT bool_or(sync_state = 'sync') FROM pg_stat_replication"
-            async with asyncio.timeout(30):
-                while not await admin.fetchval(is_synchronous):
-                    await asyncio.sleep(0.1)
+            await until(lambda: admin.fetchval(is_synchronous))
         yield standby
     finally:
         standby.stop(immediately=True)

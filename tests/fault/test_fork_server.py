@@ -6,13 +6,13 @@ import random
 import signal
 import sys
 import threading
-import time
 from pathlib import Path
 
 import pytest
 
 from tests.support.servers import fork_server
 from tests.support.servers.fork_server import ForkedService, spawn
+from tests.support.waiting import until_sync
 
 
 def tell() -> None:
@@ -43,18 +43,12 @@ def a_child(tmp_path: Path, function: str, **environment: str) -> ForkedService:
 
 def until_waiting(tmp_path: Path) -> None:
     log = tmp_path / "child.log"  # which the child itself makes
-    end = time.monotonic() + 10
-    while not log.exists() or "waiting" not in log.read_text():
-        assert time.monotonic() < end, "the child never began"
-        time.sleep(0.01)
+    until_sync(lambda: log.exists() and "waiting" in log.read_text())
 
 
 def until_state(pid: int, *wanted: str) -> None:
     """Wait until the kernel calls a process this: S sleeps, T stands still, Z or none is dead."""
-    end = time.monotonic() + 10
-    while _state(pid) not in wanted:
-        assert time.monotonic() < end, f"{pid} is {_state(pid)}, not {wanted}"
-        time.sleep(0.01)
+    until_sync(lambda: _state(pid) in wanted)
 
 
 def _state(pid: int) -> str:

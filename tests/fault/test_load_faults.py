@@ -26,8 +26,9 @@ from tests.support.queue_bench import (
     quick,
 )
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
-from tests.support.servers.stack import Shop, Stack, until
+from tests.support.servers.stack import Shop, Stack
 from tests.support.until_idle import UntilIdle
+from tests.support.waiting import until
 
 SLOTS = 32
 MEGABYTE = 1_048_576
@@ -142,9 +143,9 @@ async def test_32_a_thousand_messages_that_waited_for_a_worker_keep_its_memory_f
                     *(_receives(shop, text, chat) for chat in chats[batch : batch + 50])
                 )
         stack.start("commerce-agent")
-        await waha.until(lambda: len(waha.texts()) >= 50, seconds=120)
+        await until(lambda: len(waha.texts()) >= 50, seconds=120)
         early = _memory(stack.pid("commerce-agent"))
-        await waha.until(lambda: len(waha.texts()) >= 500, seconds=300)
+        await until(lambda: len(waha.texts()) >= 500, seconds=300)
         await until(lambda: _is_empty(stack), seconds=120)
 
         assert [len(waha.texts(chat)) for chat in chats] == [1] * 500
@@ -179,7 +180,7 @@ async def _work_is_done(stack: Stack) -> None:
     """What the gateway has accepted meets the worker that it waited for."""
     stack.start("commerce-agent")
     await stack.ready()
-    await until(lambda: _nothing_is_received(stack), seconds=60)
+    await until(lambda: _nothing_is_received(stack))
 
 
 async def _nothing_is_received(stack: Stack) -> bool:
@@ -279,6 +280,6 @@ async def test_39_five_thousand_silent_connections_keep_nobody_out(
             async def all_are() -> bool:
                 return await _are_hung_up_on(crowd) == 5_000
 
-            await until(all_are, seconds=60)  # they had twenty to say something
+            await until(all_are)  # they had twenty to say something
         assert (await stack.http.get("/health")).status_code == 200
         await _work_is_done(stack)

@@ -19,7 +19,8 @@ from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook
 from tests.support.faults import plants
 from tests.support.servers.fork_server import ForkedService
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
-from tests.support.servers.stack import KILL_LEASES, Shop, Stack, until
+from tests.support.servers.stack import KILL_LEASES, Shop, Stack
+from tests.support.waiting import until
 
 ANSWER = "Siap Kak, ada yang bisa dibantu?"
 PLANTS = plants.__name__
@@ -78,7 +79,7 @@ async def _is_done(shop: Shop) -> bool:
 
 async def _answered_once(shop: Shop, waha: FakeWaha, *, messages: int = 1) -> None:
     """The end that every death must lead to."""
-    await waha.until(lambda: bool(waha.texts()), seconds=40)
+    await until(lambda: bool(waha.texts()))
     await until(lambda: _is_done(shop))
     assert waha.texts(CUSTOMER) == [ANSWER]
     assert waha.paths("sendText") == ["sendText"]
@@ -213,7 +214,7 @@ async def test_31_a_message_that_kills_its_process_is_parked_after_three_and_tak
     listed = await shop.call("GET", "/dead-letters")
     assert [letter["code"] for letter in listed["data"]] == ["attempts_spent"]
     await shop.receives(shop.hooks.message("halo lagi"))
-    await waha.until(lambda: waha.texts(CUSTOMER) == [ANSWER], seconds=40)
+    await until(lambda: waha.texts(CUSTOMER) == [ANSWER])
     stack.kill("commerce-agent")
     stack.start("commerce-agent")
 
@@ -247,10 +248,10 @@ async def test_34_told_to_end_while_the_model_thinks_the_turn_goes_back(
 
     assert await _rows(shop, "queue_messages", "lease_id IS NOT NULL") == 0
     assert await _rows(shop, "queue_messages", "attempts > 0") == 0
-    await waha.until(lambda: waha.texts(quick) == [ANSWER], seconds=20)
+    await until(lambda: waha.texts(quick) == [ANSWER])
     assert waha.texts(other) == []
     stack.start("commerce-agent")
-    await waha.until(lambda: waha.texts(other) == [ANSWER], seconds=40)
+    await until(lambda: waha.texts(other) == [ANSWER])
     await until(lambda: _is_done(shop))
     assert len(llm.requests) == 3
     assert await _rows(shop, "turns") == 2
@@ -279,7 +280,7 @@ async def test_34_told_to_end_during_a_send_it_leaves_once(
     shop = await stack.a_shop("kopi", llm=llm, waha=waha)
     waha.fault("/api/sendText", Delay(0.4) if answers else HangingCall(done=True))
     await shop.receives(shop.hooks.message("halo"))
-    await waha.until(lambda: "sendText" in waha.paths(), seconds=40)
+    await until(lambda: "sendText" in waha.paths())
     await _ends_in_time(stack, "messenger")
 
     states = {"sent"} if answers else {"sending", "unknown"}
@@ -334,7 +335,7 @@ async def test_37_a_worker_that_stood_still_past_its_lease_commits_nothing(
         before = await _journal(shop)
     # awake again and alone, it takes work as ever: what it had in hand is behind it
     await shop.receives(shop.hooks.message("halo", chat="6281230000702@c.us"))
-    await waha.until(lambda: len(waha.texts()) == 2, seconds=40)
+    await until(lambda: len(waha.texts()) == 2)
     assert await _journal(shop) == before
     assert waha.texts() == [ANSWER, ANSWER]
     assert len(llm.requests) == 3
@@ -359,14 +360,14 @@ async def test_37_a_messenger_that_stood_still_during_its_call_changes_nothing_a
     shop = await stack.a_shop("kopi", llm=llm, waha=waha)
     waha.fault("/api/sendText", Delay(0.5))
     await shop.receives(shop.hooks.message("halo"))
-    await waha.until(lambda: "sendText" in waha.paths(), seconds=40)
+    await until(lambda: "sendText" in waha.paths())
     with _standing_still(stack, "messenger"), _another(stack, "messenger"):
         await _leases_run_out(shop)
         await _answered_once(shop, waha)
         before = await _first_send(shop)
     # awake again and alone, it sends as ever: what it had in hand is behind it
     await shop.receives(shop.hooks.message("halo", chat="6281230000704@c.us"))
-    await waha.until(lambda: len(waha.texts()) == 2, seconds=40)
+    await until(lambda: len(waha.texts()) == 2)
     await until(lambda: _is_done(shop))
     assert await _first_send(shop) == before
     assert (before["state"], before["claim_no"]) == ("sent", 1)
@@ -441,7 +442,7 @@ async def _are_left_alone(db: TestDatabase) -> bool:
 
 
 async def _answered_once_each(shop: Shop, waha: FakeWaha, *chats: str) -> None:
-    await waha.until(lambda: all(waha.texts(chat) for chat in chats), seconds=40)
+    await until(lambda: all(waha.texts(chat) for chat in chats))
     await until(lambda: _is_done(shop))
     assert [waha.texts(chat) for chat in chats] == [[ANSWER]] * len(chats)
     assert await _rows(shop, "turns") == len(chats)
@@ -474,7 +475,7 @@ async def test_40_two_of_every_service_have_effects_once(
     with _another(stack, "commerce-agent", "messenger"):
         for service in ("commerce-agent", "messenger"):
             stack.start(service)
-        await waha.until(lambda: all(waha.texts(chat) for chat in chats), seconds=40)
+        await until(lambda: all(waha.texts(chat) for chat in chats))
         await until(lambda: _is_done(shop))
 
     assert [waha.texts(chat) for chat in chats] == [[ANSWER]] * 4

@@ -21,7 +21,8 @@ from tests.support.fakes.scripted_agent import is_away, says
 from tests.support.faults import plants
 from tests.support.faults.whole_path import WholePath, open_path
 from tests.support.servers.postgres import PostgresForTests
-from tests.support.servers.stack import Stack, until
+from tests.support.servers.stack import Stack
+from tests.support.waiting import until
 
 TEN_MINUTES = 600.0
 _NOW = timedelta(0)
@@ -66,10 +67,10 @@ async def test_30_processes_ten_minutes_apart_answer_everything_once_and_in_orde
             chats = [f"62812300009{number:02}@c.us" for number in range(3)]
             for chat in chats:
                 await shop.receives(shop.hooks.message("satu", chat=chat))
-            await waha.until(lambda: all(len(waha.texts(c)) == 1 for c in chats), seconds=40)
+            await until(lambda: all(len(waha.texts(c)) == 1 for c in chats))
             for chat in chats:
                 await shop.receives(shop.hooks.message("dua", chat=chat))
-            await waha.until(lambda: all(len(waha.texts(c)) == 2 for c in chats), seconds=40)
+            await until(lambda: all(len(waha.texts(c)) == 2 for c in chats))
             await until(lambda: _nothing_left(stack))
 
         assert len(llm.requests) == 6

@@ -1,7 +1,6 @@
 """WAHA faults: refused sends, a signed-out phone, unknown outcomes, and slow or missing
 responses."""
 
-import asyncio
 from collections.abc import AsyncIterator
 from datetime import timedelta
 from typing import Any
@@ -16,6 +15,7 @@ from tests.support.fakes.fake_waha import Drip, FakeWaha, Fault, Hang, Reset, St
 from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, Engine, file
 from tests.support.faults.whole_path import WholePath, open_path
 from tests.support.servers.postgres import PostgresForTests
+from tests.support.waiting import until
 
 CHATS = tuple(f"62812300004{number:02}@c.us" for number in range(3))
 ANSWER = "Jawaban untuk: halo"
@@ -211,9 +211,7 @@ async def test_24_the_end_is_the_same_whenever_the_echo_comes(
     if echo != "never":
         await path.reports(before_answer=echo == "before the answer")
     await _asks(path)
-    async with asyncio.timeout(10):
-        while echo != "never" and len(path.waha.echoes) < 4:
-            await asyncio.sleep(0.01)
+    await until(lambda: echo == "never" or len(path.waha.echoes) >= 4)
     await path.settle()
 
     send = await _send(path)

@@ -18,7 +18,7 @@ from tests.images.network import own_network
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
 from tests.support.servers import compose
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.whole
 
@@ -135,7 +135,7 @@ async def _sell(
         httpx2.URL(webhook["url"]).path, content=message.body, headers=message.headers
     )
     assert told.status_code == 200, told.text
-    await waha.until(lambda: bool(waha.texts(CUSTOMER)), seconds=60)
+    await until(lambda: bool(waha.texts(CUSTOMER)))
 
     job = {"prompt": "What is the capital of Japan?", "config_name": "offline"}
     done = await _call(http, "POST", "/v1/jobs?wait=30", key, job)

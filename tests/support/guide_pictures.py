@@ -12,8 +12,9 @@ from ai_platform.embedded.data_dir import DataDir
 from shared.kernel.demo import CLOTHES_SHOP
 from tests.support.browser import looking
 from tests.support.console import page_problems, sign_in
-from tests.support.servers.stack import PASSWORD, until
+from tests.support.servers.stack import PASSWORD
 from tests.support.servers.up import ai_platform
+from tests.support.waiting import until
 
 SCREEN = {"width": 390, "height": 700}
 _PHONE = {"viewport": SCREEN, "device_scale_factor": 2, "locale": "id-ID", "has_touch": True}

@@ -4,13 +4,15 @@ import asyncio
 from typing import Any
 
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
+
+_BLOCKED = (
+    "SELECT count(*) FROM pg_stat_activity"
+    " WHERE datname = current_database() AND wait_event_type = 'Lock'"
+)
 
 
 async def until_blocked(db: TestDatabase, other: "asyncio.Future[Any]") -> None:
     """Return when a session of this database waits for a lock, or the other side has ended."""
-    async with asyncio.timeout(10), db.admin() as connection:
-        while not other.done() and not await connection.fetchval(
-            "SELECT count(*) FROM pg_stat_activity"
-            " WHERE datname = current_database() AND wait_event_type = 'Lock'"
-        ):
-            await asyncio.sleep(0.01)
+    async with db.admin() as connection:
+        await until(lambda: other.done() or connection.fetchval(_BLOCKED))

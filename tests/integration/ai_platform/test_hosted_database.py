@@ -1,6 +1,5 @@
 """A hosted PostgreSQL works with the URL that its provider hands out, and without a superuser."""
 
-import asyncio
 import subprocess
 from uuid import uuid4
 
@@ -48,7 +47,7 @@ async def use_every_connection(url, owner_url):
             await inbox.accept(event)
         [(role,)] = await QueueConnection(database).fetch(Prepared(select(func.current_user())))
         assert role == "platform_relay"
-        await asyncio.wait_for(waker.listening.wait(), 30)
+        await waker.listening.wait()
     assert (await run_audit(owner_url, None)).tenants == {}
     assert "connects" in repr(await check_database(url))
     assert "the newest" in repr(await check_schema(owner_url))

@@ -192,7 +192,7 @@ def test_a_server_whose_supervisor_is_gone_is_ended_first(folder: Path) -> None:
     second = EmbeddedPostgres(folder / "data")
     second.start()
     assert first.process is not None
-    assert first.process.wait(5) == 0
+    assert first.process.wait() == 0
     assert second.process is not None
     assert second.process.poll() is None
     second.stop()
@@ -215,7 +215,7 @@ async def test_root_runs_it_as_nobody_where_namespaces_are_refused(
         assert Path(f"/proc/{server.process.pid}").stat().st_uid != 0
         assert await _ask(server, "SELECT 1") == 1
         os.kill(server.process.pid, signal.SIGINT)
-        assert server.process.wait(10) == 0
+        assert server.process.wait() == 0
     finally:
         server.stop()
         shutil.rmtree(server.socket_dir)

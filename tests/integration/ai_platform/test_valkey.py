@@ -49,9 +49,9 @@ async def test_set_get_and_delete(server: EmbeddedValkey) -> None:
 async def test_it_passes_messages_on(server: EmbeddedValkey) -> None:
     async with Redis.from_url(server.url) as redis, redis.pubsub() as subscription:
         await subscription.subscribe("topic")
-        assert await subscription.get_message(timeout=5) is not None  # that we listen
+        assert await subscription.get_message(timeout=None) is not None  # that we listen
         assert await redis.publish("topic", b"hello") == 1
-        message = await subscription.get_message(timeout=5)
+        message = await subscription.get_message(timeout=None)
         assert message is not None
         assert message["data"] == b"hello"
 
@@ -78,7 +78,7 @@ async def test_a_new_start_ends_what_was_left_behind(folder: Path) -> None:
     second = EmbeddedValkey(folder, folder)
     second.start()
     assert first.process is not None
-    assert first.process.wait(5) == 0
+    assert first.process.wait() == 0
     async with Redis.from_url(second.url) as redis:
         assert await redis.ping()
     second.stop()

@@ -17,8 +17,9 @@ from tests.support.gateway.app import settings_for
 from tests.support.servers.compose import OURS, ROOT, load, read_env_file
 from tests.support.servers.ports import free_port
 from tests.support.servers.programs import program
-from tests.support.servers.stack import a_product, until
+from tests.support.servers.stack import a_product
 from tests.support.servers.up import COMMAND, ai_platform, clean_environment
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.slow
 
@@ -110,7 +111,7 @@ async def https(config, test_database, tmp_path):
 
     async with AsyncExitStack() as stack:
         serving = asyncio.create_task(serve(settings, stop))
-        stack.push_async_callback(asyncio.wait_for, serving, 20)
+        stack.push_async_callback(lambda: serving)
         stack.callback(stop.set)
         caddy = await asyncio.create_subprocess_exec(
             *(program("caddy"), "run", "--config", caddyfile), env={"HOME": str(tmp_path)}
@@ -183,9 +184,8 @@ async def test_an_owner_opens_her_shop_through_caddy(https, test_database, tmp_p
         product = a_product("Gamis", 100_000)
         made = await https.post("/v1/crm/tenants/rina/products", json=product, headers=bearer)
         assert made.is_success, made.text
-        async with asyncio.timeout(20):
-            while await anext(lines) != "event: changed":
-                pass
+        while await anext(lines) != "event: changed":
+            pass
 
     seen = await test_database.fetch("SELECT DISTINCT address FROM audit_log WHERE address <> ''")
     assert [row["address"] for row in seen] == [VISITOR]

@@ -1,11 +1,10 @@
 """While the database is away the gateway says so and accepts nothing; then it goes on by itself."""
 
-import asyncio
-
 import pytest
 
 from tests.support.gateway.app import a_key, a_shop, an_event, is_problem, running, settings_for
 from tests.support.servers.postgres import PostgresForTests
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.slow
 
@@ -39,11 +38,12 @@ async def test_an_outage_is_503_with_retry_after_and_ends_by_itself() -> None:
             assert (await http.get("/health")).status_code == 200
 
             server.server.start()
-            async with asyncio.timeout(20):
-                while (
-                    await http.post(shop.webhook, content=lost, headers=shop.signed(lost))
-                ).status_code != 200:
-                    await asyncio.sleep(0.1)
+
+            async def is_accepted():
+                response = await http.post(shop.webhook, content=lost, headers=shop.signed(lost))
+                return response.status_code == 200
+
+            await until(is_accepted)
             assert (await http.get("/ready")).status_code == 200
             rows = await database.fetch("SELECT body FROM inbox_events")
             assert {bytes(row["body"]) for row in rows} == {body, lost}

@@ -10,6 +10,8 @@ from gateway.interface.http.protocol import BoundedHttp
 from gateway.main import serve
 from shared.config.settings import HttpSettings
 from tests.support.gateway.app import settings_for
+from tests.support.servers.ports import is_listening
+from tests.support.waiting import until
 
 
 def test_the_default_outlasts_caddys_two_minutes():
@@ -59,11 +61,5 @@ async def test_a_client_that_is_still_uploading_receives_the_whole_refusal(port)
 
 
 async def _wait_until_listening(port, serving):
-    while not serving.done():
-        try:
-            _, writer = await asyncio.open_connection("127.0.0.1", port)
-        except ConnectionRefusedError:
-            await asyncio.sleep(0.05)
-        else:
-            return writer.close()
-    raise AssertionError("the gateway stopped")
+    await until(lambda: serving.done() or is_listening(port))
+    assert not serving.done(), "the gateway stopped"

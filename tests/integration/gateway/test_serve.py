@@ -83,7 +83,7 @@ async def test_a_chat_tells_of_typing_and_of_changes(
         phone = await a_phone(http, shop)
         address = phone.rpartition("/")[2]
         topic = f"chat:{shop.id}:{shop.channel_id}:{address}"
-        async with stream_of(http, f"{phone}/events") as events, asyncio.timeout(20):
+        async with stream_of(http, f"{phone}/events") as events:
             assert await anext(events) == ("changed", {})
             typing = asyncio.create_task(_keep_typing(cache, topic))
             try:

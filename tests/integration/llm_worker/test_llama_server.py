@@ -21,6 +21,7 @@ from llm_worker.infrastructure.llm.model_call import ModelCaller
 from llm_worker.infrastructure.llm.probe import round_trip
 from llm_worker.infrastructure.llm.structured import OutputSchema
 from tests.support.servers.ports import free_port
+from tests.support.waiting import until
 
 SERVER, MODEL, TEMPLATE = (
     os.environ.get(f"TEST_LLAMA_{name}") for name in ("SERVER", "MODEL", "TEMPLATE")
@@ -45,13 +46,13 @@ async def config():
 
 
 async def _until_ready(server, address):
-    async with httpx2.AsyncClient(trust_env=False) as http, asyncio.timeout(120):
-        while True:
-            assert server.returncode is None, "llama-server has ended"
-            with suppress(httpx2.TransportError):
-                if (await http.get(address)).is_success:
-                    return
-            await asyncio.sleep(0.2)
+    async def is_ready():
+        assert server.returncode is None, "llama-server has ended"
+        with suppress(httpx2.TransportError):
+            return (await http.get(address)).is_success
+
+    async with httpx2.AsyncClient(trust_env=False) as http:
+        await until(is_ready, seconds=120)
 
 
 @pytest.mark.skipif(not (SERVER and MODEL), reason="needs TEST_LLAMA_SERVER and TEST_LLAMA_MODEL")

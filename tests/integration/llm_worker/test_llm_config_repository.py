@@ -35,6 +35,7 @@ from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
 from shared.security.crypto import DecryptionFailed, KeyRing, new_secret_key
 from tests.support import rows
+from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
 
 KEYS = KeyRing(SecretStr(new_secret_key()))
@@ -341,21 +342,15 @@ async def test_tenants_write_no_models_of_the_platform(
     assert await test_database.fetchval("SELECT count(*) FROM llm_configs") == 6
 
 
-async def test_second_concurrent_writer_gets_a_conflict(database: Database, tenant: Tenant) -> None:
+async def test_second_concurrent_writer_gets_a_conflict(
+    database: Database, test_database: TestDatabase, tenant: Tenant
+) -> None:
     async with Transaction(database, tenant.id) as first, Transaction(database, tenant.id) as late:
         one = SqlLLMConfigRepository(first.connection, tenant.id, tenant.cipher)
         two = SqlLLMConfigRepository(late.connection, tenant.id, tenant.cipher)
         assert await one.save(tenant.config()) == 1
         saving = asyncio.create_task(two.save(tenant.config()))
-        await _until_blocked(database)
+        await until_blocked(test_database, saving)
         await first.commit()
         with pytest.raises(LLMConfigChanged):
             await saving
-
-
-async def _until_blocked(database: Database) -> None:
-    """Until another session waits for a row, which only the database knows."""
-    query = "SELECT count(*) FROM pg_locks WHERE NOT granted"
-    async with asyncio.timeout(10), database.engine.connect() as connection:
-        while not (await connection.exec_driver_sql(query)).scalar_one():
-            await asyncio.sleep(0.01)

@@ -31,6 +31,7 @@ from shared.security.addresses import AddressRefused
 from shared.security.outbound import safe_transport
 from tests.support.fakes.fake_llm import FakeLlm
 from tests.support.llm.providers import MakeFactory, Provider
+from tests.support.waiting import until
 
 OFFLINE = LLMConfig(name="offline", provider=ProviderType.OFFLINE, model=ModelName("offline-demo"))
 
@@ -170,9 +171,7 @@ async def test_clients_of_old_keys_make_room_and_are_closed(grace: timedelta) ->
         assert pool.get("p", "https://x", key, build) == key
     assert len(built) == 4
     if not grace:
-        async with asyncio.timeout(20):
-            while not built[0].is_closed:
-                await asyncio.sleep(0)
+        await until(lambda: built[0].is_closed)
         assert not built[3].is_closed
     await pool.aclose()
     assert all(http.is_closed for http in built)
@@ -263,7 +262,6 @@ def _python(script: str, **environment: str) -> str:
         env={**os.environ, **environment},
         capture_output=True,
         text=True,
-        timeout=60,
         check=False,
     )
     assert done.returncode == 0, done.stderr

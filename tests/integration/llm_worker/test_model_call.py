@@ -47,7 +47,7 @@ from shared.kernel.ids import TenantId
 from tests.support.fakes.fake_llm import CallTools, Drip, FakeLlm, Fault, Hang, Raw, Reset, Say
 from tests.support.llm.fake_time import Dice, FakeTime
 from tests.support.llm.providers import KEY, SEARCH, MakeFactory, Provider
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.slow
 
@@ -351,9 +351,7 @@ async def test_a_cancelled_call_is_no_failure(
     provider.llm.rule = lambda _: Hang()
     for number in range(1, 7):
         task = asyncio.create_task(caller.call([provider.config()], QUESTION, deadline=TURN))
-        async with asyncio.timeout(20):
-            while len(provider.llm.requests) < number:
-                await asyncio.sleep(0.001)
+        await until(lambda number=number: len(provider.llm.requests) >= number)
         task.cancel()
         with pytest.raises(asyncio.CancelledError):
             await task
@@ -491,9 +489,7 @@ async def test_retries_of_a_slow_model_leave_the_next_one_its_time(
     """Of 90 s a model that takes its 30 s each time gets two; the third is the fallback's."""
 
     async def hangs(number: int) -> None:
-        async with asyncio.timeout(20):
-            while len(provider.llm.requests) < number:
-                await asyncio.sleep(0.001)
+        await until(lambda: len(provider.llm.requests) >= number)
         time.now += 30
 
     provider.llm.rule = lambda request: Hang() if request.body["model"] == "first" else Say("Ada!")
@@ -560,7 +556,7 @@ async def test_calls_in_flight_to_one_model_are_bounded_and_the_rest_follow(
     provider.llm.rule = lambda _: Hang() if len(requests) <= 3 else Say("Ada!")
     caller, config = make_caller(llm_provider_concurrency=3), provider.config()
     calls = [asyncio.create_task(caller.call([config], QUESTION, deadline=TURN)) for _ in range(8)]
-    await until(lambda: len(requests) == 3 and _in_flight(provider) == (3, 5), seconds=5)
+    await until(lambda: len(requests) == 3 and _in_flight(provider) == (3, 5))
     another = provider.config(model=ModelName("another"))
     assert (await caller.call([another], QUESTION, deadline=TURN)).text == "Ada!"
     assert len(requests) == 3 + 1
@@ -585,7 +581,7 @@ async def test_a_call_without_a_place_goes_to_the_next_model_and_is_no_retry(
     )
     caller = make_caller(llm_provider_concurrency=1)
     hanging = asyncio.create_task(caller.call([first], QUESTION, deadline=TURN))
-    await until(lambda: len(provider.llm.requests) == 1, seconds=5)
+    await until(lambda: len(provider.llm.requests) == 1)
 
     attempts: list[Attempt] = []
     reply = await caller.call_recorded(

@@ -15,7 +15,7 @@ from tests.support.fakes.fake_llm import CallTools, Drip, Fault, Hang, Raw, Rese
 from tests.support.llm.model_calls import ANSWER, QUESTION, Asking, Text
 from tests.support.llm.model_calls import ask as ask
 from tests.support.llm.providers import SEARCH, Provider
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 
 async def test_every_call_is_an_attempt_of_whoever_asked(ask: Asking, provider: Provider) -> None:
@@ -98,9 +98,8 @@ async def test_garbage_is_asked_for_again(
 async def test_a_byte_a_time_keeps_no_stream_alive(ask: Asking, provider: Provider) -> None:
     provider.llm.rule = lambda request: Drip(ANSWER, 0.05)
     config = provider.config(timeout=timedelta(seconds=0.3))
-    async with asyncio.timeout(20):
-        with pytest.raises(ModelUnavailable):
-            await ask(config, stream=ask.text, max_retries=0)
+    with pytest.raises(ModelUnavailable):
+        await ask(config, stream=ask.text, max_retries=0)
     assert ask.outcomes == ["model_timeout"]
 
 

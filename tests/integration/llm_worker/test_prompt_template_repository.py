@@ -23,6 +23,7 @@ from llm_worker.infrastructure.persistence.prompt_template_repository import (
 from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database
 from shared.persistence.unit_of_work import Transaction
+from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
 
 SEEDED = [
@@ -197,7 +198,7 @@ async def test_second_concurrent_writer_gets_a_conflict(
             working = asyncio.create_task(
                 second.publish("greeting", 3) if late == "publish" else second.save(mine(tenant))
             )
-            await _until_blocked(database)
+            await until_blocked(test_database, working)
             await tx.commit()
             with pytest.raises(VersionTaken):
                 await working
@@ -230,11 +231,3 @@ async def test_the_database_keeps_one_published_version(test_database: TestDatab
             with pytest.raises(asyncpg.UniqueViolationError) as refused:
                 await test_database.execute(insert, new_id(), tenant, version)
             assert refused.value.constraint_name == constraint
-
-
-async def _until_blocked(database: Database) -> None:
-    """Until another session waits for a row, which only the database knows."""
-    query = "SELECT count(*) FROM pg_locks WHERE NOT granted"
-    async with asyncio.timeout(10), database.engine.connect() as connection:
-        while not (await connection.exec_driver_sql(query)).scalar_one():
-            await asyncio.sleep(0.01)

@@ -6,7 +6,7 @@ import os
 import signal
 import subprocess
 import sys
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import timedelta
 from pathlib import Path
@@ -42,6 +42,7 @@ from tests.support.fakes.fake_llm import CallTools, FakeLlm, Fault, Say
 from tests.support.llm.job_path import submit_job
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
+from tests.support.waiting import until
 
 MASTER_KEY = new_secret_key()
 KEYS = KeyRing(SecretStr(MASTER_KEY))
@@ -89,12 +90,6 @@ async def serving(settings: PlatformSettings) -> AsyncIterator[asyncio.Task[None
         await task
 
 
-async def until(holds: Callable[[], Awaitable[bool]]) -> None:
-    async with asyncio.timeout(30):
-        while not await holds():
-            await asyncio.sleep(0.02)
-
-
 async def _alive(run_dir: Path, task: asyncio.Task[None]) -> bool:
     if task.done():
         await task
@@ -118,8 +113,7 @@ async def probe(
     probe_id = uuid4()
     async with open_cache(settings.cache) as cache, cache.subscribe(f"probe:{probe_id}") as told:
         await ask(database, tenant_id, probe_id, {"config": config, "id": str(probe_id)})
-        async with asyncio.timeout(30):
-            announced = await anext(aiter(told))
+        announced = await anext(aiter(told))
         kept = await _kept(cache, probe_id)
     assert kept == announced
     outcome: dict[str, object] = json.loads(announced)
@@ -206,7 +200,7 @@ async def test_a_job_is_done_and_told_while_it_is_written(
         )
         told = []
         topics = topic(tenant, job_id), progress_topic(tenant, job_id)
-        async with cache.subscribe(*topics) as news, asyncio.timeout(30):
+        async with cache.subscribe(*topics) as news:
             async for message in news:
                 told.append(json.loads(message))
                 if told[-1].get("status") == "COMPLETED":
@@ -247,7 +241,7 @@ def test_process_has_a_heartbeat_and_ends_on_sigterm(
     try:
         asyncio.run(_until_beating(tmp_path, process))
         process.send_signal(signal.SIGTERM)
-        output, _ = process.communicate(timeout=30)
+        output, _ = process.communicate()
     finally:
         process.kill()
         process.wait()

@@ -1,6 +1,5 @@
 """The simulated phone: the same path, shown in ``simulator_messages``."""
 
-import asyncio
 import json
 
 import pytest_asyncio
@@ -46,8 +45,7 @@ async def test_a_bubble_appears_on_the_phone(phone: SenderEnv) -> None:
 
     async with phone.cache.subscribe(topic) as messages:
         await phone.work()
-        async with asyncio.timeout(20):
-            told = [json.loads(await anext(messages)) for _ in range(4)]
+        told = [json.loads(await anext(messages)) for _ in range(4)]
 
     assert told == [
         {"type": "changed"},  # seen

@@ -12,6 +12,7 @@ from tests.support import rows
 from tests.support.fakes.fake_waha import Delay, Hang
 from tests.support.fakes.waha_webhooks import CUSTOMER
 from tests.support.messenger import SenderEnv
+from tests.support.waiting import until
 
 
 def at_full_speed(sender_env: SenderEnv, **observability: Path) -> PlatformSettings:
@@ -35,7 +36,7 @@ async def test_it_sends_what_comes_and_stops_when_asked(
         group.create_task(serve(settings, stop))
         for body in ("satu", "dua", "tiga"):
             await rows.a_send(sender_env.db, sender_env.conversation, body=body)
-        await sender_env.waha.until(lambda: len(sender_env.waha.sent[CUSTOMER]) == 3)
+        await until(lambda: len(sender_env.waha.sent[CUSTOMER]) == 3)
         assert (tmp_path / "messenger.heartbeat").exists()
         stop.set()
 
@@ -65,7 +66,7 @@ async def test_three_messengers_keep_every_order_and_repeat_nothing(sender_env: 
     async with asyncio.TaskGroup() as group:
         for _ in range(3):
             group.create_task(serve(at_full_speed(sender_env), stop))
-        await sender_env.waha.until(lambda: len(sender_env.waha.texts()) == 20, seconds=30)
+        await until(lambda: len(sender_env.waha.texts()) == 20)
         stop.set()
 
     for conversation in conversations:
@@ -82,7 +83,7 @@ async def test_a_messenger_that_dies_during_the_call_leaves_one_bubble(
     sender_env.waha.fault("/api/sendText", Hang(done=True))
     (claim,) = await sender_env.queue.claim(Queue.WA_MESSAGES, 1, wait=timedelta(0))
     dying = asyncio.create_task(_handle(sender_env, claim))
-    await sender_env.waha.until(lambda: len(sender_env.waha.sent[CUSTOMER]) == 1)
+    await until(lambda: len(sender_env.waha.sent[CUSTOMER]) == 1)
     dying.cancel()
     await asyncio.gather(dying, return_exceptions=True)
     assert await sender_env.states(send, after) == ["sending", "pending"]

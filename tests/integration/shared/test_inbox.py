@@ -89,8 +89,7 @@ async def test_a_caller_that_fails_when_it_is_told_keeps_nobody_waiting(inbox: I
 
     with capture_logs() as logged:
         inbox.submit(an_event(b"first"), fail)
-        async with asyncio.timeout(10):
-            await inbox.accept(an_event(b"second"))
+        await inbox.accept(an_event(b"second"))
     assert [line["event"] for line in logged] == ["inbox_outcome_not_told"]
 
 
@@ -194,7 +193,7 @@ async def test_an_event_close_behind_another_wakes_the_workers_too(database: Dat
         def wake(self, queue: Queue) -> None:
             woken.put_nowait(queue)
 
-    async with InboxWriter(Database(database.engine, Ears())) as inbox, asyncio.timeout(10):
+    async with InboxWriter(Database(database.engine, Ears())) as inbox:
         for body in (b"first", b"second"):
             await inbox.accept(an_event(body))
             assert await woken.get() is Queue.CRM_TASKS
@@ -249,8 +248,7 @@ async def test_a_lost_connection_is_made_anew_and_a_lost_server_is_said() -> Non
 async def test_an_error_that_nobody_expected_does_not_end_the_inbox(
     inbox: InboxWriter, test_database: TestDatabase
 ) -> None:
-    async with asyncio.timeout(10):
-        with pytest.raises(InboxUnavailable):
-            await inbox.accept(an_event(tenant_id=None))
-        await inbox.accept(an_event())
+    with pytest.raises(InboxUnavailable):
+        await inbox.accept(an_event(tenant_id=None))
+    await inbox.accept(an_event())
     assert await test_database.fetchval("SELECT count(*) FROM inbox_events") == 1

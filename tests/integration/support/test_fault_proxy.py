@@ -12,7 +12,6 @@ import pytest_asyncio
 
 from tests.support.servers.fault_proxy import Direction, FaultProxy
 
-TIMEOUT_SECONDS = 5.0
 SILENCE = 0.15
 
 
@@ -53,20 +52,18 @@ class Client:
         await self.writer.drain()
 
     async def hears(self, count: int) -> bytes:
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            return await self.reader.readexactly(count)
+        return await self.reader.readexactly(count)
 
     async def rest(self) -> bytes:
         """What comes before the reset; anything but a reset fails."""
         received = b""
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            while True:
-                try:
-                    data = await self.reader.read(65536)
-                except ConnectionResetError:
-                    return received
-                assert data, "an orderly end"
-                received += data
+        while True:
+            try:
+                data = await self.reader.read(65536)
+            except ConnectionResetError:
+                return received
+            assert data, "an orderly end"
+            received += data
 
     async def hears_nothing(self) -> bool:
         try:
@@ -84,8 +81,7 @@ async def connected(proxy: FaultProxy) -> AsyncIterator[Client]:
         yield Client(reader, writer)
     finally:
         writer.close()
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            await asyncio.gather(writer.wait_closed(), return_exceptions=True)
+        await asyncio.gather(writer.wait_closed(), return_exceptions=True)
 
 
 @pytest.fixture
@@ -115,14 +111,14 @@ async def test_bytes_pass_both_ways_unchanged(proxy: FaultProxy, echo: Echo) -> 
         saying = asyncio.create_task(client.says(said))
         assert await client.hears(len(said)) == said
         await saying
-    assert await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS) == "closed"
+    assert await echo.ends.get() == "closed"
 
 
 async def test_an_end_of_one_direction_leaves_the_other(proxy: FaultProxy, echo: Echo) -> None:
     async with connected(proxy) as client:
         client.writer.write(b"halo")
         client.writer.write_eof()
-        assert await asyncio.wait_for(client.reader.read(), TIMEOUT_SECONDS) == b"halo"
+        assert await client.reader.read() == b"halo"
 
 
 async def test_a_server_that_is_away_is_a_reset() -> None:
@@ -208,7 +204,7 @@ async def test_reset_aborts_both_ends_and_lets_new_connections_pass(
         assert await client.hears(1) == b"a"
         proxy.reset()
         assert await client.rest() == b""
-    assert await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS) in ("reset", "closed")
+    assert await echo.ends.get() in ("reset", "closed")
     async with connected(proxy) as again:
         await again.says(b"b")
         assert await again.hears(1) == b"b"
@@ -241,7 +237,7 @@ async def test_a_cut_lets_exactly_so_many_bytes_arrive(
         assert await client.hears(4) == b"1234"
         await client.says(b"5678")
         left = await client.rest()
-    await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS)
+    await echo.ends.get()
     if direction == "up":
         assert echo.received == b"before1234567"
     else:
@@ -263,7 +259,7 @@ async def test_a_pattern_that_may_not_pass_never_arrives(
         assert await client.hears(4) == b"COMM"  # not the pattern yet
         await client.says(b"IT;" if split else b" or COMMIT;")
         assert await client.rest() == b""
-    await asyncio.wait_for(echo.ends.get(), TIMEOUT_SECONDS)
+    await echo.ends.get()
     assert echo.received == (b"COMM" if split else b"COMM or ")
     assert proxy.cuts == 1
 

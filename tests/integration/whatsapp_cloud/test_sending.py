@@ -7,6 +7,7 @@ from uuid import uuid4
 from tests.support.fakes.fake_meta import graph_error
 from tests.support.fakes.fake_waha import Delay, Reset, Status
 from tests.support.fakes.meta_webhooks import change, status, text
+from tests.support.waiting import until
 
 
 async def report(shop, send_id, *names, error=131026):
@@ -101,8 +102,11 @@ async def test_a_status_that_overtakes_an_error_response_prevents_the_retry(shop
     shop.meta.fault("/messages", Delay(0), Delay(0), slow_error)
     send_id = await shop.notify()
     sending = asyncio.create_task(shop.send_all())
-    while await shop.send_row(send_id, "state") == ("pending",):
-        await asyncio.sleep(0.01)
+
+    async def is_claimed():
+        return await shop.send_row(send_id, "state") != ("pending",)
+
+    await until(is_claimed)
     await shop.post(change(statuses=[status("wamid.A", "sent", send_id=send_id)]))
     await sending
     await later(shop, 1)

@@ -10,9 +10,9 @@ over the database are the product's own (`ai_platform.audit`); here stand those 
 what went in and what came out.
 """
 
-import asyncio
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from hashlib import sha256
 from uuid import UUID
@@ -27,6 +27,7 @@ from tests.support.fakes.fake_llm import FakeLlm
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.receiver import Receiver
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 _WITH_OPEN_WORK = """
     SELECT tenant_id FROM queue_messages
@@ -152,11 +153,12 @@ class Auditor:
         return [each for each in found if each.rule != "queue-row-open" or left & set(each.ids)]
 
     async def _come_to_rest(self) -> None:
-        loop = asyncio.get_running_loop()
-        end = loop.time() + self.bounds.late.total_seconds()
+        is_idle = f"SELECT NOT EXISTS ({_WITH_OPEN_WORK})"
         async with self._database.admin() as connection:
-            while loop.time() < end and await connection.fetch(_WITH_OPEN_WORK):
-                await asyncio.sleep(0.05)
+            with suppress(TimeoutError):  # the audit names what is still open
+                await until(
+                    lambda: connection.fetchval(is_idle), seconds=self.bounds.late.total_seconds()
+                )
 
     async def violations(self, *, settled: bool = True) -> list[Violation]:
         """What breaks a promise, of the tenants touched since the last call."""

@@ -13,7 +13,6 @@ import asyncio
 import json
 import time
 from collections import defaultdict, deque
-from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from types import TracebackType
@@ -198,7 +197,6 @@ class FakeWaha:
         self._faults: defaultdict[str, deque[Fault]] = defaultdict(deque)
         self._open: set[asyncio.Task[None]] = set()
         self._echo: _Echo | None = None
-        self._changed = asyncio.Condition()
 
     async def __aenter__(self) -> Self:
         self.port = self.port or free_port()
@@ -268,11 +266,6 @@ class FakeWaha:
         """The last segments of all calls in order, or of those with these endings only."""
         names = [call.path.rpartition("/")[2] for call in self.calls]
         return [name for name in names if not endings or name in endings]
-
-    async def until(self, holds: Callable[[], bool], *, seconds: float = 40.0) -> None:
-        """Wait until a call made ``holds`` true; `TimeoutError` after ``seconds``."""
-        async with asyncio.timeout(seconds), self._changed:
-            await self._changed.wait_for(holds)
 
     def echo(
         self,
@@ -347,9 +340,7 @@ class FakeWaha:
             await asyncio.sleep(answer.drip)
 
     async def _answer(self, call: WahaCall, key: str) -> _Answer:
-        async with self._changed:
-            self.calls.append(call)
-            self._changed.notify_all()
+        self.calls.append(call)
         fault = self._next_fault(call.path)
         if fault is None:
             return await self._do(call, key)
@@ -432,9 +423,7 @@ class FakeWaha:
             text=call.json.get("text") or call.json.get("caption"),
             json=call.json,
         )
-        async with self._changed:
-            self.sent[sent.chat].append(sent)
-            self._changed.notify_all()
+        self.sent[sent.chat].append(sent)
         self.history[sent.chat].append(self._own(sent).json["payload"])
         if self._echo is not None and self._echo.before_answer:
             await self._report(self._echo, sent)

@@ -117,14 +117,14 @@ class Barrier:
 
     async def entered(self) -> None:
         """Return when the run has come here."""
-        await asyncio.wait_for(self._entered.wait(), 10)
+        await self._entered.wait()
 
     def go_on(self) -> None:
         self._released.set()
 
     async def here(self) -> None:
         self._entered.set()
-        await asyncio.wait_for(self._released.wait(), 30)
+        await self._released.wait()
 
 
 def waits(barrier: Barrier, then: Behaviour = echo) -> Behaviour:

@@ -9,10 +9,11 @@ from shared.config.settings import QueueSettings
 from shared.messaging.port import Queue
 from shared.messaging.topology import queue_name
 from tests.support.fakes.fake_waha import FakeWaha
-from tests.support.faults.live_platform import Live, open_live, until
+from tests.support.faults.live_platform import Live, open_live
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.waiting import until
 
 BROKER_ONLY = timedelta(0)
 """QUEUE_HINT_AFTER_SECONDS with which workers claim only what the broker announces."""

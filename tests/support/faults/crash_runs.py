@@ -12,6 +12,7 @@ for leases, so many go on at once.
 import asyncio
 import itertools
 import json
+import math
 import os
 import shutil
 from collections.abc import AsyncIterator, Mapping, Sequence
@@ -37,7 +38,8 @@ from tests.support.servers.fork_server import ForkedService, spawn
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import PostgresForTests, TestDatabase, plain
 from tests.support.servers.rabbitmq import RabbitForTests
-from tests.support.servers.stack import Shop, Stack, until
+from tests.support.servers.stack import Shop, Stack
+from tests.support.waiting import until
 
 SERVICES = ("gateway", "commerce-agent", "messenger")
 SETTINGS = {
@@ -108,10 +110,8 @@ class Places(asyncio.Semaphore):
 
     async def __aenter__(self) -> None:
         await super().__aenter__()
-        for _ in range(100):
-            if _wanting_to_run() <= _CROWDED:
-                return
-            await asyncio.sleep(0.05)
+        with suppress(TimeoutError):
+            await until(lambda: _wanting_to_run() <= _CROWDED, seconds=5)
 
 
 def _wanting_to_run() -> int:
@@ -364,12 +364,14 @@ class Run:
         await self._come_to_rest()
 
     async def _come_to_rest(self) -> None:
-        loop = asyncio.get_running_loop()
-        end = loop.time() + self._timeout
-        while undone := await self.fetch(_UNDONE):
-            if loop.time() > end:
-                raise AssertionError(f"never done: {[row['what'] for row in undone]}")
-            await asyncio.sleep(0.1)
+        async def is_at_rest() -> bool:
+            return not await self.fetch(_UNDONE)
+
+        try:
+            await until(is_at_rest, seconds=self._timeout)
+        except TimeoutError:
+            undone = [row["what"] for row in await self.fetch(_UNDONE)]
+            raise AssertionError(f"never done: {undone}") from None
 
     # -- what was crossed -----------------------------------------------------------------------
 
@@ -446,12 +448,10 @@ class Run:
             return
         service = self.hit.boundary.service
         [struck] = [p for name, p in self._processes.items() if name.startswith(service)]
-        while not self._has_hit():
-            await asyncio.sleep(0.03)
+        await until(self._has_hit, seconds=math.inf)  # `settled` reports a missed boundary
         match self.hit.mode:
             case Mode.DIE_BEFORE | Mode.DIE_AFTER:
-                while struck.poll() is None:
-                    await asyncio.sleep(0.01)
+                await until(lambda: struck.poll() is not None)
                 self._start(service)
                 await until(self._have_looked)
             case Mode.HANG:

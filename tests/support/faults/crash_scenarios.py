@@ -28,7 +28,7 @@ from tests.support.fakes.fake_llm import CallTools, LlmRequest, Say, Step
 from tests.support.faults.boundaries import Boundary, Mode, Operation
 from tests.support.faults.crash_runs import SERVICES, TIMEOUT_SECONDS, Hit, Run
 from tests.support.llm.job_path import PROMPT, submit_job
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 ANSWER = "Siap kak, sudah dicatat."
 BUBBLES = tuple(

@@ -42,28 +42,13 @@ from tests.support.fakes.scripted_agent import ScriptedAgent
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhook, Webhooks
 from tests.support.gateway.app import PEPPER, running
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
-TIMEOUT_SECONDS = 20.0
 AT_ONCE = 1.0
 """The gateway answers within this time, whatever happens behind it; on a machine as busy as those
 that run tests most of its answers do."""
 ANY_TIMEOUT = 4.0
 """Less than the shortest time that anything behind the gateway is waited for."""
-
-
-async def until(holds: Callable[[], Any], *, seconds: float = TIMEOUT_SECONDS) -> float:
-    """Wait until something is true; after how many seconds it was. ``holds`` may be a coroutine
-    function."""
-    loop = asyncio.get_running_loop()
-    began = loop.time()
-    async with asyncio.timeout(seconds):
-        while True:
-            answer = holds()
-            if asyncio.iscoroutine(answer):
-                answer = await answer
-            if answer:
-                return loop.time() - began
-            await asyncio.sleep(0.02)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -143,13 +128,13 @@ class Live:
         assert isinstance(number, int)
         return number
 
-    async def rest(self, *, seconds: float = TIMEOUT_SECONDS) -> None:
+    async def rest(self) -> None:
         """Wait until no work is left, and let the auditor look."""
 
         async def nothing_left() -> bool:
             return await self.count("queue_messages") == 0
 
-        await until(nothing_left, seconds=seconds)
+        await until(nothing_left)
         await self.auditor.assert_clean()
 
 
@@ -198,10 +183,10 @@ class Customers:
         assert set(self.statuses) == {200}
         assert_prompt(self.answers)
 
-    async def are_answered_again(self, *, seconds: float) -> float:
-        """Wait for the next answer; after how many seconds it was there."""
+    async def are_answered_again(self, *, seconds: float) -> None:
+        """Wait for the next reply, which must come within ``seconds``."""
         before = len(self._live.waha.texts())
-        return await until(lambda: len(self._live.waha.texts()) > before, seconds=seconds)
+        await until(lambda: len(self._live.waha.texts()) > before, seconds=seconds)
 
     async def all_answered(self) -> None:
         """Wait until each has one answer, which may take a dead worker's lease and more."""

@@ -7,7 +7,7 @@ import hmac
 import os
 import secrets
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
@@ -25,7 +25,9 @@ from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security import api_keys
 from shared.security.crypto import KeyRing, read_secret_key
 from shared.security.signatures import hmac_sha512
+from tests.support.servers.ports import is_listening
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 MASTER_KEY = SecretStr(base64.b64encode(os.urandom(32)).decode())
 
@@ -223,17 +225,13 @@ async def serving(settings: PlatformSettings) -> AsyncIterator[tuple[httpx2.Asyn
     url = f"http://127.0.0.1:{settings.http.http_port}"
     try:
         async with httpx2.AsyncClient(base_url=url, trust_env=False) as http:
-            async with asyncio.timeout(20):
-                while not task.done():
-                    with suppress(httpx2.TransportError):
-                        await http.get("/health")
-                        break
-                    await asyncio.sleep(0.05)
+            await until(lambda: task.done() or is_listening(settings.http.http_port))
+            if not task.done():
+                await http.get("/health")
             yield http, stop
     finally:
         stop.set()
-        async with asyncio.timeout(15):
-            await task
+        await task
 
 
 async def a_customer(database: TestDatabase, shop: Shop, name: str, phone: str) -> str:

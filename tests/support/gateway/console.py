@@ -1,6 +1,5 @@
 """Members who use the console over HTTP."""
 
-import asyncio
 import hashlib
 import hmac
 import re
@@ -9,6 +8,7 @@ import pytest_asyncio
 
 from shared.security.crypto import read_secret_key
 from tests.support.gateway.app import PEPPER, a_member
+from tests.support.waiting import until
 
 BROWSER = {"accept": "text/html"}
 
@@ -42,9 +42,11 @@ def field_errors(response):
 
 async def finished(http, address, headers):
     """Wait for an import's pass and return its page."""
-    async with asyncio.timeout(30):
-        while (await http.get(f"{address}/progress", headers=headers)).status_code == 200:
-            await asyncio.sleep(0.1)
+
+    async def has_ended():
+        return (await http.get(f"{address}/progress", headers=headers)).status_code != 200
+
+    await until(has_ended)
     page = await http.get(address, headers=headers)
     assert page.status_code == 200, page.text
     return page.text

@@ -24,7 +24,6 @@ import subprocess
 import sys
 import tempfile
 import threading
-import time
 import traceback
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
@@ -33,6 +32,7 @@ from typing import TYPE_CHECKING, Any, NoReturn
 
 from ai_platform.embedded.child import follow_parent
 from shared.config.env_file import PATH_VARIABLE
+from tests.support.waiting import until_sync
 
 if TYPE_CHECKING:
     from tests.support.faults.boundaries import BoundaryPlan
@@ -101,12 +101,8 @@ class ForkedService:
 
     def wait(self, seconds: float = 30) -> int:
         """Wait for its end. Raises `TimeoutError`."""
-        end = time.monotonic() + seconds
-        while (code := self.poll()) is None:
-            if time.monotonic() > end:
-                raise TimeoutError(f"{self.name} ({self.pid}) still runs after {seconds} s")
-            time.sleep(0.005)
-        return code
+        until_sync(lambda: self.poll() is not None, seconds=seconds)
+        return self._exit[0]
 
     def signal(self, signum: signal.Signals) -> None:
         if self.poll() is None:  # until it is reaped its pid is nobody else's

@@ -4,10 +4,8 @@ import ipaddress
 import os
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
-import time
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from datetime import UTC, datetime, timedelta
@@ -21,7 +19,8 @@ from ai_platform.embedded import child
 from ai_platform.embedded.binaries import postgres_bin_dir
 from ai_platform.embedded.postgres import EmbeddedPostgres
 from ai_platform.embedded.unprivileged import Unprivileged
-from tests.support.servers.ports import free_port
+from tests.support.servers.ports import free_port, is_listening
+from tests.support.waiting import until_sync
 
 PGBOUNCER = shutil.which("pgbouncer", path=f"{os.environ['PATH']}:/usr/sbin")
 
@@ -113,14 +112,8 @@ def pgbouncer(server: HostedPostgres, *, mode: str, passwords: dict[str, str]) -
     argv = [*Unprivileged().prefix, PGBOUNCER, str(config)]
     process = child.spawn(argv, log=log, death_signal=signal.SIGKILL)
     try:
-        while not _is_listening(port):
-            assert process.poll() is None, log.read_text()
-            time.sleep(0.02)
+        until_sync(lambda: process.poll() is not None or is_listening(port))
+        assert process.poll() is None, log.read_text()
         yield port
     finally:
         child.stop(process, signal.SIGKILL, patience=10)
-
-
-def _is_listening(port: int) -> bool:
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0

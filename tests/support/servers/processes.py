@@ -1,8 +1,9 @@
 """Looking at the machine's processes, as Linux shows them."""
 
 import os
-import time
 from pathlib import Path
+
+from tests.support.waiting import until_sync
 
 
 def commands(marker: str) -> dict[int, str]:
@@ -23,9 +24,12 @@ def commands(marker: str) -> dict[int, str]:
 
 def wait_until_gone(*markers: str, timeout: float) -> dict[int, str]:
     """What is still there after ``timeout`` seconds; nothing as soon as all are gone."""
-    deadline = time.monotonic() + timeout
-    while True:
-        left = {pid: told for marker in markers for pid, told in commands(marker).items()}
-        if not left or time.monotonic() > deadline:
-            return left
-        time.sleep(0.05)
+
+    def left() -> dict[int, str]:
+        return {pid: told for marker in markers for pid, told in commands(marker).items()}
+
+    try:
+        until_sync(lambda: not left(), seconds=timeout)
+    except TimeoutError:
+        return left()
+    return {}

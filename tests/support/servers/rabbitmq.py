@@ -12,9 +12,8 @@ import signal
 import socket
 import subprocess
 import tempfile
-import time
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Self
@@ -29,6 +28,7 @@ from shared.messaging.delays import DELAY_TIERS
 from shared.messaging.port import Queue
 from shared.messaging.topology import dead_letter_queue_name, delay_queue_name, queue_name
 from tests.support.servers.ports import free_port
+from tests.support.waiting import until_sync
 
 _BINARIES = ("/usr/lib/rabbitmq/bin", "/usr/lib/rabbitmq/lib/*/sbin", "/opt/rabbitmq/sbin")
 _START_SECONDS = 90.0
@@ -247,11 +247,10 @@ def _answers(port: int, greeting: bytes) -> bool:
 
 
 def _poll(ready: Any, process: subprocess.Popen[bytes], complaint: str) -> None:
-    end = time.monotonic() + _START_SECONDS
-    while not ready():
-        if process.poll() is not None or time.monotonic() > end:
-            raise RuntimeError(complaint)
-        time.sleep(0.1)
+    with suppress(TimeoutError):
+        until_sync(lambda: process.poll() is not None or ready(), seconds=_START_SECONDS)
+    if not ready():
+        raise RuntimeError(complaint)
 
 
 def all_names(settings: QueueSettings) -> list[str]:

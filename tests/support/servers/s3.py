@@ -4,7 +4,6 @@ import json
 import signal
 import subprocess
 import tempfile
-import time
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -14,6 +13,7 @@ from obstore.store import S3Store
 from ai_platform.embedded.child import spawn, stop
 from tests.support.servers.ports import free_port
 from tests.support.servers.programs import program
+from tests.support.waiting import until_sync
 
 BUCKET, KEY, SECRET = "media", "test-key", "test-secret"
 _IDENTITY = {
@@ -64,19 +64,19 @@ def _create_bucket(weed, ports, endpoint):
         client_options={"allow_http": True},
         retry_config={"max_retries": 0},
     )
-    deadline = time.monotonic() + 90
-    while True:
+
+    def is_writable() -> bool:
         try:
             store.put("ready", b"x")
-            return store.delete("ready")
         except (BaseError, OSError):
-            if time.monotonic() > deadline:
-                raise
-        subprocess.run(
-            [weed, "shell", f"-master={master}", f"-filer={filer}"],
-            input=f"s3.bucket.create -name {BUCKET}\n",
-            capture_output=True,
-            text=True,
-            timeout=60,
-        )
-        time.sleep(0.5)
+            subprocess.run(
+                [weed, "shell", f"-master={master}", f"-filer={filer}"],
+                input=f"s3.bucket.create -name {BUCKET}\n",
+                capture_output=True,
+                text=True,
+            )
+            return False
+        return True
+
+    until_sync(is_writable, seconds=90)
+    store.delete("ready")

@@ -11,9 +11,8 @@ PostgreSQL and Valkey are the real ones; services are forked from a process that
 from what a user runs.
 """
 
-import asyncio
 import os
-from collections.abc import AsyncIterator, Callable, Mapping
+from collections.abc import AsyncIterator, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass
 from datetime import timedelta
@@ -45,6 +44,7 @@ from tests.support.servers.fork_server import SERVICES, ForkedService, spawn
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.redis import RedisForTests
+from tests.support.waiting import until
 
 Json = dict[str, Any]
 
@@ -70,24 +70,8 @@ worker, and the work is done twice."""
 KILL_LEASES = {"QUEUE_LEASE_SECONDS": "5", "CONVERSATION_LEASE_SECONDS": "5"}
 """For stacks whose processes are killed under load. A worker that has just started can stall for
 over a second on a busy machine, and each lease that it loses counts as a crash."""
-TIMEOUT_SECONDS = 40.0
 PASSWORD = "kopi susu gula aren"
 """Of everybody who is hired."""
-
-
-async def until(holds: Callable[[], Any], *, seconds: float = TIMEOUT_SECONDS) -> Any:
-    """Wait for what other processes do; returns the first truthy answer.
-
-    ``holds`` may be a coroutine function.
-    """
-    async with asyncio.timeout(seconds):
-        while True:
-            answer = holds()
-            if asyncio.iscoroutine(answer):
-                answer = await answer
-            if answer:
-                return answer
-            await asyncio.sleep(0.03)
 
 
 class Stack:

@@ -16,9 +16,7 @@ def test_the_gateway_loads_no_model_library() -> None:
         "heavy = {'langchain', 'langchain_core', 'langgraph', 'openai', 'anthropic', 'tiktoken'}\n"
         "print(sorted(heavy & {name.partition('.')[0] for name in sys.modules}))"
     )
-    ran = subprocess.run(
-        [sys.executable, "-c", code], capture_output=True, text=True, check=True, timeout=60
-    )
+    ran = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert ran.stdout.strip() == "[]"
 
 
@@ -27,6 +25,5 @@ def test_importing_the_module_reads_no_settings() -> None:
     subprocess.run(
         [sys.executable, "-c", code],
         check=True,
-        timeout=60,
         env={"PATH": "", "HTTP_PORT": "not a number"},
     )

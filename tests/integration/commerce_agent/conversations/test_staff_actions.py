@@ -260,6 +260,6 @@ async def test_watchers_are_told_after_the_commit(chat_env: ChatEnv) -> None:
     topic = f"conversation:{chat_env.tenant}:{conversation_id}"
     async with chat_env.cache.subscribe(topic) as messages:
         await chat_env.people.take_over(chat_env.tenant, conversation_id, actor="rina")
-        assert await asyncio.wait_for(anext(messages), 20) == b'{"type":"changed"}'
+        assert await anext(messages) == b'{"type":"changed"}'
         await chat_env.hears("lagi", chat=CUSTOMER)
-        assert await asyncio.wait_for(anext(messages), 20) == b'{"type":"changed"}'
+        assert await anext(messages) == b'{"type":"changed"}'

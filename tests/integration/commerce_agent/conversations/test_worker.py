@@ -18,6 +18,7 @@ from shared.observability.heartbeat import is_alive
 from tests.support import rows
 from tests.support.commerce.chat import ChatEnv
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 
 def _settings(db: TestDatabase, run_dir: Path | None = None) -> PlatformSettings:
@@ -36,13 +37,13 @@ async def test_a_worker_stores_answers_sweeps_and_stops(chat_env: ChatEnv) -> No
     async with build(settings, chat_env.work, chat_env.agent) as container:
         working = asyncio.create_task(run(container, settings, stop))
         await chat_env.deliver(chat_env.hooks.message("halo"))
-        await _until(chat_env, 1)
+        await until(lambda: chat_env.db.fetchval("SELECT count(*) >= 1 FROM sends"))
         await chat_env.deliver(chat_env.hooks.message("kedua"))
         await chat_env.db.execute("DELETE FROM queue_messages WHERE queue = 'crm_tasks'")
         await chat_env.db.jump(60)  # the event lies in the inbox and nobody knows
-        await _until(chat_env, 2)
+        await until(lambda: chat_env.db.fetchval("SELECT count(*) >= 2 FROM sends"))
         stop.set()
-        await asyncio.wait_for(working, 10)
+        await working
 
     assert await chat_env.bubbles() == ["Jawaban untuk: halo", "Jawaban untuk: kedua"]
     assert await chat_env.count("queue_messages", "lease_id IS NOT NULL") == 0
@@ -54,20 +55,16 @@ async def test_the_process_with_the_offline_model_answers_from_nothing_but_setti
     settings = _settings(test_database, tmp_path)
     stop = asyncio.Event()
     working = asyncio.create_task(serve(settings, stop))
-    async with asyncio.timeout(60):
-        while not is_alive(tmp_path, NAME):
-            assert not working.done(), working.exception()
-            await asyncio.sleep(0.05)
+    await until(lambda: working.done() or is_alive(tmp_path, NAME))
+    assert not working.done(), working.exception()
     tenant = await rows.a_tenant(test_database)
     channel = await rows.a_channel(test_database, tenant)
     conversation = await rows.a_conversation(test_database, tenant, channel)
     await rows.an_inbound(test_database, conversation, body="halo")
     await test_database.jump(60)
-    async with asyncio.timeout(30):
-        while not await test_database.fetchval("SELECT count(*) FROM sends WHERE kind = 'ai'"):
-            await asyncio.sleep(0.05)
+    await until(lambda: test_database.fetchval("SELECT count(*) FROM sends WHERE kind = 'ai'"))
     stop.set()
-    await asyncio.wait_for(working, 30)
+    await working
 
     assert not is_alive(tmp_path, NAME)
 
@@ -79,9 +76,3 @@ def test_importing_the_worker_loads_no_model_library() -> None:
         " ('langchain_core', 'langgraph', 'openai', 'anthropic')))"
     )
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
-
-
-async def _until(chat_env: ChatEnv, sends: int) -> None:
-    async with asyncio.timeout(20):
-        while await chat_env.count("sends") < sends:
-            await asyncio.sleep(0.05)

@@ -11,6 +11,7 @@ from shared.persistence.database import Database
 from tests.support import rows
 from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 
 async def test_concurrent_stores_of_one_message_insert_it_once(
@@ -75,9 +76,9 @@ async def test_a_deletion_that_commits_while_its_message_waits_is_applied(chat_e
 
 async def _until_written(db: TestDatabase) -> None:
     """Return when the first has written and not committed: it holds its table's lock."""
-    async with asyncio.timeout(10), db.admin() as connection:
-        while not await connection.fetchval(
-            "SELECT count(*) FROM pg_locks WHERE relation = 'messages'::regclass"
-            " AND mode = 'RowExclusiveLock'"
-        ):
-            await asyncio.sleep(0.01)
+    locks = (
+        "SELECT count(*) FROM pg_locks WHERE relation = 'messages'::regclass"
+        " AND mode = 'RowExclusiveLock'"
+        " AND database = (SELECT oid FROM pg_database WHERE datname = current_database())"
+    )
+    await until(lambda: db.fetchval(locks))

@@ -14,6 +14,7 @@ from tests.support import rows
 from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.scripted_agent import fails, hands_over, is_away, says
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 TURN = "conversation.turn"
 CHATS = tuple(f"62812300000{number:02}@c.us" for number in range(3))
@@ -128,9 +129,7 @@ async def test_an_unknown_error_three_times_hands_over_and_is_not_silent(chat_en
             rng=_NoWait(),
         )
     )
-    async with asyncio.timeout(30):
-        while not await chat_env.count("dead_letters"):
-            await asyncio.sleep(0.05)
+    await until(lambda: chat_env.count("dead_letters"))
     stop.set()
     await loop
 

@@ -26,6 +26,7 @@ from tests.support import rows
 from tests.support.commerce.chat import ChatEnv, open_chat_env
 from tests.support.fakes.scripted_agent import calls_tool, says
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 TURN = "conversation.turn"
 _LEASE_OVER = 40.0
@@ -518,7 +519,7 @@ async def test_a_lost_lease_stops_the_model_at_once(test_database: TestDatabase)
             "UPDATE conversations SET lease_epoch = lease_epoch + 1, lease_owner = $1",
             rows.new_id(),
         )
-        assert await asyncio.wait_for(turn, 20) == "postponed"
+        assert await turn == "postponed"
         assert await chat_env.bubbles() == []
 
 
@@ -529,9 +530,8 @@ async def test_the_lease_is_renewed_while_the_model_thinks(test_database: TestDa
         turn = chat_env.thinking(await chat_env.claim(TURN))
         await thinking.entered()
         first = (await chat_env.conversation())["lease_until"]
-        async with asyncio.timeout(20):
-            while (await chat_env.conversation())["lease_until"] == first:
-                await asyncio.sleep(0.05)
+        renewed = "SELECT lease_until <> $1 FROM conversations"
+        await until(lambda: chat_env.db.fetchval(renewed, first))
         thinking.go_on()
         assert await turn == "done"
         assert (await chat_env.conversation())["lease_epoch"] == 1

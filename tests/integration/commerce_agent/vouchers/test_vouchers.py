@@ -24,6 +24,7 @@ from commerce_agent.domain.value_objects.pricing import Discount, RefundItems
 from tests.support.commerce.payments import PRICE
 from tests.support.commerce.payments import payment_env as payment_env
 from tests.support.commerce.vouchers import a_basket, a_customer, a_voucher, confirm, shown
+from tests.support.locks import until_blocked
 
 
 async def expired_with_a_link(payment_env):
@@ -103,9 +104,9 @@ async def test_a_use_is_not_counted_while_another_order_holds_the_vouchers_lock(
     async with payment_env.orders.uow(payment_env.tenant_id) as other:
         await other.vouchers.lock(voucher.id)
         waiting = asyncio.create_task(confirm(payment_env, order))
-        done, _ = await asyncio.wait([waiting], timeout=0.3)
+        await until_blocked(payment_env.db, waiting)
+        assert not waiting.done()
 
-    assert not done
     assert (await waiting).status == "confirmed"
 
 

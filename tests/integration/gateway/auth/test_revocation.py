@@ -11,7 +11,8 @@ import pytest_asyncio
 from gateway.interface.http import stream_guard
 from gateway.main import serve
 from tests.support.gateway.app import a_key, a_member, a_shop, is_problem, settings_for
-from tests.support.servers.ports import free_port
+from tests.support.servers.ports import free_port, is_listening
+from tests.support.waiting import until
 
 
 def prefix_of(key):
@@ -47,12 +48,7 @@ async def served(gateway_db):
     settings = settings_for(gateway_db, http_port=port, public_base_url="http://shop.example")
     server = asyncio.create_task(serve(settings, stop))
     async with httpx2.AsyncClient(base_url=f"http://127.0.0.1:{port}", timeout=60) as http:
-        while not server.done():
-            try:
-                await http.get("/health")
-                break
-            except httpx2.ConnectError:
-                await asyncio.sleep(0.05)
+        await until(lambda: server.done() or is_listening(port))
         yield http
     stop.set()
     await server

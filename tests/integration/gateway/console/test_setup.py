@@ -20,7 +20,7 @@ from tests.support.fakes.fake_midtrans import FakeMidtrans
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.gateway.app import PEPPER, a_shop, running, settings_for
 from tests.support.gateway.console import BROWSER, console_member, field_errors
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 PUBLIC = "https://toko.example"
 FORM = {

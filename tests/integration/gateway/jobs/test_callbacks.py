@@ -240,7 +240,7 @@ async def test_unreachable_receiver_is_retried(callback_env: CallbackEnv) -> Non
 
 async def test_slow_response_hits_the_total_timeout() -> None:
     sender = HttpCallbackSender(("127.0.0.1",), timeout=timedelta(seconds=0.5))
-    async with Receiver() as receiver, asyncio.timeout(20):
+    async with Receiver() as receiver:
         receiver.script(Reply(slowly=True))
         answered = await sender.send(receiver.url, {}, b"{}")
     await sender.aclose()
@@ -402,7 +402,7 @@ async def test_receivers_that_hang_do_not_take_the_whole_worker(callback_env: Ca
     )
     telling = [asyncio.create_task(callback_env.do(claim)) for claim in claims]
     for _ in telling:
-        await asyncio.wait_for(asked.acquire(), 10)
+        await asked.acquire()
 
     assert await callback_env.tell() == "postponed"
     answer.set()

@@ -46,7 +46,7 @@ from tests.support.gateway.jobs import ASKED, move, submit
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.slow, pytest.mark.private_database]
 
@@ -79,11 +79,10 @@ async def watching(
 ) -> AsyncIterator[AsyncIterator[JobUpdate]]:
     """The news of a job; they are closed however the block is left, as a disconnect does it."""
     news = watch.stream_updates(shop.id, job, seen=seen, lasting=LONG)
-    async with asyncio.timeout(30):
-        try:
-            yield news
-        finally:
-            await news.aclose()  # type: ignore[attr-defined] # an async generator
+    try:
+        yield news
+    finally:
+        await news.aclose()  # type: ignore[attr-defined] # an async generator
 
 
 async def next_status(news: AsyncIterator[JobUpdate]) -> tuple[str, int]:
@@ -152,8 +151,7 @@ async def test_reconnecting_client_skips_states_already_seen(
     name = topic(shop.id, job.job_id)
     async with watching(a_patient(container), shop, job, seen=status_event_id(job)) as news:
         following = asyncio.ensure_future(anext(news))
-        while not cache._listeners:
-            await asyncio.sleep(0)
+        await until(lambda: cache._listeners)
         await cache.publish(name, reset_notification(1, 1))
         assert await following == TextReset(1, 1)
     await move(gateway_db, str(job.job_id), "PROCESSING", "FAILED")
@@ -223,8 +221,7 @@ async def test_a_watch_ends_itself_and_with_the_process(
     watch = JobWatcher(container.job_looks, container.cache, stopping, poll=LONG)
     async with watching(watch, shop, job) as news:
         assert [type(each) async for each in news] == [StatusUpdate]
-    async with asyncio.timeout(10):
-        assert (await watch.until_ended(shop.id, job, LONG)).status == "QUEUED"
+    assert (await watch.until_ended(shop.id, job, LONG)).status == "QUEUED"
 
 
 async def test_concurrent_waiters_share_their_queries(
@@ -251,8 +248,7 @@ async def test_concurrent_waiters_share_their_queries(
         await cache.publish(progress_topic(shop.id, job.job_id), word)
     await move(gateway_db, str(job.job_id), "COMPLETED")
     await cache.publish(name, status_notification("COMPLETED", 1))
-    async with asyncio.timeout(10):
-        ended = await asyncio.gather(*waiting)
+    ended = await asyncio.gather(*waiting)
     assert {each.result for each in ended} == {"Baik."}
     assert len(opened) <= 4
 
@@ -285,8 +281,7 @@ async def test_early_subscriber_gets_the_ended_job_without_a_query(
         ended = {name: row[name] for name in ENDED} | {"moderation": {"verdict": "allowed"}}
         word = status_notification("COMPLETED", row["run"], ended)
         await cache.publish(topic(shop.id, job_id), word)
-        async with asyncio.timeout(10):
-            told = await watch.until_ended(shop.id, job, LONG, subscription)
+        told = await watch.until_ended(shop.id, job, LONG, subscription)
     assert told == await container.job_looks.get(shop.id, job_id)
 
 
@@ -303,8 +298,7 @@ async def test_watching_outlives_the_database(
         " WHERE datname = current_database() AND usename = 'platform_app'"
     )
     await move(gateway_db, str(job.job_id), "PROCESSING", "COMPLETED")
-    async with asyncio.timeout(20):
-        assert (await waiting).result == "Baik."
+    assert (await waiting).result == "Baik."
 
 
 # over the wire
@@ -348,7 +342,6 @@ async def test_a_job_is_watched_over_http(
     async with (
         serving(settings) as (http, _),
         open_cache(cache_settings) as cache,
-        asyncio.timeout(40),
     ):
         job_id = (await submit(http, key, stream=True))["job_id"]
         async with events_of(http, job_id, key) as events:
@@ -381,12 +374,18 @@ async def test_disconnect_while_waiting_releases_the_idempotency_key(
     """The connection goes away, and the key is free for whoever asks again."""
     settings = settings_for(gateway_db, http_port=free_port())
     key = await a_key(gateway_db, shop) | {"idempotency-key": "once"}
-    async with serving(settings) as (http, _), asyncio.timeout(30):
+    async with serving(settings) as (http, _):
         with pytest.raises(httpx2.ReadTimeout):
             await http.post("/v1/jobs?wait=60", json=ASKED, headers=key, timeout=1)
-        while (again := await http.post("/v1/jobs", json=ASKED, headers=key)).status_code == 409:
+
+        async def answered_again():
+            again = await http.post("/v1/jobs", json=ASKED, headers=key)
+            if again.status_code != 409:
+                return again
             assert again.json()["code"] == "request_in_progress"
-            await asyncio.sleep(0.05)
+            return None
+
+        again = await until(answered_again, seconds=30)  # before the wait's 60 are over
         assert (again.status_code, again.headers["idempotency-replayed"]) == (202, "true")
     count = await gateway_db.fetchval("SELECT count(*) FROM jobs WHERE tenant_id = $1", shop.id)
     assert count == 1
@@ -397,9 +396,8 @@ async def test_a_stop_does_not_wait_for_those_who_wait(
 ) -> None:
     settings = settings_for(gateway_db, http_port=free_port())
     key = await a_key(gateway_db, shop)
-    async with serving(settings) as (http, stop), asyncio.timeout(15):
+    async with serving(settings) as (http, stop), asyncio.timeout(30):  # less than the wait
         waiting = asyncio.create_task(http.post("/v1/jobs?wait=60", json=ASKED, headers=key))
-        while not await gateway_db.fetch("SELECT 1 FROM jobs WHERE tenant_id = $1", shop.id):
-            await asyncio.sleep(0.02)
+        await until(lambda: gateway_db.fetch("SELECT 1 FROM jobs WHERE tenant_id = $1", shop.id))
         stop.set()
         assert (await waiting).json()["status"] == "QUEUED"

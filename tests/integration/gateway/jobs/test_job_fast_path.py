@@ -14,7 +14,7 @@ from tests.support.gateway.app import Shop, a_key
 from tests.support.gateway.webhooks import fast_path as fast_path
 from tests.support.gateway.webhooks import served as served
 from tests.support.servers.postgres import TestDatabase
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 PLAIN = {"content-type": "application/json"}
 OTHERWISE = {"content-type": "application/json; charset=utf-8"}
@@ -125,7 +125,7 @@ async def test_nobody_waits_for_one_who_has_hung_up_and_the_job_stays(
 
     waiting.cancel()
 
-    await until(lambda: _counted(status) == before + 1, seconds=20)
+    await until(lambda: _counted(status) == before + 1)
     assert (client.taken, await client.jobs()) == ([True] if fast_path else [], 1)
 
 

@@ -19,6 +19,7 @@ from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, 
 from tests.support.gateway.jobs import ASKED, move, submit
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
+from tests.support.waiting import until
 
 UNKNOWN = "019ac000-0000-7000-8000-000000000000"
 
@@ -577,12 +578,9 @@ async def connected(
 
 async def waits(db: TestDatabase, shop: Shop) -> str:
     """The id of the shop's only job, as soon as it is there."""
-    async with asyncio.timeout(10):
-        while True:
-            found = await db.fetch("SELECT id FROM jobs WHERE tenant_id = $1", shop.id)
-            if found:
-                return str(found[0]["id"])
-            await asyncio.sleep(0.01)
+    return str(
+        await until(lambda: db.fetchval("SELECT id FROM jobs WHERE tenant_id = $1", shop.id))
+    )
 
 
 async def test_waiting_requests_are_woken_through_the_cache(
@@ -597,9 +595,12 @@ async def test_waiting_requests_are_woken_through_the_cache(
     job_id = await waits(gateway_db, shop)
     getting = asyncio.create_task(http.get(f"/v1/jobs/{job_id}?wait=60", headers=key))
     await move(gateway_db, job_id, "PROCESSING", "COMPLETED")
-    while not (posting.done() and getting.done()):  # a word before they listen is lost
+
+    async def are_woken():  # a notification is lost if it comes before they listen
         await cache.publish(topic(shop.id, UUID(job_id)), status_notification("COMPLETED", 1))
-        await asyncio.sleep(0.02)
+        return posting.done() and getting.done()
+
+    await until(are_woken)
     posted, read = await posting, await getting
     assert (posted.status_code, read.status_code) == (202, 200)
     assert (posted.json()["status"], posted.json()["result"]) == ("COMPLETED", "Baik.")
@@ -613,7 +614,7 @@ async def test_without_a_word_of_the_cache_the_end_is_found_all_the_same(
     posting = asyncio.create_task(http.post("/v1/jobs?wait=60", json=ASKED, headers=key))
     job_id = await waits(gateway_db, shop)
     await move(gateway_db, job_id, "PROCESSING", "COMPLETED")
-    async with asyncio.timeout(20):
+    async with asyncio.timeout(30):  # less than the wait
         assert (await posting).json()["status"] == "COMPLETED"
 
 

@@ -42,6 +42,7 @@ from shared.kernel.ids import TenantId, new_id
 from shared.persistence.database import Database, make_engine
 from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
+from tests.support.locks import until_blocked
 from tests.support.servers.postgres import TestDatabase
 
 OPEN = Callable[[], SqlJobUnitOfWork]
@@ -312,7 +313,7 @@ async def test_unfinished_job_can_be_cancelled(
         async with work() as unit:
             cancelled = await unit.jobs.cancel_job(accepted.job_id)
             await unit.commit()
-        message = orjson.loads(await asyncio.wait_for(anext(told), 10))
+        message = orjson.loads(await anext(told))
 
     assert cancelled.status is JobStatus.CANCELLED
     assert cancelled.finished_at is not None
@@ -330,7 +331,7 @@ async def test_nobody_is_told_of_what_was_not_committed(
         async with work() as unit:
             await unit.jobs.cancel_job(accepted.job_id)
         await cache.publish(topic(tenant, accepted.job_id), b"the end")
-        assert await asyncio.wait_for(anext(told), 10) == b"the end"
+        assert await anext(told) == b"the end"
     assert (await look(accepted.job_id)).status is JobStatus.QUEUED
 
 
@@ -381,13 +382,13 @@ async def test_a_job_that_moved_on_is_not_overwritten(
 
 
 async def test_concurrent_changes_to_a_job_are_serialised(
-    database: Database, work: OPEN, tenant: TenantId
+    test_database: TestDatabase, work: OPEN, tenant: TenantId
 ) -> None:
     accepted = await submit(work)
     async with work() as first, work() as second:
         await first.jobs.cancel_job(accepted.job_id)
         waiting = asyncio.create_task(second.jobs.cancel_job(accepted.job_id))
-        await _until_blocked(database)
+        await until_blocked(test_database, waiting)
         assert not waiting.done()
         await first.commit()
         assert (await waiting).status is JobStatus.CANCELLED
@@ -674,11 +675,3 @@ async def test_a_list_has_limits(work: OPEN) -> None:
                 with pytest.raises(InvalidTimestamp) as refused:
                     await unit.jobs.list_jobs(JobFilter(**{field: datetime.fromisoformat(moment)}))
                 assert refused.value.data == {"field": field}
-
-
-async def _until_blocked(database: Database) -> None:
-    """Until another session waits for a row, which only the database knows."""
-    query = "SELECT count(*) FROM pg_locks WHERE NOT granted"
-    async with asyncio.timeout(10), database.engine.connect() as connection:
-        while not (await connection.exec_driver_sql(query)).scalar_one():
-            await asyncio.sleep(0.01)

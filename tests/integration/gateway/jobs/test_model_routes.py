@@ -17,6 +17,7 @@ from tests.support.gateway.app import Shop, a_key, a_shop, is_problem, running, 
 from tests.support.gateway.jobs import key as key
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.redis import RedisForTests
+from tests.support.waiting import until
 
 SECRET = "sk-sangat-rahasia"
 MINE = {
@@ -252,17 +253,10 @@ async def connected(
 
 
 async def the_probe(db: TestDatabase, shop: Shop) -> dict[str, Any]:
-    async with asyncio.timeout(10):
-        while True:
-            found = await db.fetch(
-                "SELECT queue, kind, payload FROM queue_messages WHERE tenant_id = $1", shop.id
-            )
-            if found:
-                (row,) = found
-                assert (row["queue"], row["kind"]) == ("ai_tasks", "llm.probe")
-                payload: dict[str, Any] = orjson.loads(row["payload"])
-                return payload
-            await asyncio.sleep(0.01)
+    query = "SELECT queue, kind, payload FROM queue_messages WHERE tenant_id = $1"
+    [row] = await until(lambda: db.fetch(query, shop.id))
+    assert (row["queue"], row["kind"]) == ("ai_tasks", "llm.probe")
+    return orjson.loads(row["payload"])
 
 
 @pytest.mark.parametrize("told", [True, False])
@@ -293,7 +287,7 @@ async def test_a_worker_tries_a_model_out(
         await cache.publish(topic, orjson.dumps(outcome))
     else:
         await cache.set(topic, orjson.dumps(outcome), llm_configs.PROBE_TIMEOUT)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(20):  # less than PROBE_TIMEOUT
         answer = await asking
     assert answer.status_code == 200
     error = {"code": outcome.pop("code"), "detail": outcome.pop("detail")}

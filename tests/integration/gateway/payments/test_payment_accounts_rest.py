@@ -17,7 +17,7 @@ from tests.support.gateway.app import (
     settings_for,
 )
 from tests.support.servers.postgres import TestDatabase
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 URL = "/v1/crm/payment-accounts"
 MIDTRANS = {
@@ -115,6 +115,6 @@ async def test_the_settings_make_the_default_tenants_account_once_and_test_asks_
                     said = answer.json()
                     return (account, said) if said["ok"] is ok else None
 
-                account, said = await until(tested, seconds=10)
+                account, said = await until(tested)
         assert (account["name"], account["is_default"]) == ("Midtrans (test)", True)
         assert said == {"ok": True, "code": None, "detail": None}

@@ -55,26 +55,25 @@ class Platform:
     async def work(self):
         """Run the inbox, alert and e-mail tasks. Return the errors; their tasks wait an hour."""
         errors, queue = [], self.agent.work.queue
-        async with asyncio.timeout(30):
-            while True:
-                await self.agent.sweeper.dispatch_alerts()
-                claims = [
-                    claim
-                    for name in (Queue.CRM_TASKS, Queue.WA_MESSAGES)
-                    for claim in await queue.claim(name, 50, wait=timedelta(0))
-                ]
-                for claim in claims:
-                    try:
-                        if claim.kind.startswith(KINDS):
-                            await self.routes[claim.kind].handle(claim)
-                            continue
-                    except DomainError as error:
-                        errors.append(error.code)
-                    await queue.release(claim, delay=timedelta(hours=1))
-                if not claims:
-                    if not await self.db.fetchval(_EVENTS_BEHIND):
-                        return errors
-                    await asyncio.sleep(0.05)
+        while True:
+            await self.agent.sweeper.dispatch_alerts()
+            claims = [
+                claim
+                for name in (Queue.CRM_TASKS, Queue.WA_MESSAGES)
+                for claim in await queue.claim(name, 50, wait=timedelta(0))
+            ]
+            for claim in claims:
+                try:
+                    if claim.kind.startswith(KINDS):
+                        await self.routes[claim.kind].handle(claim)
+                        continue
+                except DomainError as error:
+                    errors.append(error.code)
+                await queue.release(claim, delay=timedelta(hours=1))
+            if not claims:
+                if not await self.db.fetchval(_EVENTS_BEHIND):
+                    return errors
+                await asyncio.sleep(0.05)
 
     async def retry(self):
         await self.db.execute("UPDATE queue_messages SET available_at = now()")

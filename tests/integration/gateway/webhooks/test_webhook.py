@@ -13,6 +13,7 @@ from shared.security.signatures import hmac_sha512
 from tests.support.gateway.app import Shop, a_channel, a_shop, an_event, is_problem
 from tests.support.gateway.webhooks import FORGED, HOSTILE, stored, work
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 
 async def test_a_signed_event_is_stored_byte_for_byte_with_its_work(
@@ -135,11 +136,12 @@ async def test_a_secret_made_after_the_first_look_is_found_within_a_second(
     channel = await a_channel(gateway_db, shop, channel_id=ChannelId(new_id()), secret="baru saja")
     fresh = an_event("dari nomor baru")
     headers = {"x-webhook-hmac": hmac_sha512("baru saja", fresh)}
-    async with asyncio.timeout(8):  # the cached secrets expire after 10
-        while (
-            await http.post(f"{shop.webhook}/{channel}", content=fresh, headers=headers)
-        ).status_code != 200:
-            await asyncio.sleep(0.05)
+
+    async def is_accepted():
+        response = await http.post(f"{shop.webhook}/{channel}", content=fresh, headers=headers)
+        return response.status_code == 200
+
+    await until(is_accepted, seconds=8)  # the cached secrets expire after 10
 
 
 async def test_a_closed_channel_has_no_webhook(

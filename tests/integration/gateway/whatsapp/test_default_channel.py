@@ -22,7 +22,7 @@ from tests.support.gateway.app import (
     settings_for,
 )
 from tests.support.servers.postgres import TestDatabase
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 SERVER = "http://waha.internal:3000"
 
@@ -48,7 +48,7 @@ async def seeded(database: TestDatabase, shop: Shop, *, many: int = 1) -> list[A
         rows = await channels(database, shop)
         return rows if len(rows) == many else []
 
-    rows: list[Any] = await until(found, seconds=10)
+    rows: list[Any] = await until(found)
     return rows
 
 
@@ -118,7 +118,7 @@ async def test_a_changed_key_is_taken_over(gateway_db: TestDatabase, shop: Shop)
         return opened(shop, row) == key
 
     async with build(naming(gateway_db, shop.slug, key="baru"), asyncio.Event()):
-        await until(lambda: has("baru"), seconds=10)
+        await until(lambda: has("baru"))
     async with build(settings_for(gateway_db), asyncio.Event()) as container:
         await default(container, shop, key=None).ensure()
     (after,) = await channels(gateway_db, shop)
@@ -130,7 +130,7 @@ async def test_a_tenant_that_is_made_later_gets_it_without_a_restart(
     gateway_db: TestDatabase, capsys: pytest.CaptureFixture[str]
 ) -> None:
     async with build(naming(gateway_db, "toko-nanti"), asyncio.Event()):
-        await until(lambda: "seeding_waits" in capsys.readouterr().out, seconds=10)
+        await until(lambda: "seeding_waits" in capsys.readouterr().out)
         shop = await a_shop(gateway_db, "toko-nanti")
         await seeded(gateway_db, shop)
 
@@ -142,7 +142,7 @@ async def test_a_name_that_belongs_to_another_server_is_said_and_nothing_changes
         before = await seeded(gateway_db, shop)
     moved = naming(gateway_db, shop.slug, server="http://waha.baru:3000", key="lain")
     async with build(moved, asyncio.Event()):
-        await until(lambda: "seeding_refused" in capsys.readouterr().out, seconds=10)
+        await until(lambda: "seeding_refused" in capsys.readouterr().out)
     assert await channels(gateway_db, shop) == before
 
 

@@ -11,6 +11,7 @@ from tests.support.browser import looking, open_browser
 from tests.support.gateway.app import Shop, a_key, serving, settings_for
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.browser
 
@@ -40,13 +41,11 @@ async def the_shop_says(database: TestDatabase, shop: Shop, text: str) -> None:
 
 
 async def acknowledged(database: TestDatabase, shop: Shop) -> None:
-    async with asyncio.timeout(15):
-        while not await database.fetchval(
-            "SELECT count(*) FROM inbox_events WHERE tenant_id = $1"
-            " AND convert_from(body, 'UTF8') LIKE '%message.ack%'",
-            shop.id,
-        ):
-            await asyncio.sleep(0.05)
+    query = (
+        "SELECT count(*) FROM inbox_events WHERE tenant_id = $1"
+        " AND convert_from(body, 'UTF8') LIKE '%message.ack%'"
+    )
+    await until(lambda: database.fetchval(query, shop.id))
 
 
 async def a_person_takes_over(database: TestDatabase, shop: Shop) -> None:

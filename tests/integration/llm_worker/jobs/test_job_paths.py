@@ -22,7 +22,7 @@ from shared.persistence.unit_of_work import Transaction
 from tests.support import rows
 from tests.support.fakes.fake_llm import CallTools, Drip, Fault, Hang, LlmRequest, Raw, Reset, Say
 from tests.support.llm.job_path import PROMPT, JobPath
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.slow
 

@@ -14,7 +14,7 @@ from shared.cache.port import Cache
 from shared.cache.redis import RedisCache
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.redis import RedisForTests
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 MINUTE = timedelta(minutes=1)
 
@@ -42,9 +42,13 @@ async def test_set_get_and_delete(cache: Cache) -> None:
     await cache.delete("k")
 
 
+async def is_gone(cache: Cache, key: str) -> bool:
+    return await cache.get(key) is None
+
+
 async def delivered(cache: Cache, topic: str, message: bytes) -> None:
     """Publish, and wait until the message is no longer on its way."""
-    async with cache.subscribe("behind") as behind, asyncio.timeout(20):
+    async with cache.subscribe("behind") as behind:
         await cache.publish(topic, message)
         await cache.publish("behind", b"it has passed")
         await anext(behind)
@@ -56,13 +60,12 @@ async def test_subscribers_hear_their_topics_from_now_on(cache: Cache) -> None:
         await cache.publish("c", b"not ours")
         await cache.publish("a", b"1")
         await cache.publish("b", b"2")
-        async with asyncio.timeout(20):
-            assert [await anext(messages), await anext(messages)] == [b"1", b"2"]
+        assert [await anext(messages), await anext(messages)] == [b"1", b"2"]
 
 
 async def test_deferrable_messages_keep_their_order_and_arrive_alone_too(cache: Cache) -> None:
     any_bytes = bytes(range(256)) * 300
-    async with cache.subscribe("a") as messages, asyncio.timeout(20):
+    async with cache.subscribe("a") as messages:
         await cache.publish("a", b"", may_wait=True)
         await cache.publish("a", any_bytes)
         assert [await anext(messages), await anext(messages)] == [b"", any_bytes]
@@ -73,8 +76,7 @@ async def test_deferrable_messages_keep_their_order_and_arrive_alone_too(cache: 
 async def test_every_subscriber_hears_everything(cache: Cache) -> None:
     async with cache.subscribe("a") as one, cache.subscribe("a") as two:
         await cache.publish("a", b"x")
-        async with asyncio.timeout(20):
-            assert (await anext(one), await anext(two)) == (b"x", b"x")
+        assert (await anext(one), await anext(two)) == (b"x", b"x")
 
 
 async def test_many_listen_and_each_hears_its_own(cache: Cache) -> None:
@@ -85,20 +87,17 @@ async def test_many_listen_and_each_hears_its_own(cache: Cache) -> None:
 
     listening: list[int] = []
     hearing = [asyncio.create_task(hear(number)) for number in range(100)]
-    async with asyncio.timeout(20):
-        while len(listening) < 100:
-            await asyncio.sleep(0.01)
-        for number in range(100):
-            await cache.publish(f"t{number}", f"{number}".encode())
-        assert await asyncio.gather(*hearing) == [f"{number}".encode() for number in range(100)]
+    await until(lambda: len(listening) == 100)
+    for number in range(100):
+        await cache.publish(f"t{number}", f"{number}".encode())
+    assert await asyncio.gather(*hearing) == [f"{number}".encode() for number in range(100)]
 
 
 async def test_resubscribing_to_a_topic_receives_messages_again(cache: Cache) -> None:
     for word in (b"1", b"2", b"3"):
         async with cache.subscribe("a") as messages:
             await cache.publish("a", word)
-            async with asyncio.timeout(20):
-                assert await anext(messages) == word
+            assert await anext(messages) == word
         await delivered(cache, "a", b"nobody listens")
 
 
@@ -109,7 +108,7 @@ async def test_a_subscriber_on_a_slow_connection_misses_nothing(redis_server):
         quick = RedisCache(redis_server.url, prefix=prefix)
         async with slow.subscribe("connected"):
             proxy.delay(0.1)
-            async with slow.subscribe("a") as messages, asyncio.timeout(5):
+            async with slow.subscribe("a") as messages:
                 await quick.publish("a", b"at once")
                 assert await anext(messages) == b"at once"
         await slow.aclose()
@@ -136,9 +135,7 @@ async def test_memory_forgets_in_time_and_keeps_to_its_size() -> None:
 async def test_redis_forgets_in_time(redis_server: RedisForTests) -> None:
     cache = RedisCache(redis_server.url, prefix=f"test:{uuid4().hex}:")
     await cache.set("a", b"1", timedelta(milliseconds=1))
-    async with asyncio.timeout(20):
-        while await cache.get("a") is not None:
-            await asyncio.sleep(0)
+    await until(lambda: is_gone(cache, "a"))
     await cache.aclose()
 
 
@@ -161,10 +158,12 @@ async def test_without_a_server_nothing_is_found_and_nothing_fails() -> None:
             await cache.set("k", b"x", MINUTE)
             assert await cache.get("k") == b"x"
             waiting = asyncio.ensure_future(anext(messages))
-            async with asyncio.timeout(15):
-                while not waiting.done():  # until the subscription is back
-                    await cache.publish("t", b"here")
-                    await asyncio.sleep(0.01)
+
+            async def is_subscribed_again():
+                await cache.publish("t", b"here")
+                return waiting.done()
+
+            await until(is_subscribed_again)
             assert waiting.result() == b"here"
         await cache.aclose()
 
@@ -172,7 +171,7 @@ async def test_without_a_server_nothing_is_found_and_nothing_fails() -> None:
 async def test_topics_that_are_always_heard_need_no_subscription() -> None:
     with RedisForTests(private=True) as server:
         cache = RedisCache(server.url, prefix="p:", always="job:*7f")
-        async with Redis.from_url(server.url) as asked, asyncio.timeout(20):
+        async with Redis.from_url(server.url) as asked:
             for _ in range(2):
                 async with cache.subscribe("job:1:7f", "job:2:7f") as ours:
                     async with cache.subscribe("job:1:80") as other:
@@ -218,9 +217,7 @@ async def test_keys_are_listed_by_how_they_begin(cache: Cache) -> None:
     for key in ("a*:1", "a*:2", "ab:3", "b"):
         await cache.set(key, key.encode(), MINUTE)
     await cache.set("a*:gone", b"x", timedelta(milliseconds=1))
-    async with asyncio.timeout(20):
-        while await cache.get("a*:gone") is not None:
-            await asyncio.sleep(0.01)
+    await until(lambda: is_gone(cache, "a*:gone"))
     assert await cache.entries("a*:") == {"a*:1": b"a*:1", "a*:2": b"a*:2"}
     assert len(await cache.entries("")) == 4
 
@@ -228,7 +225,7 @@ async def test_keys_are_listed_by_how_they_begin(cache: Cache) -> None:
 async def test_closing_flushes_pending_publishes(redis_server: RedisForTests) -> None:
     prefix = f"test:{uuid4().hex}:"
     leaving, staying = (RedisCache(redis_server.url, prefix=prefix) for _ in range(2))
-    async with staying.subscribe("t") as received, asyncio.timeout(20):
+    async with staying.subscribe("t") as received:
         for word in (b"1", b"2"):
             await leaving.publish("t", word)
         await leaving.aclose()

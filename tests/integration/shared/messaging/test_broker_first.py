@@ -18,12 +18,12 @@ from shared.persistence.unit_of_work import Transaction
 from tests.support.queue_bench import SqlBench, open_bench, quick
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.rabbitmq
 
 QUEUE = Queue.AI_TASKS
 NEVER = timedelta(minutes=5)
-TIMEOUT_SECONDS = 15
 
 
 @pytest.fixture
@@ -53,16 +53,23 @@ async def idle(
         rabbitmq_server.queues(**quick(queue_poll_seconds=NEVER)) as settings,
         open_bench(test_database, settings) as bench,
     ):
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            while not (await rabbitmq_server.counts(queue_name(settings, QUEUE)))[1]:
-                assert not await bench.queue.claim(QUEUE, 1, wait=timedelta(seconds=0.1))
+        await attach(bench, rabbitmq_server, consumers=1)
         yield bench
+
+
+async def attach(bench: SqlBench, server: RabbitForTests, *, consumers: int) -> None:
+    """Claim from the empty queue until the broker counts this many consumers."""
+
+    async def is_attached() -> bool:
+        assert not await bench.queue.claim(QUEUE, 1, wait=timedelta(seconds=0.1))
+        return (await server.counts(queue_name(bench.settings, QUEUE)))[1] >= consumers
+
+    await until(is_attached)
 
 
 async def start_waiting(bench: SqlBench) -> asyncio.Task[Claim]:
     async def claim() -> Claim:
-        async with asyncio.timeout(TIMEOUT_SECONDS):
-            [claimed] = await bench.queue.claim(QUEUE, 8, wait=NEVER)
+        [claimed] = await bench.queue.claim(QUEUE, 8, wait=NEVER)
         return claimed
 
     waiting = asyncio.create_task(claim())
@@ -94,9 +101,7 @@ async def test_a_retry_travels_through_a_ttl_queue_and_the_dead_letter_exchange(
 
     assert claim.key == str(job_id)
     assert claim.age >= timedelta(seconds=5.7)
-    async with asyncio.timeout(TIMEOUT_SECONDS):
-        while not (expired := [each for each in delivered if "x-death" in each.headers]):
-            await asyncio.sleep(0.05)
+    expired = await until(lambda: [each for each in delivered if "x-death" in each.headers])
     assert row_id(expired[0].body) == claim.id
     assert expired[0].headers["x-first-death-reason"] == "expired"
     assert str(expired[0].headers["x-first-death-queue"]).startswith(
@@ -108,18 +113,15 @@ async def test_a_woken_worker_claims_in_fair_order_not_in_message_order(
     idle: SqlBench, delivered: list[AbstractIncomingMessage]
 ) -> None:
     await idle.put(*(Task(queue=QUEUE, kind="brew", key=f"a{n}") for n in range(6)))
-    async with asyncio.timeout(TIMEOUT_SECONDS):
-        while len(delivered) < 6:
-            await asyncio.sleep(0.05)
-        await idle.put(Task(queue=QUEUE, kind="brew", key="b"), tenant=1)
-        # a row that the relay is writing to would be skipped
-        confirmed = (
-            "SELECT bool_and(published_at IS NOT NULL AND lease_until IS NULL) FROM queue_messages"
-        )
-        while not await idle.test_database.fetchval(confirmed):
-            await asyncio.sleep(0.05)
+    await until(lambda: len(delivered) >= 6)
+    await idle.put(Task(queue=QUEUE, kind="brew", key="b"), tenant=1)
+    # a row that the relay is writing to would be skipped
+    confirmed = (
+        "SELECT bool_and(published_at IS NOT NULL AND lease_until IS NULL) FROM queue_messages"
+    )
+    await until(lambda: idle.test_database.fetchval(confirmed))
 
-    claims = await idle.queue.claim(QUEUE, 2, wait=timedelta(seconds=TIMEOUT_SECONDS))
+    claims = await idle.queue.claim(QUEUE, 2, wait=NEVER)
 
     assert {claim.tenant_id for claim in claims} == set(idle.tenants)
 
@@ -129,9 +131,7 @@ async def test_an_idle_worker_takes_a_task_whose_message_went_to_a_busy_one(
 ) -> None:
     monkeypatch.setattr(rabbitmq, "BROKER_HEAD_START", timedelta(seconds=0.25))
     idle.queue = await idle.another()  # the first one stays attached and claims nothing
-    async with asyncio.timeout(TIMEOUT_SECONDS):
-        while (await rabbitmq_server.counts(queue_name(idle.settings, QUEUE)))[1] < 2:
-            assert not await idle.queue.claim(QUEUE, 1, wait=timedelta(seconds=0.1))
+    await attach(idle, rabbitmq_server, consumers=2)
 
     for key in "ab":  # the broker delivers to its consumers in turn
         waiting = await start_waiting(idle)

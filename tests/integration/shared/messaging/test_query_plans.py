@@ -13,7 +13,7 @@ from shared.persistence.database import Database, open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support.queue_bench import LEASE, SqlBench, add_tenant
 from tests.support.servers.postgres import TestDatabase
-from tests.support.servers.stack import until
+from tests.support.waiting import until
 
 _SCANS = "SELECT seq_scan FROM pg_stat_user_tables WHERE relname = 'queue_messages'"
 _READ_BY_INDEX = """

@@ -15,6 +15,7 @@ from shared.persistence.unit_of_work import Transaction
 from tests.support.queue_bench import add_tenant, quick
 from tests.support.servers.postgres import PostgresForTests, TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.slow
 
@@ -32,7 +33,6 @@ class Barista:
     def __init__(self, work: QueueRuntime) -> None:
         self._work = work
         self.done: Counter[str] = Counter()
-        self.changed = asyncio.Event()
 
     async def handle(self, claim: Claim) -> None:
         async with Transaction(self._work.database, claim.tenant_id) as tx:
@@ -40,13 +40,6 @@ class Barista:
                 raise ClaimLost
             await tx.commit()
         self.done[claim.key] += 1
-        self.changed.set()
-
-    async def until_done(self, count: int) -> None:
-        async with asyncio.timeout(60):
-            while len(self.done) < count:
-                self.changed.clear()
-                await self.changed.wait()
 
 
 async def serve(
@@ -64,7 +57,7 @@ async def brews_everything_once(settings: PlatformSettings, test_database: TestD
         group.create_task(serve(work, barista, settings.queue, stop))
         for number, tenant in enumerate(tenants):
             await put(work, tenant, *(f"{number}-{cup}" for cup in range(30)))
-        await barista.until_done(90)
+        await until(lambda: len(barista.done) >= 90)
         stop.set()
 
     assert set(barista.done.values()) == {1}
@@ -96,16 +89,14 @@ async def test_a_worker_outlives_a_restart_of_its_database() -> None:
             barista = Barista(work)
             group.create_task(serve(work, barista, queue, stop))
             await put(work, tenant, *(f"{cup}" for cup in range(200)))
-            await barista.until_done(20)
+            await until(lambda: len(barista.done) >= 20)
             assert server.server is not None
 
             await asyncio.to_thread(server.server.stop, immediately=True)
             await asyncio.to_thread(server.server.start)
 
             await put(work, tenant, "after")
-            async with asyncio.timeout(60):
-                while await test_database.fetchval("SELECT count(*) FROM queue_messages"):
-                    await asyncio.sleep(0.05)
+            await until(lambda: test_database.fetchval("SELECT count(*) = 0 FROM queue_messages"))
             stop.set()
 
         assert set(barista.done.values()) == {1}

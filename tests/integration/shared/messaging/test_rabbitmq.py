@@ -3,7 +3,7 @@
 import asyncio
 import gc
 import random
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from datetime import UTC, datetime, timedelta
 
@@ -26,6 +26,7 @@ from shared.messaging.topology import (
 from tests.support.queue_bench import SqlBench, open_bench, quick
 from tests.support.servers.postgres import TestDatabase
 from tests.support.servers.rabbitmq import RabbitForTests
+from tests.support.waiting import until
 
 pytestmark = pytest.mark.rabbitmq
 
@@ -39,13 +40,6 @@ def a_task(key: str = "k", **changes: object) -> Task:
 @pytest_asyncio.fixture(loop_scope="session")
 async def name(rabbitmq_bench: SqlBench) -> str:
     return queue_name(rabbitmq_bench.settings, Queue.CRM_TASKS)
-
-
-async def eventually(holds: Callable[[], Awaitable[bool]], *, within: float) -> None:
-    """Ask the broker again and again, as it tells nobody when its counts change."""
-    async with asyncio.timeout(within):
-        while not await holds():
-            await asyncio.sleep(0.05)
 
 
 def a_relay(
@@ -158,8 +152,7 @@ async def test_purged_hints_are_given_again(
         await queue.purge()
     assert await published(rabbitmq_bench) == 20
 
-    async with asyncio.timeout(10):
-        claims = await rabbitmq_bench.claim_all(20)
+    claims = await rabbitmq_bench.claim_all(20)
 
     assert sorted(claim.key for claim in claims) == sorted(f"{n}" for n in range(20))
 
@@ -252,7 +245,7 @@ class SlowBroker:
         await answer
 
     async def asked(self, count: int) -> None:
-        async with asyncio.timeout(10), self._asked:
+        async with self._asked:
             await self._asked.wait_for(lambda: len(self.answers) == count)
 
 
@@ -278,7 +271,7 @@ async def test_the_next_hints_go_out_while_the_last_are_still_unconfirmed(
             is True
         )
 
-    await eventually(confirmed, within=10)
+    await until(confirmed)
     await cancel_and_wait([relaying])
 
 
@@ -379,7 +372,7 @@ async def test_the_hints_of_a_backlog_do_not_come_before_another_tenants_work(
         ready, _ = await rabbitmq_server.counts(name)
         return ready == 0 and await published(bench) == 3 and not await reserved(bench)
 
-    await eventually(all_in_hand, within=15)
+    await until(all_in_hand)
     await bench.put(a_task("b0"), tenant=1)
 
     assert (await bench.claim_one()).key == "b0"
@@ -401,8 +394,8 @@ async def test_a_hint_whose_row_is_being_written_to_is_followed_after_the_others
     async def both() -> bool:
         return await published(rabbitmq_bench) == 2
 
-    await eventually(both, within=15)
-    async with rabbitmq_bench.test_database.admin() as writer, asyncio.timeout(20):
+    await until(both)
+    async with rabbitmq_bench.test_database.admin() as writer:
         async with writer.transaction():
             locked = "SELECT FROM queue_messages WHERE key = 'written to' FOR UPDATE"
             await writer.execute(locked)
@@ -444,7 +437,7 @@ async def test_the_ladder_brings_a_hint_back_after_its_step(
     async def came_back() -> bool:
         return (await rabbitmq_server.counts(name))[0] == 1
 
-    await eventually(came_back, within=10)
+    await until(came_back)
 
 
 async def test_a_consumer_whose_queue_was_deleted_attaches_again(
@@ -460,7 +453,7 @@ async def test_a_consumer_whose_queue_was_deleted_attaches_again(
     async def attached() -> bool:
         return (await rabbitmq_server.counts(name))[1] == 1
 
-    await eventually(attached, within=10)
+    await until(attached)
     await rabbitmq_bench.put(a_task("after"))
     assert (await rabbitmq_bench.claim_one()).key == "after"
 
@@ -489,7 +482,7 @@ async def test_a_broker_that_was_killed_finds_its_consumers_again(
                 return (await server.counts(name))[1] == 1
 
             # the queue may come back without a leader; it is then given up, deleted and made anew
-            await eventually(attached, within=60)
+            await until(attached)
             after = await bench.claim_all(46)
 
     keys = sorted(claim.key for claim in (*before, *after))

@@ -484,8 +484,7 @@ async def test_two_workers_never_share_a_claim(bench: Bench) -> None:
                 assert await bench.finish(claim) is Finish.DELETED
             done.extend(claims)
 
-    async with asyncio.timeout(60):
-        await asyncio.gather(work(bench.queue), work(await bench.another()))
+    await asyncio.gather(work(bench.queue), work(await bench.another()))
 
     assert len({claim.id for claim in done}) == len(done) == 200
     assert {claim.attempts for claim in done} == {0}
@@ -508,7 +507,7 @@ async def test_a_claim_comes_at_once_with_the_commit(
     sql_bench: SqlBench, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The poll is far away: only the wake-up can be this quick."""
-    await asyncio.wait_for(sql_bench.waker.listening.wait(), 10)
+    await sql_bench.waker.listening.wait()
     slow = sql_bench.settings.model_copy(
         update={
             "queue_poll_seconds": timedelta(minutes=5),

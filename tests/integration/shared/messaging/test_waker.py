@@ -22,9 +22,8 @@ async def two(
         open_waker(test_database.settings) as one,
         open_waker(test_database.settings) as other,
     ):
-        async with asyncio.timeout(60):
-            await one.listening.wait()
-            await other.listening.wait()
+        await one.listening.wait()
+        await other.listening.wait()
         yield one, other
 
 
@@ -37,8 +36,7 @@ async def test_a_wake_up_reaches_this_process_and_the_other(
     one.wake(Queue.CRM_TASKS)
 
     assert here.is_set()
-    async with asyncio.timeout(20):
-        await there.wait()
+    await there.wait()
 
 
 async def test_only_who_waits_for_the_queue_is_woken(
@@ -49,8 +47,7 @@ async def test_only_who_waits_for_the_queue_is_woken(
 
     one.wake(Queue.WA_MESSAGES)
 
-    async with asyncio.timeout(20):
-        await right.wait()
+    await right.wait()
     assert not wrong.is_set()
 
 
@@ -66,8 +63,7 @@ async def test_many_wake_ups_are_few_notifications(
             two[0].wake(Queue.CRM_TASKS)
             await asyncio.sleep(0)
         two[0].wake(Queue.AI_TASKS)  # carried after all of the others
-        async with asyncio.timeout(20):
-            await there.wait()
+        await there.wait()
         await listener.execute("SELECT 1")
     finally:
         await listener.close()
@@ -87,13 +83,12 @@ async def test_a_lost_connection_comes_back_and_rouses_everybody(
     )
     one.wake(Queue.CRM_TASKS)
 
-    async with asyncio.timeout(10):
-        await sleeper.wait()  # what may have been said meanwhile
-        await other.listening.wait()
-        await one.listening.wait()
-        sleeper.clear()
-        one.wake(Queue.CRM_TASKS)
-        await sleeper.wait()
+    await sleeper.wait()  # what may have been said meanwhile
+    await other.listening.wait()
+    await one.listening.wait()
+    sleeper.clear()
+    one.wake(Queue.CRM_TASKS)
+    await sleeper.wait()
 
 
 async def test_without_a_server_waking_neither_waits_nor_fails() -> None:

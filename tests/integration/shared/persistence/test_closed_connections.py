@@ -18,6 +18,7 @@ from shared.persistence.database import open_database
 from shared.persistence.unit_of_work import Transaction
 from tests.support.servers.fault_proxy import FaultProxy
 from tests.support.servers.postgres import TestDatabase
+from tests.support.waiting import until
 
 pytestmark = [pytest.mark.slow, pytest.mark.private_database]
 
@@ -52,7 +53,7 @@ async def _says_farewell(proxy: FaultProxy, database: TestDatabase) -> None:
 async def test_a_transaction_begins_on_another_connection(
     proxy: FaultProxy, test_database: TestDatabase
 ) -> None:
-    async with asyncio.timeout(20), open_database(through(proxy, test_database)) as database:
+    async with open_database(through(proxy, test_database)) as database:
         async with Transaction(database, TENANT) as tx:
             await tx.connection.execute(text("SELECT 1"))
         await _says_farewell(proxy, test_database)
@@ -63,7 +64,7 @@ async def test_a_transaction_begins_on_another_connection(
 async def test_connection_lost_during_rollback_raises_nothing(
     proxy: FaultProxy, test_database: TestDatabase
 ) -> None:
-    async with asyncio.timeout(20), open_database(through(proxy, test_database)) as database:
+    async with open_database(through(proxy, test_database)) as database:
         proxy.cut_when(b"ROLLBACK", direction="up", forward=False)
         async with Transaction(database, TENANT) as tx:
             read = (await tx.connection.execute(text("SELECT 3"))).scalar_one()
@@ -77,7 +78,7 @@ async def test_connection_lost_during_rollback_raises_nothing(
 async def test_unresponsive_server_does_not_block_closing(
     proxy: FaultProxy, test_database: TestDatabase
 ) -> None:
-    async with asyncio.timeout(20), open_database(through(proxy, test_database)) as database:
+    async with open_database(through(proxy, test_database)) as database:
         async with Transaction(database, TENANT) as tx:
             await tx.connection.execute(text("SELECT 1"))
         proxy.black_hole()
@@ -89,7 +90,6 @@ async def test_an_event_is_stored_over_another_connection(
     async with (
         open_database(through(proxy, test_database)) as database,
         InboxWriter(database) as inbox,
-        asyncio.timeout(20),
     ):
         for body in (b'{"before":1}', b'{"after":1}', b'{"later":1}'):
             event = InboxEvent(
@@ -107,13 +107,11 @@ async def test_wake_ups_are_carried_over_another_connection(
     async with (
         open_waker(through(proxy, test_database)) as one,
         open_waker(test_database.settings) as other,
-        asyncio.timeout(20),
     ):
         await one.listening.wait()
         await _says_farewell(proxy, test_database)
         one.wake(Queue.CRM_TASKS)
-        while one.listening.is_set():
-            await asyncio.sleep(0.01)
+        await until(lambda: not one.listening.is_set())
         await one.listening.wait()
         await other.listening.wait()
         sleeper = other.subscribe(Queue.AI_TASKS)

@@ -2,6 +2,7 @@
 
 import asyncio
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 from sqlalchemy import text
@@ -111,11 +112,18 @@ async def test_a_task_that_is_due_later_wakes_the_workers_later(database):
         await tx.enqueue(TASK, wake_within=timedelta(milliseconds=50))
         await tx.commit()
     assert database.waker.woken.empty()
-    assert await asyncio.wait_for(database.waker.woken.get(), 10) is Queue.CRM_TASKS
+    assert await database.waker.woken.get() is Queue.CRM_TASKS
 
 
-async def test_a_later_wake_up_joins_an_earlier_one_but_does_not_delay_it(database):
-    for seconds in (3600, 0.05, 0.06, 0.07):
+def test_a_later_wake_up_joins_an_earlier_one_but_does_not_delay_it(monkeypatch):
+    timers = []
+    loop = SimpleNamespace(time=lambda: 100, call_at=lambda at, *_: timers.append(at))
+    monkeypatch.setattr(asyncio, "get_running_loop", lambda: loop)
+    database = Database(engine=None)
+    for seconds in (3600, 5, 6, 7):
         database.wake_within(Queue.CRM_TASKS, timedelta(seconds=seconds))
-    await asyncio.sleep(0.2)
-    assert database.waker.woken.qsize() == 1
+    assert timers == [3700, 105]
+
+    loop.time = lambda: 106
+    database.wake_within(Queue.CRM_TASKS, timedelta(seconds=5))
+    assert timers == [3700, 105, 111]

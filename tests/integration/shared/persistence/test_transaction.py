@@ -127,7 +127,7 @@ async def test_a_cancelled_command_leaves_nothing_to_the_next(
     with pytest.raises(asyncio.CancelledError):
         await task
 
-    async with asyncio.timeout(10), Transaction(opened, TENANT) as tx:
+    async with asyncio.timeout(20), Transaction(opened, TENANT) as tx:  # less than the sleep
         assert (await tx.connection.execute(text("SELECT 'theirs'"))).scalar_one() == "theirs"
         pid = (await tx.connection.execute(text("SELECT pg_backend_pid()"))).scalar_one()
     assert pid != pids[0]

@@ -12,6 +12,7 @@ from shared.waha.parsing import parse_event
 from shared.waha.send import WahaSender
 from tests.support.fakes.fake_waha import Delay, FakeWaha, Hang, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER, ENGINES, SECRET, Webhooks, signed
+from tests.support.waiting import until
 
 
 def test_webhooks_carry_wahas_own_signature() -> None:
@@ -70,6 +71,6 @@ async def test_it_ends_while_a_call_hangs(http: httpx2.AsyncClient) -> None:
     async with FakeWaha() as waha:
         waha.fault("/ping", Hang())
         hanging = asyncio.create_task(http.get(f"{waha.url}/ping"))
-        await waha.until(lambda: bool(waha.calls))
+        await until(lambda: bool(waha.calls))
     with pytest.raises(httpx2.HTTPError):
         await hanging

@@ -1,6 +1,5 @@
 """Publishing a worker's circuit breaker states, and receiving reset requests."""
 
-import asyncio
 from datetime import timedelta
 
 import pytest
@@ -18,6 +17,7 @@ from shared.breakers import RESETS, SNAPSHOT_TTL, read_snapshots, request_reset
 from shared.cache.memory import MemoryCache
 from shared.config.settings import LlmSettings
 from tests.support.llm.fake_time import FakeTime
+from tests.support.waiting import until
 
 SOON = timedelta(seconds=0.2)
 
@@ -89,11 +89,15 @@ async def test_the_board_is_kept_up_to_date(
         "llm_worker.infrastructure.cache.breaker_status.PUBLISH_INTERVAL", timedelta(seconds=0.01)
     )
     cache = MemoryCache()
-    async with BreakerStatusPublisher(cache, circuits, "llm-worker").kept(), asyncio.timeout(20):
+    async with BreakerStatusPublisher(cache, circuits, "llm-worker").kept():
         await broken(circuits, "a")
-        while not (seen := await read_snapshots(cache)) or not seen[0].breakers:
-            await asyncio.sleep(0.01)
-    assert seen[0].breakers[0].state == "open"
+
+        async def published():
+            snapshots = await read_snapshots(cache)
+            return snapshots and snapshots[0].breakers
+
+        breakers = await until(published)
+    assert breakers[0].state == "open"
 
 
 async def test_a_process_with_several_services_has_its_breakers_once() -> None:

@@ -24,11 +24,10 @@ class Listener:
     async def hears(self, count: int) -> list[object]:
         """The next messages: a delta's text, or the attempt that a reset begins."""
         received: list[object] = []
-        async with asyncio.timeout(20):
-            for _ in range(count):
-                told = orjson.loads(await anext(self._news))
-                assert told["run"] == 3
-                received.append(told["text"] if told["type"] == "delta" else told["attempt"])
+        for _ in range(count):
+            told = orjson.loads(await anext(self._news))
+            assert told["run"] == 3
+            received.append(told["text"] if told["type"] == "delta" else told["attempt"])
         return received
 
 

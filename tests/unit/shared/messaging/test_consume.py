@@ -1,7 +1,7 @@
 """The consume loop over a queue in memory: the error's kind decides."""
 
 import asyncio
-from collections.abc import AsyncIterator, Callable, Mapping
+from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from datetime import timedelta
 from typing import Any
@@ -32,6 +32,7 @@ from shared.messaging.port import (
 from shared.persistence.database import Contended
 from shared.persistence.unit_of_work import Transaction
 from tests.support.fakes.memory_queue import MemoryRow, MemoryStore, MemoryTaskQueue
+from tests.support.waiting import until
 
 TENANT = TenantId(new_id())
 QUICK = QueueSettings(
@@ -88,21 +89,21 @@ class Shop:
             yield stop
         finally:
             stop.set()
-            async with asyncio.timeout(10):
-                await working
-
-    async def until(self, holds: Callable[[], bool]) -> None:
-        async with asyncio.timeout(10):
-            while not holds():
-                await asyncio.sleep(0.005)
+            await working
 
     async def pass_time_until_empty(self) -> None:
         """Whenever nobody works, a minute passes."""
-        async with asyncio.timeout(10):
-            while self.store.rows:
-                if self.row().lease_id is None:
-                    self.store.ahead += timedelta(minutes=1)
-                await asyncio.sleep(0.005)
+
+        def is_empty() -> bool:
+            if self.store.rows and self.row().lease_id is None:
+                self.store.ahead += timedelta(minutes=1)
+            return not self.store.rows
+
+        await until(is_empty)
+
+    def is_empty_a_second_later(self) -> bool:
+        self.store.ahead += timedelta(seconds=1)
+        return not self.store.rows
 
     def row(self) -> MemoryRow:
         (row,) = self.store.rows.values()
@@ -127,7 +128,7 @@ async def test_work_is_handled_and_gone(shop: Shop) -> None:
     shop.put("b")
 
     async with shop.open(brew(shop.handler())):
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert [(claim.key, claim.payload) for claim in shop.seen] == [("a", {"cup": 1}), ("b", {})]
     assert shop.letters == []
@@ -151,13 +152,10 @@ async def test_last_tries_run_one_at_a_time_beside_all_other_work(shop: Shop) ->
 
     settings = QUICK.model_copy(update={"worker_concurrency": 5})
     async with shop.open(brew(handle), settings):
-        await shop.until(lambda: len(in_hand) == 3)
+        await until(lambda: len(in_hand) == 3)
         assert in_hand >= {"d", "e"}
         gate.set()
-        async with asyncio.timeout(10):
-            while shop.store.rows:
-                shop.store.ahead += timedelta(seconds=1)
-                await asyncio.sleep(0.005)
+        await until(shop.is_empty_a_second_later)
 
     assert max(map(len, together)) == 1
     assert shop.letters == []
@@ -178,9 +176,9 @@ async def test_no_more_than_the_allowed_number_runs_at_once(shop: Shop) -> None:
         shop.store.finish(claim)
 
     async with shop.open(brew(handle)):
-        await shop.until(lambda: running == 3)
+        await until(lambda: running == 3)
         gate.set()
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert most == 3
 
@@ -199,12 +197,12 @@ async def test_nobody_waits_for_a_neighbours_slow_work(shop: Shop) -> None:
         shop.store.finish(claim)
 
     async with shop.open(brew(handle)):
-        await shop.until(lambda: len(began) == 3)
+        await until(lambda: len(began) == 3)
         shop.put("quick", tenant=TenantId(new_id()))
-        await shop.until(lambda: len(began) == 4)
+        await until(lambda: len(began) == 4)
         assert began == ["slow 0", "slow 1", "slow 2", "quick"]
         gate.set()
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
 
 async def test_slow_work_does_not_hold_up_the_rest(shop: Shop) -> None:
@@ -221,7 +219,7 @@ async def test_slow_work_does_not_hold_up_the_rest(shop: Shop) -> None:
     for n in range(6):
         shop.put(f"{n}")
     async with shop.open(brew(handle)):
-        await shop.until(lambda: len(done) == 6)
+        await until(lambda: len(done) == 6)
         gate.set()
 
     assert done == ["0", "1", "2", "3", "4", "5", "slow"]
@@ -230,7 +228,7 @@ async def test_slow_work_does_not_hold_up_the_rest(shop: Shop) -> None:
 async def test_a_lost_claim_is_left_alone(shop: Shop) -> None:
     shop.put()
     async with shop.open(brew(shop.handler(ClaimLost()), shop.give_up)):
-        await shop.until(lambda: len(shop.seen) == 1)
+        await until(lambda: len(shop.seen) == 1)
 
     assert (shop.row().attempts, shop.row().lease_id) == (0, shop.seen[0].lease_id)
     assert shop.given_up == []
@@ -239,7 +237,7 @@ async def test_a_lost_claim_is_left_alone(shop: Shop) -> None:
 async def test_postponed_work_waits_and_counts_no_attempt(shop: Shop) -> None:
     shop.put()
     async with shop.open(brew(shop.handler(Postpone(timedelta(hours=1))))):
-        await shop.until(lambda: bool(shop.seen) and shop.row().lease_id is None)
+        await until(lambda: bool(shop.seen) and shop.row().lease_id is None)
 
     waits = shop.row().available_at - shop.store.now()
     assert timedelta(minutes=59) < waits <= timedelta(hours=1)
@@ -256,7 +254,7 @@ async def test_postponed_work_waits_and_counts_no_attempt(shop: Shop) -> None:
 async def test_unavailable_error_is_retried_after_its_delay(shop: Shop, error: Exception) -> None:
     shop.put()
     async with shop.open(brew(shop.handler(error), shop.give_up)):
-        await shop.until(lambda: bool(shop.seen) and shop.row().lease_id is None)
+        await until(lambda: bool(shop.seen) and shop.row().lease_id is None)
 
     waits = shop.row().available_at - shop.store.now()
     assert timedelta(seconds=55) < waits < timedelta(seconds=81)
@@ -275,7 +273,7 @@ async def test_unavailable_error_is_never_dead_lettered(shop: Shop) -> None:
 async def test_a_refusal_is_given_up_with_its_code(shop: Shop) -> None:
     shop.put("espresso")
     async with shop.open(brew(shop.handler(OutOfBeans()), shop.give_up)):
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert shop.letters == [("espresso", "out_of_beans", "There are no beans.")]
     assert shop.given_up == [("espresso", "out_of_beans")]
@@ -297,7 +295,7 @@ async def test_work_that_kills_its_worker_is_given_up_without_another_try(shop: 
     shop.put()
     shop.row().attempts = MAX_ATTEMPTS
     async with shop.open(brew(shop.handler(), shop.give_up)):
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert shop.seen == []
     assert shop.given_up == [("k", "attempts_spent")]
@@ -309,7 +307,7 @@ async def test_a_give_up_step_may_refuse_for_now(shop: Shop) -> None:
 
     shop.put()
     async with shop.open(brew(shop.handler(OutOfBeans()), not_yet)):
-        await shop.until(lambda: bool(shop.seen) and shop.row().lease_id is None)
+        await until(lambda: bool(shop.seen) and shop.row().lease_id is None)
 
     assert shop.letters == []
     assert shop.row().available_at > shop.store.now() + timedelta(seconds=50)
@@ -321,7 +319,7 @@ async def test_a_broken_give_up_step_keeps_the_work(shop: Shop) -> None:
 
     shop.put()
     async with shop.open(brew(shop.handler(OutOfBeans()), broken)):
-        await shop.until(lambda: bool(shop.seen) and shop.row().attempts == 1)
+        await until(lambda: bool(shop.seen) and shop.row().attempts == 1)
 
     assert shop.letters == []
 
@@ -330,7 +328,7 @@ async def test_unknown_kinds_and_versions_are_parked_untouched(shop: Shop) -> No
     shop.put("old", v=7)
     shop.put("strange", kind="roast")
     async with shop.open(brew(shop.handler(), shop.give_up)):
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert sorted(shop.letters) == [("old", "unknown_version", ""), ("strange", "unknown_kind", "")]
     assert (shop.seen, shop.given_up) == ([], [])
@@ -343,7 +341,7 @@ async def test_a_handler_that_takes_too_long_is_cancelled_and_counted(shop: Shop
 
     shop.put()
     async with shop.open(brew(forever, deadline=timedelta(seconds=0.05))):
-        await shop.until(lambda: shop.row().attempts == 1)
+        await until(lambda: shop.row().attempts == 1)
 
     assert shop.row().lease_id is None
 
@@ -351,7 +349,7 @@ async def test_a_handler_that_takes_too_long_is_cancelled_and_counted(shop: Shop
 async def test_a_transaction_that_lost_a_race_is_done_again_at_once(shop: Shop) -> None:
     shop.put()
     async with shop.open(brew(shop.handler(Contended(), Contended()))):
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert [claim.attempts for claim in shop.seen] == [0, 0, 0]
 
@@ -367,10 +365,10 @@ async def test_leases_of_running_work_are_renewed(shop: Shop) -> None:
     settings = QUICK.model_copy(update={"queue_lease_seconds": timedelta(seconds=1.5)})
     shop.put()
     async with shop.open(brew(handle), settings):
-        await shop.until(lambda: shop.row().lease_id is not None)
+        await until(lambda: shop.row().lease_id is not None)
         first = shop.row().lease_until
         assert first is not None
-        await shop.until(lambda: (shop.row().lease_until or first) > first + timedelta(seconds=0.2))
+        await until(lambda: (shop.row().lease_until or first) > first + timedelta(seconds=0.2))
         gate.set()
 
     assert not shop.store.rows
@@ -387,7 +385,7 @@ async def test_stopping_lets_running_work_end_and_claims_no_more(shop: Shop) -> 
     for n in range(4):
         shop.put(f"{n}")
     async with shop.open(brew(handle)) as stop:
-        await shop.until(lambda: len(shop.seen) == 3)
+        await until(lambda: len(shop.seen) == 3)
         stop.set()
         await asyncio.sleep(0)
         gate.set()
@@ -409,7 +407,7 @@ async def test_work_that_does_not_end_in_time_is_given_back(shop: Shop) -> None:
 
     shop.put()
     async with shop.open(brew(handle)) as stop:
-        await shop.until(lambda: len(shop.seen) == 1)
+        await until(lambda: len(shop.seen) == 1)
         stop.set()
 
     assert cancelled == ["k"]
@@ -442,7 +440,7 @@ async def test_an_outage_of_the_queue_ends_no_worker(shop: Shop) -> None:
     flaky.failures = 3
     shop.put()
     async with shop.open(brew(shop.handler())):
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert len(shop.seen) == 1
 
@@ -457,7 +455,7 @@ async def test_an_outcome_is_said_again_until_the_queue_hears_it(shop: Shop) -> 
 
     shop.put()
     async with shop.open(brew(handle)):
-        await shop.until(lambda: bool(shop.seen) and shop.row().lease_id is None)
+        await until(lambda: bool(shop.seen) and shop.row().lease_id is None)
 
     assert shop.row().available_at > shop.store.now()
 
@@ -471,7 +469,7 @@ async def test_outcomes_are_counted(shop: Shop) -> None:
     shop.put("a")
     shop.put("b")
     async with shop.open(brew(shop.handler(OutOfBeans()))):
-        await shop.until(lambda: not shop.store.rows)
+        await until(lambda: not shop.store.rows)
 
     assert (count("done"), count("dead_lettered")) == (before[0] + 1, before[1] + 1)
 
@@ -495,15 +493,12 @@ async def test_background_work_leaves_the_slots_to_other_work(
     routes = {"read": Route(handle=read, is_background=True), **brew(shop.handler())}
 
     async with shop.open(routes):
-        await shop.until(lambda: len(started) >= running)
+        await until(lambda: len(started) >= running)
         shop.put("reply")
-        await shop.until(lambda: bool(shop.seen))
+        await until(lambda: bool(shop.seen))
         assert len(started) == running
 
         may_end.set()
-        async with asyncio.timeout(10):
-            while shop.store.rows:
-                shop.store.ahead += timedelta(seconds=1)
-                await asyncio.sleep(0.005)
+        await until(shop.is_empty_a_second_later)
 
     assert (len(set(started)), shop.letters) == (5 * tenants, [])
