@@ -18,7 +18,10 @@ ROOT = Path(__file__).parents[2]
 _COPIED = ("shared", "services", "cli", "tests", "pyproject.toml")
 _TIMEOUT_SECONDS = 300.0
 """Seconds for the tests of one mutant; running out of it is no catch."""
-_PLUGINS = ("-p", "pytest_asyncio.plugin", "-p", "xdist.plugin", "-p", "tests.mutants.inside")
+_PLUGINS = (
+    "-p", "pytest_asyncio.plugin", "-p", "pytest_timeout", "-p", "xdist.plugin",
+    "-p", "tests.mutants.inside",
+)  # fmt: skip
 """All that these tests need: others, which load themselves, would cost more than the tests."""
 _ASSERTIONS = ("AssertionError", "assert ", f"Failed: {DID_NOT_RAISE}")
 
@@ -106,7 +109,7 @@ async def run(tree: Path, tests: Sequence[str], *, database: str, workers: int =
 def python_path(tree: Path) -> str:
     """PYTHONPATH by which the copy's packages come before the installed ones."""
     sources = [*sorted(str(path) for path in tree.glob("services/*/src")), str(tree / "cli/src")]
-    return os.pathsep.join([*sources, str(tree)])
+    return os.pathsep.join(filter(None, [*sources, str(tree), os.environ.get("PYTHONPATH")]))
 
 
 def _environment(tree: Path, database: str) -> dict[str, str]:
