@@ -49,7 +49,6 @@ async def _visit(page, url, paths):
         await page.goto(url + path)
         for selector in selectors:
             await page.locator(selector).locator("visible=true").first.click()
-            await page.wait_for_timeout(800)
         yield " ".join([path, *selectors])
 
 
@@ -77,12 +76,10 @@ async def _render(url, demo, options):
             context = {"viewport": size, "locale": options.language, "color_scheme": scheme}
             async with looking(browser, login, **context) as (page, troubles):
                 await sign_in(page, demo.email, demo.password)
-                await page.locator(".shell, .console").wait_for()
                 async for name in _visit_shop(page, url, shop, options):
-                    await page.wait_for_timeout(400)
                     stem = re.sub(r"\W+", "-", name.removeprefix("/console")).strip("-")[:60]
                     file = options.out / f"{stem or 'start'}.{device}.png"
-                    await page.screenshot(path=file, full_page=True)
+                    await page.screenshot(path=file, full_page=True, animations="disabled")
                     print(file)
                     found += [
                         f"{file.name}: {each}" for each in await page_problems(page) + troubles

@@ -26,7 +26,6 @@ async def test_a_reply_to_a_broadcast_fills_the_basket(stack, browser, tmp_path)
 
     async with looking(browser, f"{stack.base_url}/console", viewport=PHONE) as (page, troubles):
         await sign_in(page, email)
-        await page.locator(".shell, .console").wait_for()
         await page.goto(f"{stack.base_url}/console/broadcasts/new")
         await page.locator("[name=name]").fill("Promo")
         await page.locator("[name=text]").fill("*Croissant* ready! ")
@@ -43,7 +42,6 @@ async def test_a_reply_to_a_broadcast_fills_the_basket(stack, browser, tmp_path)
         await page.get_by_text("1 recipient", exact=True).wait_for()
         await page.get_by_label("quiet hours").uncheck()
         await page.get_by_role("button", name="Save and review").click()
-        await page.locator("#send-now").wait_for()
         assert await page.locator(".message-preview img").count() == 1
         await page.locator("#send-now").click()
         await page.locator("#confirm [value=yes]").click()

@@ -7,7 +7,7 @@ from base64 import b64decode
 import pytest
 from playwright.async_api import Browser, Page
 
-from tests.support.browser import TIMEOUT_MS, a_file, looking
+from tests.support.browser import a_file, looking
 from tests.support.console import DESKTOP, PHONE, sign_in
 from tests.support.fakes.fake_llm import CallTools, FakeLlm, LlmRequest, Say, Step
 from tests.support.fakes.fake_waha import FakeWaha
@@ -84,7 +84,6 @@ async def test_a_wrong_password_is_told_and_signing_out_ends_the_session(
         await page.get_by_text("No open chats").wait_for()
         (cookie,) = await page.context.cookies()
         assert (cookie["httpOnly"], cookie["sameSite"]) == (True, "Lax")
-        await page.wait_for_load_state()
         await page.get_by_role("button", name="Sign out").click()
         await page.get_by_label("Password").wait_for()
         assert cookie["name"] not in [each["name"] for each in await page.context.cookies()]
@@ -104,11 +103,11 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
         await sign_in(page, email)
         await page.get_by_text("No open chats").wait_for()
         await shop.receives(shop.hooks.message("kopi susu berapa kak?"))
-        await page.locator(".person", has_text="Budi").click(timeout=TIMEOUT_MS)
+        await page.locator(".person", has_text="Budi").click()
         thread = page.get_by_role("log", name="Messages")
         await thread.get_by_text("kopi susu berapa kak?").wait_for()
         reply = thread.locator(".by-ai")
-        await reply.locator(".tick.sent").wait_for(timeout=TIMEOUT_MS)
+        await reply.locator(".tick.sent").wait_for()
         assert await reply.locator("strong").all_inner_texts() == ["Kopi Susu"]
 
         await reply.get_by_role("button", name="Why this reply?").click()
@@ -133,7 +132,7 @@ async def test_staff_read_why_the_ai_answered_then_answer_and_give_back(
         await until(lambda: waha.texts(CUSTOMER) == [ANSWER, "Halo kak,\nsaya Sari."])
         await page.locator("#talk-head .by-person").wait_for()
         assert await field.input_value() == ""
-        await thread.locator(".by-staff .tick.sent").wait_for(timeout=TIMEOUT_MS)
+        await thread.locator(".by-staff .tick.sent").wait_for()
         assert "Sari" in await thread.locator(".by-staff .author").inner_text()
         assert (await shop.conversations())[0]["owner"] == "person"
 
@@ -197,18 +196,18 @@ async def test_a_customer_and_two_of_staff_see_each_other_as_it_happens(
         on_phone = phone.get_by_role("log", name="Messages")
         await _say(phone, "halo, ada kopi apa?")
         for page in (chat_env, beside):
-            await page.locator(".person").click(timeout=TIMEOUT_MS)
-            await page.locator(".row.by-ai", has_text="Kopi Susu").wait_for(timeout=TIMEOUT_MS)
-        await on_phone.get_by_text("Kopi Susu").first.wait_for(timeout=TIMEOUT_MS)
-        await chat_env.get_by_text("Tono is here").wait_for(timeout=TIMEOUT_MS)
+            await page.locator(".person").click()
+            await page.locator(".row.by-ai", has_text="Kopi Susu").wait_for()
+        await on_phone.get_by_text("Kopi Susu").first.wait_for()
+        await chat_env.get_by_text("Tono is here").wait_for()
         await beside.get_by_label("Write a message").press_sequentially("Sebentar")
-        await chat_env.get_by_text("Tono is typing…").wait_for(timeout=TIMEOUT_MS)
+        await chat_env.get_by_text("Tono is typing…").wait_for()
 
         await chat_env.keyboard.press("t")
         await beside.locator("#talk-head .by-person").wait_for()
         await beside.get_by_text("Sari took over").wait_for()
         await _say(phone, "masih ada kak?")
-        await beside.locator(".row.in", has_text="masih ada kak?").wait_for(timeout=TIMEOUT_MS)
+        await beside.locator(".row.in", has_text="masih ada kak?").wait_for()
         await chat_env.keyboard.press("n")
         await chat_env.keyboard.type("Dia pelanggan lama, @Tono")
         await chat_env.keyboard.press("Enter")
@@ -217,14 +216,14 @@ async def test_a_customer_and_two_of_staff_see_each_other_as_it_happens(
         await chat_env.keyboard.press("r")
         await chat_env.keyboard.type("Masih, saya siapkan.")
         await chat_env.keyboard.press("Enter")
-        await on_phone.get_by_text("Masih, saya siapkan.").wait_for(timeout=TIMEOUT_MS)
-        await beside.locator(".row.by-staff .tick.seen").wait_for(timeout=TIMEOUT_MS)
+        await on_phone.get_by_text("Masih, saya siapkan.").wait_for()
+        await beside.locator(".row.by-staff .tick.seen").wait_for()
 
         await chat_env.keyboard.press("Escape")
         await chat_env.keyboard.press("a")
         await beside.locator("#talk-head .by-ai").wait_for()
         await _say(phone, "kopi susu berapa?")
-        await beside.locator(".row.by-ai").nth(1).wait_for(timeout=TIMEOUT_MS)
+        await beside.locator(".row.by-ai").nth(1).wait_for()
         await chat_env.keyboard.press("e")
         await beside.locator("#talk-head .is-resolved").wait_for()
         assert await on_phone.get_by_text("pelanggan lama").count() == 0
@@ -245,15 +244,15 @@ async def test_staff_and_customer_exchange_files(stack: Stack, browser: Browser)
         await phone.locator("#photo").set_input_files(a_file("bukti.png", PICTURE))
         await phone.locator("#file").set_input_files(a_file("suara.wav", a_second_of_silence()))
         await phone.locator("#file").set_input_files(a_file("<b>faktur.pdf", PDF))
-        await chat_env.locator(".person").click(timeout=TIMEOUT_MS)
+        await chat_env.locator(".person").click()
         shown = chat_env.locator(".row.in .picture img")
-        await shown.wait_for(timeout=TIMEOUT_MS)
+        await shown.wait_for()
         await chat_env.wait_for_function(
-            "document.querySelector('.picture img').naturalWidth === 2"
+            "() => document.querySelector('.picture img').naturalWidth === 2"
         )
-        await chat_env.locator(".row.in audio").wait_for(timeout=TIMEOUT_MS)
+        await chat_env.locator(".row.in audio").wait_for()
         assert await chat_env.evaluate(LENGTH_OF_SOUND) == 1
-        await chat_env.locator(".row.in .file strong").wait_for(timeout=TIMEOUT_MS)
+        await chat_env.locator(".row.in .file strong").wait_for()
         assert await chat_env.locator(".row.in .file strong").inner_text() == "<b>faktur.pdf"
 
         await chat_env.locator("#picked").set_input_files(
@@ -263,9 +262,9 @@ async def test_staff_and_customer_exchange_files(stack: Stack, browser: Browser)
         await chat_env.get_by_label("Write a message").fill("Ini menunya")
         await chat_env.keyboard.press("Enter")
         on_phone = phone.get_by_role("log", name="Messages")
-        await on_phone.get_by_text("Ini menunya").wait_for(timeout=TIMEOUT_MS)
+        await on_phone.get_by_text("Ini menunya").wait_for()
         await on_phone.get_by_text("menu.pdf").wait_for()
-        await chat_env.locator(".row.by-staff .picture").wait_for(timeout=TIMEOUT_MS)
+        await chat_env.locator(".row.by-staff .picture").wait_for()
         assert await chat_env.locator("#files li").count() == 0
         assert [*phone_troubles, *troubles] == []
 
@@ -290,9 +289,8 @@ async def test_nothing_that_anybody_writes_is_ever_run(
         await sign_in(page, email)
         await page.locator(".person").click()
         said = page.locator(".row.in .text")
-        await said.nth(len(CORPUS) - 1).wait_for(timeout=TIMEOUT_MS)
+        await said.nth(len(CORPUS) - 1).wait_for()
         assert await said.first.inner_text() == HOSTILE
-        await page.wait_for_load_state()
         await page.get_by_label("Write a message").fill("/")
         await page.locator("#suggestions [role=option]").first.wait_for()
         for shown in (".row.note", ".event", ".chip", ".ticket", "[role=option]"):
@@ -301,7 +299,7 @@ async def test_nothing_that_anybody_writes_is_ever_run(
         assert await page.evaluate(ACTIVE) == []
         await page.keyboard.press("Escape")
         await page.locator("#suggestions").wait_for(state="hidden")
-        await page.get_by_role("button", name="Why this reply?").last.click(timeout=TIMEOUT_MS)
+        await page.get_by_role("button", name="Why this reply?").last.click()
         await page.locator(".steps").wait_for()
         assert await page.evaluate(ACTIVE) == []
         await page.get_by_role("searchbox").fill(HOSTILE[:60])
@@ -336,7 +334,7 @@ async def test_no_page_has_an_error_or_breaks_its_own_policy(
         await sign_in(page, email)
         await page.locator("#no-chats").wait_for()
         for path in ("/", "/docs", f"/simulator/{shop.slug}", "/console/inbox?status=resolved"):
-            await page.goto(f"{stack.base_url}{path}", wait_until="load")
+            await page.goto(f"{stack.base_url}{path}")
         assert troubles == []
 
 

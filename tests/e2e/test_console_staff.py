@@ -3,10 +3,10 @@
 from base64 import b64encode
 
 import pytest
-from playwright.async_api import Browser, Locator
+from playwright.async_api import Browser, expect
 
 from commerce_agent.domain.value_objects.role import Role, Visibility
-from tests.support.browser import TIMEOUT_MS, a_file, looking
+from tests.support.browser import a_file, looking
 from tests.support.console import DESKTOP, sign_in
 from tests.support.fakes.fake_waha import FakeWaha, Sent, Status
 from tests.support.fakes.waha_webhooks import CUSTOMER
@@ -43,10 +43,8 @@ async def test_an_agent_reads_a_conversation_once_it_is_theirs(
 
         await sign_in(owner, rani)
         await owner.locator(".person").click()
-        await owner.get_by_label("Assigned to").wait_for()
-        await owner.wait_for_load_state()  # for its scripts, which act on a choice
         await owner.get_by_label("Assigned to").select_option("Sari")
-        await agent.locator(".person").click(timeout=TIMEOUT_MS)
+        await agent.locator(".person").click()
         await agent.locator(".row.in", has_text="rahasia").wait_for()
         assert troubles == []
 
@@ -76,16 +74,16 @@ async def test_a_file_that_did_not_arrive_is_sent_again_by_one_click(
     await shop.receives(shop.hooks.message("minta menunya"))
     async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
-        await page.locator(".person").click(timeout=TIMEOUT_MS)
+        await page.locator(".person").click()
         waha.fault("/api/sendFile", Status(400))
         await page.locator("#picked").set_input_files(a_file("menu.pdf", PDF))
         await page.get_by_label("Write a message").fill("Ini menunya")
         await page.keyboard.press("Enter")
-        await page.get_by_text("Not delivered", exact=True).wait_for(timeout=TIMEOUT_MS)
+        await page.get_by_text("Not delivered", exact=True).wait_for()
         assert _files(waha) == []
 
         await page.get_by_role("button", name="Send again").click()
-        await page.locator(".row.by-staff .tick.sent").wait_for(timeout=TIMEOUT_MS)
+        await page.locator(".row.by-staff .tick.sent").wait_for()
         (sent,) = _files(waha)
         assert sent.text == "Ini menunya"
         assert sent.json["file"] == {
@@ -110,15 +108,14 @@ async def test_staff_make_one_ticket_from_customer_messages(stack: Stack, browse
         await page.get_by_role("link", name="Mine").click()
         await page.get_by_text("Nothing is yours").wait_for()
         await page.get_by_role("link", name="All").click()
-        await page.locator(".person").click(timeout=TIMEOUT_MS)
+        await page.locator(".person").click()
         broken = page.locator(".row.in", has_text="gelasnya pecah")
-        assert await broken.locator(".quoted").inner_text(timeout=TIMEOUT_MS) == "quoted"
+        assert await broken.locator(".quoted").inner_text() == "quoted"
 
         await broken.hover()
         for _ in range(2):
             await broken.get_by_label("Open a ticket about this").click()
-            async with page.expect_response("**/ticket"):
-                await page.get_by_role("button", name="Open ticket").click()
+            await page.get_by_role("button", name="Open ticket").click()
         tickets = (await stack.call("GET", "/v1/crm/tickets", key=shop.key))["data"]
         assert [(each["number"], each["subject"], each["description"]) for each in tickets] == [
             (1, "gelasnya pecah", "gelasnya pecah\ntolong diganti")
@@ -129,22 +126,17 @@ async def test_staff_make_one_ticket_from_customer_messages(stack: Stack, browse
         await page.locator("#panel summary", has_text="Add a label").click()
         path = f"/v1/crm/tickets/{tickets[0]['id']}/move"
         await stack.call("POST", path, {"status": "in_progress"}, key=shop.key)
-        await until(lambda: _has(status, "in_progress"))
+        await expect(status).to_have_value("in_progress")
         assert await page.locator("#panel details[open]").count() == 1
-        async with page.expect_response("**/status"):
-            await status.select_option("pending")
+        await status.select_option("pending")
         [ticket] = (await stack.call("GET", "/v1/crm/tickets", key=shop.key))["data"]
         assert ticket["status"] == "pending"
 
         await page.get_by_role("button", name="Take over").click()
-        await page.get_by_text("Assigned to Sari").wait_for(timeout=TIMEOUT_MS)
+        await page.get_by_text("Assigned to Sari").wait_for()
         await page.get_by_role("link", name="Mine").click()
         await page.locator(".person").wait_for()
         assert troubles == []
-
-
-async def _has(field: Locator, value: str) -> bool:
-    return await field.input_value() == value
 
 
 def _files(waha: FakeWaha) -> list[Sent]:
@@ -163,12 +155,9 @@ async def test_ticket_without_a_conversation_is_shown_and_resolved(
     async with looking(browser, f"{stack.base_url}/console", viewport=DESKTOP) as (page, troubles):
         await sign_in(page, email)
         await page.get_by_role("link", name="Tickets 1").click()
-        await page.wait_for_url("**/console/tickets")
         await page.get_by_role("link", name=body["subject"]).click()
-        assert await page.locator("p.multiline").inner_text(timeout=TIMEOUT_MS) == advice
-        await page.wait_for_load_state()
-        async with page.expect_response("**/status"):
-            await page.get_by_role("button", name="Resolve").click()
+        assert await page.locator("p.multiline").inner_text() == advice
+        await page.get_by_role("button", name="Resolve").click()
         await page.goto(f"{stack.base_url}/console/tickets?done=true")
         await page.get_by_text(body["subject"]).wait_for()
         assert troubles == []

@@ -4,7 +4,7 @@ import pytest
 from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.role import Role
-from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems
 from tests.support.product_pages import DRESS, make_a_dress
 from tests.support.servers.stack import PASSWORD
@@ -21,28 +21,27 @@ async def test_from_the_grid_to_a_paid_order(stack, browser):
         await page.locator("[name=email]").fill(email)
         await page.locator("[name=password]").fill(PASSWORD)
         await page.keyboard.press("Enter")
-        await page.wait_for_url(lambda url: "/login" not in url)
         await make_a_dress(page, stack.base_url)
         await page.goto(f"{stack.base_url}/console/settings/storefront")
         await page.get_by_role("button", name="Tayangkan halaman").click()
         link = page.locator("a[href*='/shop/']")
-        url = await link.get_attribute("href", timeout=TIMEOUT_MS)
+        url = await link.get_attribute("href")
         assert await page_problems(page) == troubles == []
 
     async with looking(browser, url, viewport=PHONE, locale="id-ID") as (page, troubles):
         await add_to_basket(page, DRESS, ["Maroon", "M"], quantity=2)
         await order_in_simulator(page)
         chat = page.locator("#messages")
-        await expect(chat).to_contain_text("Rp390.000", timeout=TIMEOUT_MS)
+        await expect(chat).to_contain_text("Rp390.000")
         for text, answer in (("ambil sendiri", "Diambil di toko"), ("ya", "/pay/")):
-            await expect(page.locator(".row").last).to_contain_class("in", timeout=TIMEOUT_MS)
+            await expect(page.locator(".row").last).to_contain_class("in")
             await page.locator("#text").fill(text)
             await page.keyboard.press("Enter")
-            await expect(chat).to_contain_text(answer, timeout=TIMEOUT_MS)
+            await expect(chat).to_contain_text(answer)
         async with page.context.expect_page() as opened:
             await page.locator("a[href*='/pay/']").last.click()
         await (await opened.value).locator("button[value=pay]").click()
-        await expect(chat).to_contain_text("sudah kami terima", timeout=TIMEOUT_MS)
+        await expect(chat).to_contain_text("sudah kami terima")
         assert troubles == []
 
     [order] = (await shop.call("GET", "/orders"))["data"]

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 import pytest
 from playwright.async_api import Page, expect
 
-from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems
 from tests.support.fakes.fake_llm import CallTools, Fault, Say
 from tests.support.product_pages import a_photo
@@ -18,11 +18,7 @@ PASSWORD = "rahasia sekali"
 
 
 async def press(page, name, role="button"):
-    control = page.get_by_role(role, name=name, exact=True).first
-    await control.wait_for()
-    await page.wait_for_load_state()  # until then, htmx has not taken over the forms
-    await control.click()
-    await page.wait_for_load_state()
+    await page.get_by_role(role, name=name, exact=True).first.click()
 
 
 async def rest(page, path, data=None):
@@ -45,10 +41,7 @@ class Owner:
     fields: int = 0
 
     async def tap(self, name, role="button"):
-        control = self.page.get_by_role(role, name=name, exact=True)
-        await control.wait_for(timeout=TIMEOUT_MS)
-        await self.page.wait_for_load_state()  # until then, htmx has not taken over the forms
-        await control.tap()
+        await self.page.get_by_role(role, name=name, exact=True).tap()
         self.taps += 1
 
     async def fill(self, **values):
@@ -72,12 +65,12 @@ class Owner:
         await self.hears(answer)
 
     async def hears(self, answer):
-        await expect(self.page.locator("#messages")).to_contain_text(answer, timeout=TIMEOUT_MS)
-        await expect(self.page.locator(".row").last).to_contain_class("in", timeout=TIMEOUT_MS)
+        await expect(self.page.locator("#messages")).to_contain_text(answer)
+        await expect(self.page.locator(".row").last).to_contain_class("in")
 
 
 async def steps_done(page, count):
-    await page.get_by_text(f"{count} dari 9").wait_for(timeout=TIMEOUT_MS)
+    await page.get_by_text(f"{count} dari 9").wait_for()
 
 
 async def open_shop(owner):
@@ -96,7 +89,7 @@ async def open_shop(owner):
     await owner.tap("Tambah produk", "link")
     await owner.fill(name="Gamis Aisyah", price="185.000", stock="5")
     await owner.fill(values__0="Hitam, Navy, Krem", values__1="S, M, L")
-    await expect(page.locator("[id^=cell-]")).to_have_count(9, timeout=TIMEOUT_MS)
+    await expect(page.locator("[id^=cell-]")).to_have_count(9)
     await owner.tap("Simpan produk")
     await steps_done(page, 2)
 
@@ -144,7 +137,7 @@ async def alert_by_whatsapp(page):
     await press(page, "Aktifkan notifikasi", "link")
     await page.locator("[name=phone]").fill("0812 9999 0000")
     await press(page, "Simpan")
-    await page.get_by_text("Toko Anda sudah siap").wait_for(timeout=TIMEOUT_MS)
+    await page.get_by_text("Toko Anda sudah siap").wait_for()
 
 
 async def connect_model(page, llm):
@@ -158,7 +151,7 @@ async def connect_model(page, llm):
     await form.locator("[name=model]").fill("kecil")
     llm.script(Fault(401))
     await form.get_by_role("button", name="Uji dan pakai").click()
-    await page.get_by_text("Model Anda tidak diubah").wait_for(timeout=TIMEOUT_MS)
+    await page.get_by_text("Model Anda tidak diubah").wait_for()
     assert (await rest(page, ""))["llm_config_name"] == "offline"
     llm.script(CallTools(("get_opening_hours", {"day": "Monday"})), Say("08:00"))
     await form.get_by_role("button", name="Uji dan pakai").click()
@@ -178,7 +171,7 @@ async def try_persona(page, llm):
     for text, answer in (("halo", "saya Sari"), ("ada harga grosir?", "AI menyerahkan")):
         await page.locator("#playground-text").fill(text)
         await page.keyboard.press("Enter")
-        await expect(page.locator("#playground-chat")).to_contain_text(answer, timeout=TIMEOUT_MS)
+        await expect(page.locator("#playground-chat")).to_contain_text(answer)
     prompt = str(llm.requests[-1].messages[0])
     assert all(part in prompt for part in ("Kamu Sari.", "Bapak/Ibu", "untuk pernikahan"))
     await press(page, "Kembali", "link")

@@ -1,8 +1,9 @@
 """The inbox in a browser: live updates, the composer and the keyboard."""
 
 import pytest
+from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.browser import looking
 from tests.support.console import DESKTOP, page_problems, sign_in
 from tests.support.servers.stack import a_product
 from tests.support.waiting import until
@@ -56,8 +57,8 @@ async def test_live_events_keep_search_scroll_history_and_draft(stack, browser):
 
         await shop.receives(shop.hooks.message("pelanggan baru", chat=OTHER))
         await shop.receives(shop.hooks.message("masih buka?"))
-        await received.nth(56).wait_for(timeout=TIMEOUT_MS)
-        await rows.nth(61).wait_for(timeout=TIMEOUT_MS)
+        await received.nth(56).wait_for()
+        await rows.nth(61).wait_for()
 
         assert await _tops(watched, oldest) == positions
         assert await page.get_by_label("Write a message").input_value() == "Sebentar ya"
@@ -65,9 +66,9 @@ async def test_live_events_keep_search_scroll_history_and_draft(stack, browser):
         assert max(sizes) < 10_000
 
         await page.get_by_role("searchbox").fill("0857")
-        await until(lambda: _has_count(rows, 1))
+        await expect(rows).to_have_count(1)
         await shop.receives(shop.hooks.message("halo lagi"))
-        await received.nth(57).wait_for(timeout=TIMEOUT_MS)
+        await received.nth(57).wait_for()
         await rows.first.click()
         await page.locator(".row.in", has_text="pelanggan baru").wait_for()
         assert (await rows.count(), page.url.endswith("?text=0857")) == (1, True)
@@ -88,14 +89,11 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
     async with looking(browser, url, viewport=DESKTOP) as (page, errors):
         await sign_in(page, email)
         field = page.get_by_label("Write a message")
-        await field.wait_for()
-        await page.wait_for_load_state()
         async with page.expect_response("**/draft"):
             await field.fill("Dia sering telat bayar")
-        async with page.expect_response("**/draft"):
-            await page.get_by_role("radio", name="Note").check()
+        await page.get_by_role("radio", name="Note").check()
         await page.reload()
-        await until(page.get_by_role("radio", name="Note").is_checked)
+        await expect(page.get_by_role("radio", name="Note")).to_be_checked()
         await field.press("Enter")
         await page.locator(".row.note", has_text="telat bayar").wait_for()
         await page.reload()
@@ -117,7 +115,7 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
         await page.locator(".row.by-staff", has_text="Rp5").wait_for()
 
         await page.get_by_label("Assigned to").press("e")
-        await page.get_by_text("Sari assigned the chat to Eka").wait_for(timeout=TIMEOUT_MS)
+        await page.get_by_text("Sari assigned the chat to Eka").wait_for()
         [chat] = await shop.conversations()
         assert (chat["status"], chat["assignee_name"], chat["unread"]) == ("open", "Eka", 0)
         assert errors == []
@@ -125,7 +123,3 @@ async def test_neither_a_note_nor_half_a_shortcut_reaches_the_customer(stack, br
 
 async def _tops(*elements):
     return [(await element.bounding_box())["y"] for element in elements]
-
-
-async def _has_count(locator, count):
-    return await locator.count() == count

@@ -6,7 +6,7 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser
 
-from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.browser import looking
 from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.servers.stack import Stack, a_product
 
@@ -40,7 +40,7 @@ async def test_a_customer_writes_sees_typing_and_gets_a_grounded_answer(
         await page.get_by_label("Message", exact=True).fill("halo, ada kopi apa?")
         await page.keyboard.press("Enter")
         answer = page.locator(".row.in .text").first
-        await answer.wait_for(timeout=TIMEOUT_MS)
+        await answer.wait_for()
         await page.locator(".row.out .tick.seen").first.wait_for()
         text = await page.locator(".row.in").all_inner_texts()
         assert "Kopi Susu Senja" in " ".join(text)
@@ -60,9 +60,9 @@ async def test_the_page_shows_when_a_person_answers(
         thread = page.get_by_role("log", name="Messages")
         await page.get_by_label("Message", exact=True).fill("halo")
         await page.keyboard.press("Enter")
-        await thread.get_by_text("Halo dari AI").wait_for(timeout=TIMEOUT_MS)
+        await thread.get_by_text("Halo dari AI").wait_for()
         [conversation] = await shop.conversations()
         path = f"/conversations/{conversation['id']}/messages"
         await shop.call("POST", path, {"text": "Halo, saya Sari."})
-        await thread.get_by_text("Halo, saya Sari.").wait_for(timeout=TIMEOUT_MS)
+        await thread.get_by_text("Halo, saya Sari.").wait_for()
         assert troubles == []

@@ -7,7 +7,7 @@ import pytest
 from playwright.async_api import expect
 
 from commerce_agent.domain.value_objects.role import Role
-from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.browser import looking, without_waiting
 from tests.support.console import DESKTOP, PHONE, page_problems, sign_in
 from tests.support.servers.stack import a_product
 from tests.support.waiting import until
@@ -47,7 +47,7 @@ async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
 
         for text in ("pesan 2 kopi susu", "kirim ke Jl. Dago No. 10, Bandung", "ya"):
             await say(shop, text)
-        await page.locator("#orders .row-link").click(timeout=TIMEOUT_MS)
+        await page.locator("#orders .row-link").click()
         await press(page, "Record payment")
         dialog = page.locator("#modal")
         await dialog.get_by_label("Amount received").fill("banyak")
@@ -67,21 +67,21 @@ async def test_an_order_and_a_waiting_chat_on_a_phone(stack, browser):
         assert await page_problems(page) == []
 
         await shop.receives(shop.hooks.message("mau bicara dengan orang"))
-        await expect(page).to_have_title(re.compile(r"^\(1\) "), timeout=TIMEOUT_MS)
+        await expect(page).to_have_title(re.compile(r"^\(1\) "))
         await page.locator(".nav a[href='/console/inbox']").click()
         await page.locator(".person").first.click()
         await page.get_by_label("Write a message").fill("Ada yang bisa dibantu?")
         await page.locator("#composer [type=submit]").click()
         await page.locator(".row.by-staff", has_text="bisa dibantu").wait_for()
-        await expect(page).not_to_have_title(re.compile(r"^\("), timeout=TIMEOUT_MS)
+        await expect(page).not_to_have_title(re.compile(r"^\("))
         assert errors == []
 
         await page.context.set_offline(True)
         # Chromium's offline mode lets open requests finish, and any response hides the banner
         await page.evaluate("window.stop()")
-        await expect(page.locator("#offline")).to_be_visible(timeout=TIMEOUT_MS)
+        await expect(page.locator("#offline")).to_be_visible()
         await page.context.set_offline(False)
-        await expect(page.locator("#offline")).to_be_hidden(timeout=TIMEOUT_MS)
+        await expect(page.locator("#offline")).to_be_hidden()
 
 
 async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
@@ -90,7 +90,6 @@ async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
     url = f"{stack.base_url}/console/tickets/boards"
     async with looking(browser, url, viewport=DESKTOP) as (page, errors):
         await sign_in(page, email)
-        await page.locator("#board").wait_for()
         body = {"subject": "Gelas pecah", "priority": "high"}
         ticket = await stack.call("POST", "/v1/crm/tickets", body, key=shop.key)
         path = f"/v1/crm/tickets/{ticket['id']}"
@@ -102,7 +101,7 @@ async def test_tickets_move_on_the_board_by_mouse_and_keyboard(stack, browser):
             await until(holds)
 
         card = page.locator(".ticket-card")
-        await card.drag_to(page.get_by_role("region", name="In progress"), timeout=TIMEOUT_MS)
+        await card.drag_to(page.get_by_role("region", name="In progress"))
         await has_status("in_progress")
         await card.get_by_role("link").press("Shift+ArrowRight")
         await has_status("pending")
@@ -133,7 +132,6 @@ async def test_a_form_sent_before_the_scripts_have_loaded_is_not_lost(stack, bro
     email = await stack.hire(shop.id, name="Sari")
     async with looking(browser, f"{stack.base_url}/console/tickets") as (page, _):
         await sign_in(page, email)
-        await page.wait_for_url("**/console/tickets")
         arrives = asyncio.Event()
 
         async def slowly(route):
@@ -141,9 +139,10 @@ async def test_a_form_sent_before_the_scripts_have_loaded_is_not_lost(stack, bro
             await route.continue_()
 
         await page.route("**/shell/main.js", slowly)
-        await page.goto(f"{stack.base_url}/console/account", wait_until="commit")
-        for name in ("current_password", "new_password", "repeated_password"):
-            await page.locator(f"[name={name}]").fill("not the password")
-        await press(page, "Change password")
+        with without_waiting():
+            await page.goto(f"{stack.base_url}/console/account", wait_until="commit")
+            for name in ("current_password", "new_password", "repeated_password"):
+                await page.locator(f"[name={name}]").fill("not the password")
+            await press(page, "Change password")
         arrives.set()
-        await expect(page.locator(".field-error")).to_contain_text("is wrong", timeout=TIMEOUT_MS)
+        await expect(page.locator(".field-error")).to_contain_text("is wrong")

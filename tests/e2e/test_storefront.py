@@ -5,7 +5,7 @@ from playwright.async_api import Browser, expect
 
 from commerce_agent.domain.services.customer_texts.storefront import basket_message
 from shared.kernel.cart import CartItem
-from tests.support.browser import TIMEOUT_MS, accessibility_violations, looking
+from tests.support.browser import accessibility_violations, looking
 from tests.support.fakes.fake_llm import FakeLlm, Say
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER
@@ -35,7 +35,7 @@ async def test_a_visitor_orders_the_chosen_variant(stack: Stack, browser: Browse
         await order_in_simulator(page)
 
         answer = page.locator(".row.in", has_text="Rp370.000")
-        await expect(answer).to_contain_text("Sage / M", timeout=TIMEOUT_MS)
+        await expect(answer).to_contain_text("Sage / M")
         assert troubles == []
 
 

@@ -1,19 +1,31 @@
-"""Debian's Chromium, driven by Playwright, and what went wrong on a page."""
+"""Debian's Chromium, driven by Playwright, and what went wrong on a page.
 
+Importing this makes every navigation and action wait, before and after, until its page is `ready`.
+"""
+
+import functools
 import os
 import shutil
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from contextvars import ContextVar
 from typing import Any
 
 import pytest
 from axe_playwright_python.async_playwright import Axe
-from playwright.async_api import Browser, FilePayload, Page, async_playwright
+from playwright.async_api import (
+    Browser,
+    FileChooser,
+    FilePayload,
+    Keyboard,
+    Locator,
+    Page,
+    async_playwright,
+    expect,
+)
 
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")
 """The same engine; the whole browser also draws its own toolbar for each window."""
-TIMEOUT_MS = 30_000
-"""Milliseconds for what the whole platform has to do first."""
 _ARGUMENTS = (
     "--disable-quic",
     "--no-first-run",
@@ -21,6 +33,73 @@ _ARGUMENTS = (
     "--disable-component-update",
     "--disable-sync",
 )
+_IS_READY = """(wait) => wait.frames-- <= 0
+    && document.readyState === "complete"
+    && document.documentElement.dataset.ready !== "false"
+"""
+_NAVIGATIONS = ("goto", "reload", "go_back", "go_forward")
+_ACTIONS = {
+    Page: ("click", "fill", "press", "screenshot"),
+    Keyboard: ("press", "type", "insert_text"),
+    FileChooser: ("set_files",),
+    Locator: (
+        *("click", "dblclick", "tap", "hover", "drag_to", "focus", "blur"),
+        *("fill", "clear", "press", "press_sequentially"),
+        *("check", "uncheck", "set_checked", "select_option", "set_input_files"),
+    ),
+}
+_is_waiting = ContextVar("is_waiting", default=True)
+
+
+async def ready(page: Page, *, frames: int = 0) -> None:
+    """Wait until the page has loaded and, if it has `data-ready`, no request is under way.
+
+    Live updates and requests that follow typing after a delay come later: `expect` their result.
+    """
+    if _is_waiting.get():
+        await page.wait_for_function(_IS_READY, arg={"frames": frames})
+
+
+@contextmanager
+def without_waiting() -> Iterator[None]:
+    """Act on a page that is not ready, because the test holds back a script or a response."""
+    token = _is_waiting.set(False)
+    try:
+        yield
+    finally:
+        _is_waiting.reset(token)
+
+
+def _waiting(method, *, before):
+    @functools.wraps(method)
+    async def act(self, *args, **kwargs):
+        page = self if isinstance(self, Page) else self.page
+        if before:
+            await ready(page)
+        result = await method(self, *args, **kwargs)
+        await ready(page, frames=1)  # a dialog's answer starts its request in the next frame
+        return result
+
+    return act
+
+
+def _wait_in_every_action() -> None:
+    keyboard_of = Page.keyboard.fget
+
+    def keyboard(page):
+        keyboard_of(page).page = page  # a keyboard does not know its page
+        return keyboard_of(page)
+
+    Page.keyboard = property(keyboard)
+    for name in _NAVIGATIONS:
+        setattr(Page, name, _waiting(getattr(Page, name), before=False))
+    for kind, names in _ACTIONS.items():
+        for name in names:
+            setattr(kind, name, _waiting(getattr(kind, name), before=True))
+
+
+_wait_in_every_action()
+expect.set_options(timeout=30_000)  # as long as Playwright gives an action
 
 
 @asynccontextmanager
@@ -59,7 +138,7 @@ async def looking(
         ),
     )
     try:
-        await page.goto(url, wait_until="load")
+        await page.goto(url)
         yield page, troubles
     finally:
         await surroundings.close()
@@ -72,6 +151,7 @@ def a_file(name: str, data: bytes) -> FilePayload:
 
 async def accessibility_violations(page: Page) -> list[str]:
     """What axe-core rates serious or critical on the page as it is now."""
+    await ready(page)
     results = await Axe().run(page)
     return [
         f"{violation['id']}: {node['target']} {node['failureSummary']}"

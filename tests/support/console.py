@@ -19,14 +19,14 @@ _LINKS = """[...document.querySelectorAll("a[href^='/console/']:not([download])"
 async def sign_in(page: Page, email: str, password: str = PASSWORD) -> None:
     await page.locator("[name=email]").fill(email)
     await page.locator("[name=password]").fill(password)
-    async with page.expect_event("load"):  # the next page's scripts must have run
-        await page.locator("button[type=submit]").click()
+    await page.locator("button[type=submit]").click()
 
 
 async def page_problems(page: Page) -> list[str]:
     """Accessibility violations, and content that is wider than the screen."""
+    violations = await accessibility_violations(page)
     too_wide = await page.evaluate("document.documentElement.scrollWidth > innerWidth")
-    return await accessibility_violations(page) + ["the page scrolls sideways"] * too_wide
+    return violations + ["the page scrolls sideways"] * too_wide
 
 
 async def visit_every_page(page: Page) -> AsyncIterator[str]:

@@ -123,8 +123,7 @@ async def _trade(shop):
 async def _photograph(page, file):
     """Save the screen without the demo's banner, which a real shop lacks; return its problems."""
     await page.evaluate("document.querySelector('#demo-data')?.remove()")
-    await page.wait_for_timeout(500)
-    Image.open(io.BytesIO(await page.screenshot())).save(file, quality=80)
+    Image.open(io.BytesIO(await page.screenshot(animations="disabled"))).save(file, quality=80)
     return [f"{file.name}: {problem}" for problem in await page_problems(page)]
 
 
@@ -150,7 +149,6 @@ async def take_guide_pictures(browser, url, data_dir, folder):
         await page.goto(f"{url}/console/inbox")
         await page.get_by_role("button", name="Jeda AI").click()
         await page.locator("#confirm [value=yes]").click()
-        await page.get_by_role("button", name="Aktifkan AI").wait_for()
         await page.goto(f"{url}/console/home")
         problems += await _photograph(page, folder / "peringatan.webp") + troubles
 
@@ -159,7 +157,6 @@ async def take_guide_pictures(browser, url, data_dir, folder):
         owner = {"shop_name": "Hijab Aisyah", "owner_name": "Aisyah", "email": "aisyah@example.com"}
         for name, value in (owner | {"password": PASSWORD}).items():
             await page.locator(f"[name={name}]").fill(value)
-        async with page.expect_event("load"):
-            await page.get_by_role("button", name="Buat toko saya").click()
+        await page.get_by_role("button", name="Buat toko saya").click()
         problems += await _photograph(page, folder / "penyiapan.webp") + troubles
     return problems

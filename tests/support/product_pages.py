@@ -5,7 +5,7 @@ from io import BytesIO
 from PIL import Image
 from playwright.async_api import Page, expect
 
-from tests.support.browser import TIMEOUT_MS, a_file
+from tests.support.browser import a_file
 
 DRESS = "Gamis Aisyah"
 
@@ -31,9 +31,9 @@ async def fill_in_a_dress(page: Page, base_url: str) -> None:
     for row, colour in enumerate(("black", "navy", "maroon")):
         photo = a_file(f"{colour}.jpg", a_photo(colour))
         await rows.nth(row).locator("[type=file]").set_input_files(photo)
-        await expect(rows.nth(row).locator("img")).to_be_visible(timeout=TIMEOUT_MS)
+        await expect(rows.nth(row).locator("img")).to_be_visible()
     await page.locator("[name=values-1]").fill("S, M, L")
-    await expect(page.locator("[id^=cell-]")).to_have_count(9, timeout=TIMEOUT_MS)
+    await expect(page.locator("[id^=cell-]")).to_have_count(9)
     await rows.nth(2).locator("[data-sheet=price]").first.fill("195.000")
     await rows.nth(1).locator("[data-sheet=stock]").last.fill("2")
 

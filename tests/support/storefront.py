@@ -46,7 +46,6 @@ async def add_to_basket(
         await page.get_by_role("radio", name=choice, exact=True).check()
     await page.get_by_role("spinbutton").fill(str(quantity))
     await page.get_by_role("button", name="Tambah ke keranjang").click()
-    await page.wait_for_url("**/basket")
 
 
 async def order_message(page: Page) -> str:
@@ -58,5 +57,4 @@ async def order_message(page: Page) -> str:
 async def order_in_simulator(page: Page) -> None:
     """Tap the basket's button, and send the prepared message in the simulator that opens."""
     await page.get_by_role("link", name=ORDER_BUTTON).click()
-    await page.wait_for_url("**/simulator/**")
     await page.locator("#send:enabled").click()

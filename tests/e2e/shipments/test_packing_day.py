@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import Browser, Locator, expect
 
-from tests.support.browser import TIMEOUT_MS, looking
+from tests.support.browser import looking
 from tests.support.console import PHONE, page_problems, sign_in
 from tests.support.fakes.fake_biteship import PICK_UP_FROM
 from tests.support.gateway.packing import PackingShop
@@ -38,20 +38,19 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
         await tap(page.get_by_role("link", name="Orders"))
         await tap(page.get_by_role("link", name="Packing"))
         await tap(page.get_by_label("Select all"))
-        await expect(page.locator("#ticked")).to_have_text("20 selected", timeout=TIMEOUT_MS)
+        await expect(page.locator("#ticked")).to_have_text("20 selected")
         await tap(page.get_by_role("button", name="Book couriers"))
         await tap(page.get_by_role("button", name="Book 20 now"))
-        await expect(rows.filter(has_text="DEMO")).to_have_count(20, timeout=TIMEOUT_MS)
+        await expect(rows.filter(has_text="DEMO")).to_have_count(20)
 
         receipt = {"method": "bank_transfer", "amount": latecomer["total"]}
         await shop.call("POST", f"/orders/{latecomer['id']}/record-payment", receipt)
-        await expect(rows).to_have_count(21, timeout=TIMEOUT_MS)
+        await expect(rows).to_have_count(21)
         await expect(page.locator("#ticked")).to_have_text("20 selected")
         assert await page_problems(page) == []
         await page.goto(f"{page.url}?group=ready")  # as the way back from the pick list does
 
-        async with page.expect_event("load"):
-            await tap(page.get_by_role("button", name="Print labels"))
+        await tap(page.get_by_role("button", name="Print labels"))
         await tap(page.get_by_role("button", name="Print"))
         labels = await page.locator("article.label").all_inner_texts()
         assert await page.evaluate("window.prints") == 1
@@ -59,7 +58,7 @@ async def test_twenty_orders_ship_with_couriers_and_labels_in_ten_taps(
         await tap(page.get_by_role("link", name="Back"))
         await tap(page.get_by_role("button", name="Mark as shipped"))
         await tap(page.locator("#confirm").get_by_role("button", name="Mark as shipped"))
-        await expect(rows).to_have_count(1, timeout=TIMEOUT_MS)
+        await expect(rows).to_have_count(1)
         assert troubles == []
 
     assert len(taps) <= 10

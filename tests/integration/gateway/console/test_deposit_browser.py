@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.payments import ACCOUNT
@@ -33,7 +33,7 @@ async def test_a_cake_goes_from_its_deposit_to_the_cash_book(gateway_db, orders_
             await page.locator(within).get_by_role("button", name=name).first.click()
 
         async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+            await expect(page.locator(selector)).to_contain_text(text)
             assert await page_problems(page) == []
 
         await page.goto(f"{url}/console/orders/new?customer={orders_api.customer}")

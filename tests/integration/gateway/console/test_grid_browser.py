@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.browser import open_browser, without_waiting
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
@@ -27,7 +27,7 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
         page.on("pageerror", lambda error: errors.append(str(error)))
 
         async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+            await expect(page.locator(selector)).to_contain_text(text)
 
         await make_a_dress(page, url)
         product, cells = await dress()
@@ -50,7 +50,7 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
         assert (await dress())[1]["Hitam / S"] == (18_500, 5)
         await page.get_by_role("button", name="Undo").click()
         await shows("#toast", "The price change was undone")
-        await expect(price).to_have_value("185.000", timeout=TIMEOUT_MS)
+        await expect(price).to_have_value("185.000")
 
         await page.goto(f"{url}/console/products/{product['id']}/grid")
         await page.locator("[name=values-1]").fill("M, L, XL")
@@ -72,7 +72,7 @@ async def test_a_dress_is_made_changed_and_repriced(gateway_db, orders_api, owne
         await page.get_by_role("button", name="Yes, save").click()
         await shows("#toast", "Variants changed: 9")
         await expect(page.get_by_label(f"Price of {DRESS} Navy / L")).to_have_attribute(
-            "placeholder", "203.500", timeout=TIMEOUT_MS
+            "placeholder", "203.500"
         )
         assert errors == []
         await context.close()
@@ -96,9 +96,10 @@ async def test_a_refresh_from_before_a_save_does_not_show_the_old_price(
         await page.evaluate("document.dispatchEvent(new CustomEvent('live:changed', {detail: {}}))")
         route, before_the_save = await refreshes.get()
         price = page.get_by_label(f"Price of {DRESS} Hitam / S")
-        await price.fill("190.000")
-        await price.press("Enter")
-        await expect(page.locator("#toast")).to_contain_text("Price saved", timeout=TIMEOUT_MS)
+        with without_waiting():
+            await price.fill("190.000")
+            await price.press("Enter")
+        await expect(page.locator("#toast")).to_contain_text("Price saved")
 
         await route.fulfill(response=before_the_save)
         await refreshes.get()  # the next one starts when that one has been handled

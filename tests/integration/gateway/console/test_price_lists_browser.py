@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
@@ -17,13 +17,12 @@ async def test_a_reseller_gets_a_price_list(gateway_db, orders_api, owner):
         cookie = {"name": "session", "value": owner["cookie"].partition("=")[2], "url": url}
         await context.add_cookies([cookie])
         page = await context.new_page()
-        page.set_default_timeout(TIMEOUT_MS)
 
         async def press(name):
             await page.get_by_role("button", name=name).first.click()
 
         async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+            await expect(page.locator(selector)).to_contain_text(text)
             assert await page_problems(page) == []
 
         await page.goto(f"{url}/console/price-lists")

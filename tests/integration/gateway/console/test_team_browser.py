@@ -5,7 +5,7 @@ import orjson
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import console_member
 from tests.support.gateway.served import served
@@ -44,7 +44,7 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
                 await page.locator(within).get_by_role("button", name=name, exact=True).click()
 
             async def shows(selector, text):
-                await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+                await expect(page.locator(selector)).to_contain_text(text)
 
             await page.goto(f"{url}/console/settings/team")
             await press("Invite")
@@ -105,7 +105,7 @@ async def test_a_refused_action_is_repeated_after_the_password(gateway_db, shop)
             await page.locator(within).get_by_role("button", name=name, exact=True).click()
 
         async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+            await expect(page.locator(selector)).to_contain_text(text)
 
         async def confirm(password):
             await page.locator("#confirmation [name=password]").fill(password)

@@ -8,7 +8,7 @@ from playwright.async_api import expect
 
 from shared.kernel.clock import utc_now
 from tests.support import rows
-from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.browser import open_browser
 from tests.support.console import DESKTOP, PHONE, page_problems
 from tests.support.gateway.console import owner as owner
 from tests.support.gateway.orders import orders_api as orders_api
@@ -56,9 +56,7 @@ async def page(browser_and_url, owner):
     )
     opened, errors = await context.new_page(), []
     opened.on("pageerror", lambda error: errors.append(str(error)))
-    expect.set_options(timeout=TIMEOUT_MS)
     yield opened
-    expect.set_options(timeout=None)
     await context.close()
     assert errors == []
 
@@ -155,7 +153,6 @@ async def test_leaving_a_changed_form_asks_first(page, orders_api):
     await page.goto("/console/products")
     await page.locator("main").get_by_role("searchbox").fill("kopi")
     await page.locator("main a[href='/console/products/new']").first.click()
-    await page.wait_for_url("**/new")
     name, chats = page.locator("[name=name]"), page.locator(".nav a[href='/console/inbox']")
     await name.click()
     await name.fill("Gamis")

@@ -3,7 +3,7 @@
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.browser import open_browser
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.console import HOSTILE, INDONESIAN, field_errors, opened_dialogs
 from tests.support.gateway.corrections import lines
@@ -64,7 +64,7 @@ async def test_a_request_is_edited_and_saved_on_a_phone(gateway_db, clothes, own
         page = await context.new_page()
 
         async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+            await expect(page.locator(selector)).to_contain_text(text)
             assert await page_problems(page) == []
 
         await page.goto(f"{url}/console/orders/{order['id']}")

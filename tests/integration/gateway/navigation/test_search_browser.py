@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, open_browser
+from tests.support.browser import open_browser, without_waiting
 from tests.support.console import PHONE, page_problems
 from tests.support.gateway.orders import orders_api as orders_api
 from tests.support.gateway.served import served
@@ -28,20 +28,20 @@ async def test_hits_follow_the_typing_and_lead_to_a_page(gateway_db, orders_api,
             await route.continue_()
 
         await page.route("**/shell/main.js", load_late)
-        await page.get_by_role("link", name="Cari", exact=True).click()
         box = page.get_by_role("searchbox")
-        await expect(box).to_be_focused(timeout=TIMEOUT_MS)
-
-        await box.fill("sa\0ri")
+        with without_waiting():
+            await page.get_by_role("link", name="Cari", exact=True).click()
+            await expect(box).to_be_focused()
+            await box.fill("sa\0ri")
         typed.set()
-        await expect(page.locator("#hits")).to_contain_text(order["number"], timeout=TIMEOUT_MS)
+        await expect(page.locator("#hits")).to_contain_text(order["number"])
         assert not await page_problems(page)
 
         badge = page.locator('[data-count="orders"]')
         await expect(badge).to_be_hidden()
         await gateway_db.execute("UPDATE orders SET proof_at = now() WHERE id = $1", order["id"])
         await orders_api.confirmed()  # any event of an order refreshes the counts
-        await expect(badge).to_have_text("1", timeout=TIMEOUT_MS)
+        await expect(badge).to_have_text("1")
 
         await box.fill("ongkir")
         await page.get_by_role("link", name="Pengiriman", exact=True).click()

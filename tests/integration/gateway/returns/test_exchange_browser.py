@@ -5,7 +5,7 @@ from types import SimpleNamespace
 import pytest
 from playwright.async_api import expect
 
-from tests.support.browser import TIMEOUT_MS, looking, open_browser
+from tests.support.browser import looking, open_browser
 from tests.support.commerce.agent import gateways as gateways
 from tests.support.commerce.agent import open_shop as open_shop
 from tests.support.commerce.agent import provider as provider
@@ -57,11 +57,10 @@ async def test_a_size_exchange_goes_from_the_chat_to_the_replacements_delivery(
             await page.locator(within).get_by_role("button", name=name).click()
 
         async def follow(name):
-            async with page.expect_event("load"):
-                await page.get_by_role("link", name=name).click()
+            await page.get_by_role("link", name=name).click()
 
         async def shows(selector, text):
-            await expect(page.locator(selector)).to_contain_text(text, timeout=TIMEOUT_MS)
+            await expect(page.locator(selector)).to_contain_text(text)
 
         await page.goto(f"{url}/console/home")
         script = exchange_script(DRESS, "Navy / L")

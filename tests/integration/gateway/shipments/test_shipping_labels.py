@@ -185,8 +185,7 @@ async def test_printed_labels_scan_and_lose_nothing(clothes, gateway_db, agent):
         await page.goto(f"{url}/console/shipments/labels?{query(big, *others)}")
         assert await page_problems(page) == []
         thermal = scanned(await page.pdf(prefer_css_page_size=True))
-        async with page.expect_event("load"):
-            await page.get_by_role("link", name="A4").click()
+        await page.get_by_role("link", name="A4").click()
         a4 = scanned(await page.pdf(prefer_css_page_size=True))
 
     assert {size for size, _, _ in thermal} == {(100, 150)}

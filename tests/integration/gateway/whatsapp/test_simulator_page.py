@@ -7,7 +7,7 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import Browser, Route
 
-from tests.support.browser import looking, open_browser
+from tests.support.browser import looking, open_browser, without_waiting
 from tests.support.gateway.app import Shop, a_key, serving, settings_for
 from tests.support.servers.ports import free_port
 from tests.support.servers.postgres import TestDatabase
@@ -116,11 +116,11 @@ async def test_message_is_shown_once_when_its_event_arrives_before_the_response(
             await route.fulfill(response=answer)
 
         await page.route("**/messages", answer_late)
-        await page.locator("#suggestions .chip").first.click()
+        with without_waiting():
+            await page.locator("#suggestions .chip").first.click()
         await page.locator(".row.out[data-status=sent]").wait_for()
         assert await page.locator(".row.out").count() == 1
-        async with page.expect_response(lambda answer: answer.request.method == "POST"):
-            may_answer.set()
+        may_answer.set()
         await page.locator("#text").fill("halo lagi")
         await page.keyboard.press("Enter")
         await page.locator(".row.out[data-status=sent]").nth(1).wait_for()

@@ -1,6 +1,7 @@
 // The simulator's JSON API. A key is needed only where the server says so; it lives in this tab.
 
 import { t } from "../console/shell/i18n.js";
+import { whileBusy } from "../console/shell/ready.js";
 
 const KEY = "simulator-key";
 
@@ -88,11 +89,11 @@ export class Api {
     }
     let answer;
     try {
-      answer = await fetch(path, options);
+      answer = await whileBusy(fetch(path, options));
     } catch {
       throw new Refused(0, { detail: t("The server does not answer.") });
     }
-    const read = await answer.json().catch(() => ({}));
+    const read = await whileBusy(answer.json()).catch(() => ({}));
     if (!answer.ok) throw new Refused(answer.status, read);
     return read;
   }

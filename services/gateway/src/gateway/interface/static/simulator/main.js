@@ -1,9 +1,10 @@
 // The simulator: one phone, many customers, one shop.
 
 import { t } from "../console/shell/i18n.js";
+import { whileBusy } from "../console/shell/ready.js";
 import { Api } from "./api.js";
-import { ChatView } from "./chat.js";
 import { askCart } from "./cart.js";
+import { ChatView } from "./chat.js";
 import { askCustomer, askKey, askLocation } from "./dialogs.js";
 import { icon, initials, phoneSigns, tone } from "./icons.js";
 import { PeopleView } from "./people.js";
@@ -293,7 +294,7 @@ function decorate() {
       $(kind).click();
     });
     $(kind).addEventListener("change", async (event) => {
-      await sendFile(event.target.files[0], kind === "photo");
+      await whileBusy(sendFile(event.target.files[0], kind === "photo"));
       event.target.value = "";
     });
   }

@@ -1,6 +1,7 @@
 // What the inbox's scripts share: elements of the page, and requests.
 
 import { t } from "../shell/i18n.js";
+import { whileBusy } from "../shell/ready.js";
 
 export const $ = (id) => document.getElementById(id);
 export const chatUrl = () => $("conversation")?.dataset.url;
@@ -26,8 +27,8 @@ export async function request(url, options = {}) {
   };
   let response, text;
   try {
-    response = await fetch(url, { ...options, headers });
-    text = await response.text();
+    response = await whileBusy(fetch(url, { ...options, headers }));
+    text = await whileBusy(response.text());
   } catch {
     throw new Error(t("No connection. Check it and try again."));
   }

@@ -3,6 +3,7 @@
 import { confirmThenRepeat } from "./confirmation.js";
 import { ask } from "./dialogs.js";
 import { t } from "./i18n.js";
+import { whileBusy } from "./ready.js";
 import { refreshAll } from "./regions.js";
 import { toast, toastOnNextPage } from "./toast.js";
 
@@ -105,7 +106,7 @@ document.addEventListener("htmx:response:error", ({ detail: { ctx } }) => {
     : { detail: t("The server is not answering. Try again in a moment.") };
   if (problem.code === "question") return askThenRepeat(ctx.request, problem.detail);
   if (problem.code === "confirmation_required") {
-    return confirmThenRepeat(ctx).catch(() =>
+    return whileBusy(confirmThenRepeat(ctx)).catch(() =>
       showError(formOf(ctx), { detail: t("No connection. Check it and try again.") }),
     );
   }

@@ -1,6 +1,7 @@
 // Regions: parts of a page that are refreshed alone, keeping scroll, focus and typed text.
 
 import { setOnline } from "./live.js";
+import { whileBusy } from "./ready.js";
 
 const MIN_INTERVAL_MS = 700;
 const RETRY_MS = 3000;
@@ -22,7 +23,7 @@ export async function refresh(region) {
   states.set(region, state);
   while (state.again && region.isConnected) {
     state.again = false;
-    const loaded = await load(region);
+    const loaded = await whileBusy(load(region));
     state.again ||= !loaded;
     await sleep(loaded ? MIN_INTERVAL_MS : RETRY_MS);
   }
