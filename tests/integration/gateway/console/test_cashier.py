@@ -102,5 +102,6 @@ async def test_an_order_links_only_to_a_chat_that_the_member_may_open(
         *(shop.id, chat, shop.channel_id, orders_api.customer, assignee),
     )
 
-    assert str(chat) in await text_of(http, page, own)
-    assert str(chat) not in await text_of(http, page, other)
+    for address in (page, f"/console/orders/new?customer={orders_api.customer}"):
+        assert str(chat) in await text_of(http, address, own)
+        assert str(chat) not in await text_of(http, address, other)

@@ -6,6 +6,7 @@ from fastapi import Form
 from pydantic import Field
 from starlette.responses import Response
 
+from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.value_objects.ids import OrderId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import get_outreach
@@ -97,6 +98,16 @@ async def send_payment_link(view: View, conversation_id: ConversationId, order_i
     view.require(Scope.CONVERSATIONS_WRITE)
     outreach = await get_outreach(view.request)
     await outreach.send_payment_link(view.tenant_id, conversation_id, order_id, sender=view.caller)
+
+
+async def visible_chat(view: View, chat: ConversationId | None) -> ConversationId | None:
+    """Return the chat's id, unless the member may not open it."""
+    if chat and view.caller.viewer:
+        try:
+            await view.conversation_queries.get(view.tenant_id, chat)
+        except ConversationNotFound:
+            return None
+    return chat
 
 
 async def order_dialog(view: View, name: str, order_id: OrderId) -> Response:

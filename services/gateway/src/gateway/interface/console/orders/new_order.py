@@ -34,7 +34,7 @@ from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm, details_of
 from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
-from gateway.interface.console.orders.actions import send_payment_link
+from gateway.interface.console.orders.actions import send_payment_link, visible_chat
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
 from gateway.interface.console.pricing.fields import AdjustmentForm
 from gateway.interface.console.routing import console_router
@@ -186,11 +186,12 @@ async def new_order_page(
     payment = await view.payment_settings.get(tenant_id)
     if not payment.is_link_only:
         form.payment_method = (basket and basket.payment_method) or payment.methods[0]
+    chat = conversation or await view.order_overviews.latest_chat(tenant_id, customer)
     return await view.page(
         "console/orders/new.html",
         replaced=replaced,
         customer=buyer,
-        conversation_id=conversation or await view.order_overviews.latest_chat(tenant_id, customer),
+        conversation_id=await visible_chat(view, chat),
         search=search,
         products=products,
         shipping=shipping,

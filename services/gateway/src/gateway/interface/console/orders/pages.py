@@ -17,7 +17,6 @@ from commerce_agent.application.queries.order_queries import (
 )
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.payments.corrections import can_reverse
-from commerce_agent.domain.entities.conversation import ConversationNotFound
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
 from commerce_agent.domain.services.deposits import is_rest_overdue
@@ -31,6 +30,7 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
+from gateway.interface.console.orders.actions import visible_chat
 from gateway.interface.console.orders.corrections import products_of, requested_items
 from gateway.interface.console.orders.photos import line_photos
 from gateway.interface.console.routing import console_router
@@ -211,10 +211,4 @@ async def _unapplied_money(view: View, order: Order) -> list[Payment]:
 
 async def without_hidden_chat(view: View, overview: OrderOverview) -> OrderOverview:
     """Leave out the customer's chat if the member may not open it."""
-    if view.caller.viewer is None or overview.conversation_id is None:
-        return overview
-    try:
-        await view.conversation_queries.get(view.tenant_id, overview.conversation_id)
-    except ConversationNotFound:
-        return replace(overview, conversation_id=None)
-    return overview
+    return replace(overview, conversation_id=await visible_chat(view, overview.conversation_id))
