@@ -2,7 +2,6 @@
 
 import ast
 import importlib
-import inspect
 import json
 import pkgutil
 from dataclasses import fields
@@ -27,7 +26,7 @@ def _modules():
     for found in pkgutil.walk_packages(console.__path__, f"{console.__name__}."):
         module = importlib.import_module(found.name)
         name = found.name.removeprefix(f"{console.__name__}.")
-        yield name, module, ast.parse(inspect.getsource(module))
+        yield name, module, ast.parse(Path(module.__file__).read_text())
 
 
 def _names(tree):
