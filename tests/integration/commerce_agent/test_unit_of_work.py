@@ -1,0 +1,104 @@
+"""The unit of work writes every store, and what the handlers of its events change."""
+
+import pytest
+
+from commerce_agent.application.event_handlers import EVENT_HANDLERS, ForEach
+from commerce_agent.application.unit_of_work import UnitOfWork
+from commerce_agent.domain.entities.customer import Customer
+from commerce_agent.domain.events.customer_events import CustomerCreated, CustomerUpdated
+from commerce_agent.infrastructure.persistence.base.identity_map import IdentityMap
+from commerce_agent.infrastructure.persistence.base.lazy import store_names, tenant_store
+from commerce_agent.infrastructure.persistence.customers.repository import SqlCustomerRepository
+from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
+from tests.support import rows
+
+
+@pytest.fixture
+async def tenant(test_database):
+    return await rows.a_tenant(test_database)
+
+
+async def new_customer(uow):
+    return Customer.from_first_message(
+        tenant_id=uow.tx.tenant_id, addresses=(rows.CUSTOMER,), push_name="Budi", at=await uow.now()
+    )
+
+
+async def names(test_database, table):
+    return sorted(row["name"] for row in await test_database.fetch(f"SELECT name FROM {table}"))
+
+
+async def test_declaring_a_store_is_enough_for_it_to_be_written(database, test_database, tenant):
+    class WithLeads(SqlUnitOfWork):
+        leads = tenant_store(SqlCustomerRepository)
+
+    async with WithLeads(database, tenant) as uow:
+        uow.leads.add(await new_customer(uow))
+        await uow.commit()
+
+    assert await names(test_database, "customers") == ["Budi"]
+    assert await names(test_database, "domain_events") == ["customer.created"]
+
+
+def test_a_replaced_store_keeps_its_position_in_the_flush_order():
+    class Replacing(SqlUnitOfWork):
+        customers = tenant_store(SqlCustomerRepository)
+
+    assert store_names(Replacing) == store_names(SqlUnitOfWork)
+
+
+async def test_every_store_is_declared_and_one_that_tracks_aggregates_can_flush(database, tenant):
+    async with SqlUnitOfWork(database, tenant) as uow:
+        stores = {name: getattr(uow, name) for name in store_names(SqlUnitOfWork)}
+    tracking = [
+        name
+        for name, store in stores.items()
+        if any(isinstance(each, IdentityMap) for each in vars(store).values())
+    ]
+
+    assert stores.keys() == UnitOfWork.__annotations__.keys() - {"tx", "replayed"}
+    assert "orders" in tracking
+    assert [name for name in tracking if not hasattr(stores[name], "flush")] == []
+
+
+async def test_what_a_handler_changes_is_written_and_its_events_are_handled(
+    database, test_database, tenant, monkeypatch
+):
+    updates = []
+
+    async def rename(uow, event):
+        customer = await uow.customers.get(event.customer_id)
+        customer.name = None
+        customer.set_push_name("Pak Budi", at=event.occurred_at)
+
+    async def collect(_uow, event):
+        updates.append(event.fields)
+
+    step = ForEach({CustomerCreated: rename, CustomerUpdated: collect})
+    monkeypatch.setitem(EVENT_HANDLERS, "test", step)
+
+    async with SqlUnitOfWork(database, tenant) as uow:
+        uow.customers.add(await new_customer(uow))
+        await uow.commit()
+
+    assert await names(test_database, "customers") == ["Pak Budi"]
+    assert await names(test_database, "domain_events") == ["customer.created", "customer.updated"]
+    assert updates == [("name",)]
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+async def test_the_released_methods_still_merge_and_forget(database, test_database, tenant):
+    first = await rows.a_customer(test_database, tenant)
+    second = await rows.a_customer(test_database, tenant, address="77@lid", name="Budi")
+
+    async with SqlUnitOfWork(database, tenant) as uow:
+        kept, gone = await uow.customers.get(first), await uow.customers.get(second)
+        await uow.merge_customers(kept=kept, gone=gone)
+        await uow.commit()
+    merged = await test_database.fetch("SELECT id, name FROM customers")
+    async with SqlUnitOfWork(database, tenant) as uow:
+        await uow.forget_customer(await uow.customers.get(first))
+        await uow.commit()
+
+    assert [tuple(row) for row in merged] == [(first, "Budi")]
+    assert await names(test_database, "customers") == []
