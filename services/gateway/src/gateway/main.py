@@ -31,7 +31,7 @@ from gateway.interface.http.protocol import BoundedHttp, max_connections
 from gateway.interface.http.route_access import require_key_by_default
 from gateway.interface.http.stream_guard import StreamGuard
 from gateway.interface.i18n.negotiation import PageLanguage
-from gateway.interface.pages import VendoredFiles
+from gateway.interface.pages import VendoredFiles, register_forms
 from gateway.interface.routes.api import include_routes
 from gateway.wiring.container import Container
 from shared.config.env_file import load_env_file
@@ -105,6 +105,7 @@ def create_api(lifespan: Lifespan[FastAPI] | None = None) -> FastAPI:
     include_routes(api)
     api.mount("/static", VendoredFiles(), name="static")
     require_key_by_default(api, public_paths=("/openapi.json", "/static"))
+    register_forms(api.routes)
     return api
 
 

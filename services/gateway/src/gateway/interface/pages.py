@@ -1,14 +1,17 @@
 """HTML rendering with auto-escaping templates and a strict Content Security Policy."""
 
-from collections.abc import Callable
+import re
+from collections.abc import Callable, Iterable
 from contextvars import ContextVar
 from html import unescape
 from pathlib import Path
 from typing import Any
 
+from fastapi.routing import APIRoute
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup
 from starlette.responses import HTMLResponse, Response
+from starlette.routing import BaseRoute
 from starlette.staticfiles import StaticFiles
 from starlette.types import Scope
 
@@ -23,6 +26,7 @@ from gateway.interface.formatting.tickets import (
 from gateway.interface.formatting.values import FILTERS
 from gateway.interface.i18n import translations
 from gateway.interface.i18n.errors import error_message
+from shared.kernel import limits
 from shared.kernel.ids import new_id
 
 _HERE = Path(__file__).parent
@@ -47,6 +51,8 @@ _templates = Environment(
     extensions=["jinja2.ext.i18n"],
 )
 _regions: ContextVar[dict[str, Markup] | None] = ContextVar("regions", default=None)
+_forms: dict[re.Pattern[str], dict[str, int]] = {}
+_form: ContextVar[dict[str, int] | None] = ContextVar("form", default=None)
 
 
 def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
@@ -54,6 +60,28 @@ def _capture_region(name: str, caller: Callable[[], Markup]) -> Markup:
     if (regions := _regions.get()) is not None:
         regions[name] = html
     return html
+
+
+def register_forms(routes: Iterable[BaseRoute]) -> None:
+    """Record the limits of the console's form models, which ``ui.form`` looks up by its action."""
+    for route in routes:
+        if isinstance(route, APIRoute) and route.methods == {"POST"}:
+            _forms[route.path_regex] = {
+                name: rule.max_length
+                for body in route.dependant.body_params
+                for name, field in getattr(body.field_info.annotation, "model_fields", {}).items()
+                for rule in field.metadata
+                if field.annotation in (str, str | None) and hasattr(rule, "max_length")
+            }
+
+
+def _with_form_limits(action: str, caller: Callable[[], Markup]) -> Markup:
+    path = action.partition("?")[0]
+    token = _form.set(next((each for route, each in _forms.items() if route.match(path)), None))
+    try:
+        return caller()
+    finally:
+        _form.reset(token)
 
 
 _templates.filters |= FILTERS | CHAT_FILTERS
@@ -69,6 +97,9 @@ _templates.globals |= {
     "script_messages": lambda: translations.messages_in(translations.SCRIPT_CONTEXT),
     "new_id": new_id,
     "capture_region": _capture_region,
+    "limits": limits,
+    "with_form_limits": _with_form_limits,
+    "with_maxlength": lambda name, given: {"maxlength": (_form.get() or {}).get(name)} | given,
 }
 _templates.globals["ui"] = _templates.get_template("console/ui.html").module
 

@@ -190,7 +190,7 @@ async def _editor(
         broadcast=broadcast,
         channel=channel,
         channels=channels,
-        limits=sending_limits(channel.capabilities),
+        sending=sending_limits(channel.capabilities),
         labels=[label for label, _uses in labels],
         products=await _products(view, draft),
         preview=await view.broadcasts.service.preview(tenant, draft),
