@@ -5,9 +5,9 @@ from collections.abc import Iterable, Sequence
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 from urllib.parse import urlsplit
 
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Forbidden
 
-_MAX_URL_LENGTH = 2000
 _NAT64 = ip_network("64:ff9b::/96")
 
 
@@ -66,7 +66,7 @@ class AllowedHosts:
 
 def is_plain_url(url: str) -> bool:
     """Check that a URL is well-formed HTTP or HTTPS, in ASCII and without credentials."""
-    if len(url) > _MAX_URL_LENGTH or not url.isascii() or not url.isprintable() or " " in url:
+    if len(url) > limits.URL or not url.isascii() or not url.isprintable() or " " in url:
         return False
     try:
         parts = urlsplit(url)

@@ -22,6 +22,7 @@ from gateway.domain.entities.staff import check_password
 from gateway.infrastructure.persistence.api_keys import SqlApiKeyStore
 from gateway.infrastructure.persistence.staff import SqlAccounts
 from llm_worker.infrastructure.persistence.llm_config_repository import SqlLLMConfigRepository
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -52,7 +53,7 @@ async def create_shop(target: Target, shop: NewShop) -> tuple[TenantId, str]:
     """
     normalize_email(shop.owner_email)
     check_password(shop.password)
-    line(shop.owner_name, field="owner name", longest=80)
+    line(shop.owner_name, field="owner name", longest=limits.MEMBER_NAME)
     key_ring, pepper = target.key_ring(), target.api_key_pepper()
     read_secret_key(pepper, "API_KEY_PEPPER")
     async with target.open() as database:

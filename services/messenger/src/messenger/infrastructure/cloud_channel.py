@@ -10,6 +10,7 @@ from typing import Any, Final
 from messenger.domain import OutgoingMessage
 from messenger.infrastructure.media import JPEG, MediaNotSupported, mimetype_of, path_of, point_of
 from shared.channels.choices import MAX_BODY_LENGTH
+from shared.kernel import limits
 from shared.media.conversion import needs_rgb, to_jpeg, to_png
 from shared.media.folder import MediaStore
 from shared.media.kinds import extension_of, image_type, is_private, product_image_url
@@ -26,7 +27,6 @@ from shared.whatsapp_cloud.send import (
 _MEDIA_KINDS: Final = {"image": "image", "voice": "audio", "video": "video", "document": "document"}
 _PNG: Final = "image/png"
 _MAX_IMAGE_BYTES: Final = 5_000_000
-_MAX_CAPTION_LENGTH: Final = 1024
 
 
 class CloudChannel:
@@ -93,8 +93,8 @@ class CloudChannel:
         kind = _MEDIA_KINDS.get(str(media.get("type")))
         if kind is None:
             raise MediaNotSupported
-        if len(caption) > _MAX_CAPTION_LENGTH:
-            raise MediaNotSupported(f"a caption may have {_MAX_CAPTION_LENGTH} characters")
+        if len(caption) > limits.CAPTION:
+            raise MediaNotSupported(f"a caption may have {limits.CAPTION} characters")
         filename = PurePosixPath(str(media.get("filename") or media.get("path") or kind)).name
         source = await self._source(send, kind, media, filename)
         if kind == "image" and send.choices is not None and send.choices.fit_buttons:

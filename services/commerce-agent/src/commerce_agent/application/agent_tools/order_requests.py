@@ -39,9 +39,10 @@ from commerce_agent.domain.services.returns import returnable
 from commerce_agent.domain.services.text.map_links import find_map_link
 from commerce_agent.domain.services.text.message_text import is_payment_proof
 from commerce_agent.domain.services.text.untrusted import neutralize
-from commerce_agent.domain.value_objects.corrections import MAX_WORDS, CorrectionRequest, ItemChange
+from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.ids import MessageId
 from commerce_agent.domain.value_objects.replies import STAFF_NOTIFIED, Block, TurnFacts
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 _PHOTO_WINDOW: Final = timedelta(days=1)
@@ -101,7 +102,7 @@ class OrderRequestTools:
             scheduled_for=timed.delivery.scheduled_for if time and timed.delivery else None,
             note=timed.note,
             items=tuple([await self._change(context, target, each) for each in items]),
-            words=neutralize(context.said)[-MAX_WORDS:],
+            words=neutralize(context.said)[-limits.CUSTOMER_REQUEST :],
         )
         if address:
             request = await self._with_address(context, target, request, address)

@@ -8,13 +8,13 @@ from typing import Any, Generic, TypeVar
 
 import orjson
 
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 T = TypeVar("T")
 U = TypeVar("U")
 
 MAX_PAGE_SIZE = 200
-_MAX_CURSOR_LENGTH = 500
 
 
 class BadCursor(Invalid):
@@ -83,7 +83,7 @@ def decode_cursor(cursor: str, **shape: Callable[[str], Any]) -> dict[str, Any]:
         BadCursor: it is malformed or belongs to another list.
     """
     try:
-        if len(cursor) > _MAX_CURSOR_LENGTH:
+        if len(cursor) > limits.CURSOR:
             raise ValueError("too long")
         padded = cursor.encode("ascii") + b"=" * (-len(cursor) % 4)
         parts = orjson.loads(base64.b64decode(padded, altchars=b"-_", validate=True))

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Final
 from uuid import UUID
 
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
@@ -10,12 +9,11 @@ from commerce_agent.domain.entities.product_errors import VariantNotFound
 from commerce_agent.domain.entities.variant import validate_stock
 from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
 from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
 from shared.kernel.clock import Clock
 from shared.kernel.errors import Conflict, Detail, Invalid
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
-
-MAX_NOTE: Final = 200
 
 
 class BadGoodsReceipt(Invalid):
@@ -55,7 +53,7 @@ class StockService:
         lines = {each.sku: each for each in goods if each.quantity > 0}
         if not lines or len(lines) != len(goods):
             raise BadGoodsReceipt
-        note = optional_line(note, field="note", longest=MAX_NOTE)
+        note = optional_line(note, field="note", longest=limits.STOCK_NOTE)
         async with self.uow(tenant_id) as uow:
             products = await uow.products.find_listed(skus=lines, names=(), lock=True)
             found = {v.sku: (p, v) for p in products for v in p.variants if v.sku in lines}

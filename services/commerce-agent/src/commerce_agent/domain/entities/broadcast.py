@@ -16,9 +16,6 @@ from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import ChannelId, TenantId, new_id
 
-MAX_TEXT_LENGTH: Final = 2000
-MAX_CAPTION_LENGTH: Final = 900
-"""Leaves room for names and the opt-out line in WhatsApp's 1,024 characters."""
 _EARLIEST_START: Final = timedelta(minutes=-5)
 _LATEST_START: Final = timedelta(days=366)
 _RECHECK_DELAY: Final = timedelta(seconds=30)
@@ -115,7 +112,7 @@ class BroadcastDraft:
             BadText, InvalidTemplate, UnknownPlaceholder, BadBroadcastMessage: it is invalid.
         """
         has_picture = self.poster or self.photo_product_id
-        max_length = MAX_CAPTION_LENGTH if has_picture else MAX_TEXT_LENGTH
+        max_length = limits.BROADCAST_CAPTION if has_picture else limits.BROADCAST_TEXT
         text = paragraph(self.text, field="text", longest=max_length)
         if bool(text) == bool(self.template_id) or (has_picture and not text):
             raise BadBroadcastMessage

@@ -318,4 +318,5 @@ def _note(text: str) -> str:
 
 def _is_whatsapp_address(text: str) -> bool:
     name, at, server = text.partition("@")
-    return bool(name and at and server) and len(text) <= 150 and text.isascii() and " " not in text
+    is_plain = len(text) <= limits.CHAT_ID and text.isascii() and " " not in text
+    return bool(name and at and server) and is_plain

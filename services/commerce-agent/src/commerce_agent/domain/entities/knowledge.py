@@ -8,13 +8,11 @@ from typing import Final
 from commerce_agent.domain.services.knowledge.plain_text import with_tables, without_struck_text
 from commerce_agent.domain.value_objects.ids import KnowledgeId
 from commerce_agent.domain.value_objects.text import BadText, line, paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 
-MAX_TITLE_LENGTH: Final = 300
-MAX_TEXT_LENGTH: Final = 300_000
-"""In characters, about 100 pages."""
 MAX_SHOP_BYTES: Final = 5_000_000
 """For the titles and texts of all entries. Their index takes up to thirty times as much."""
 MAX_UNREAD_ENTRIES: Final = 200
@@ -132,7 +130,7 @@ class KnowledgeEntry(Aggregate):
         self, *, text: str, title: str, at: datetime, warnings: tuple[ReadWarning, ...] = ()
     ) -> None:
         """Store the extracted text. The document's own title replaces a mere URL."""
-        if title and self.title == self.source[:MAX_TITLE_LENGTH]:
+        if title and self.title == self.source[: limits.KNOWLEDGE_TITLE]:
             self.title = title
         self.text, self.status, self.error, self.updated_at = text, EntryStatus.READY, None, at
         self.warnings = warnings
@@ -144,14 +142,14 @@ class KnowledgeEntry(Aggregate):
 
 def valid_title(title: str) -> str:
     """Validate and normalize a title. Raises `BadText`."""
-    return line(title, field="title", longest=MAX_TITLE_LENGTH)
+    return line(title, field="title", longest=limits.KNOWLEDGE_TITLE)
 
 
 def valid_text(text: str) -> str:
     """Validate and normalize an entry's text. Raises `BadText`."""
     # text pasted from Word or a PDF has these kinds of line break
     text = with_tables("\n".join(text.splitlines()))
-    cleaned = paragraph(text, field="text", longest=MAX_TEXT_LENGTH)
+    cleaned = paragraph(text, field="text", longest=limits.KNOWLEDGE_TEXT)
     if not cleaned:
         raise BadText("text must not be empty", field="text")
     return cleaned

@@ -96,7 +96,6 @@ from shared.kernel.money import CurrencyMismatch, Money
 
 __all__ = [
     "MAX_LINES",
-    "MAX_NOTE",
     "MAX_QUANTITY",
     "RECAP_TTL",
     "BadOrder",
@@ -115,7 +114,6 @@ __all__ = [
 ]
 
 MAX_LINES = 50
-MAX_NOTE = 500
 MAX_QUANTITY = 100_000
 """Upper bound for a tenant's own limit on the quantity per line."""
 _CANCELLATION_CHECK_TIMEOUT = timedelta(minutes=1)
@@ -471,7 +469,7 @@ class Order(Aggregate):
     def set_note(self, note: str) -> None:
         """Set the customer's note to the shop. Raises `OrderNotOpen`, `BadText`."""
         self._require_open()
-        cleaned = optional_line(note, field="note", longest=MAX_NOTE)
+        cleaned = optional_line(note, field="note", longest=limits.ORDER_NOTE)
         if cleaned != self.note:
             self.note = cleaned
             self._clear_recap()
@@ -593,7 +591,9 @@ class Order(Aggregate):
             self._add_agreed_time(scheduled_for)
         if note.lower() not in self.note.lower():
             notes = "; ".join(filter(None, (self.note, note)))
-            self.note = optional_line(notes[:MAX_NOTE], field="note", longest=MAX_NOTE)
+            self.note = optional_line(
+                notes[: limits.ORDER_NOTE], field="note", longest=limits.ORDER_NOTE
+            )
         self.status = OrderStatus.CONFIRMED
         self.number = line(number, field="number", longest=limits.ORDER_NUMBER)
         self.confirmed_at, self.expires_at = at, self.reservation_start(at) + hold

@@ -13,9 +13,8 @@ from commerce_agent.domain.services.option_choice import OptionRequest, choose_o
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.options import ChosenOption, options_text
 from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
 from shared.kernel.money import Money
-
-MAX_LINE_NOTE = 200
 
 
 class PriceKind(StrEnum):
@@ -123,7 +122,7 @@ def new_line(
         name=f"{product.name} {variant.name}".strip(),
         unit_price=variant.price,
         quantity=quantity,
-        note=optional_line(note, field="note", longest=MAX_LINE_NOTE),
+        note=optional_line(note, field="note", longest=limits.LINE_NOTE),
     )
     return with_price(line, variant.price, choose_options(product.option_groups, options))
 

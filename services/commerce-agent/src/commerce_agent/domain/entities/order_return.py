@@ -18,12 +18,12 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from commerce_agent.domain.value_objects.text import paragraph
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 
 MAX_PHOTOS: Final = 10
-MAX_NOTE: Final = 500
 
 
 class ReturnNotFound(NotFound):
@@ -209,7 +209,7 @@ class Return(Aggregate):
 
     def decide(self, status: ReturnStatus, *, answer: str, actor: str, at: datetime) -> None:
         """Change the status, with words for the customer. Raises as `approve` does."""
-        answer = paragraph(answer, field="answer", longest=MAX_NOTE)
+        answer = paragraph(answer, field="answer", longest=limits.RETURN_NOTE)
         self._become(status, actor, at)
         self.answer = answer
 

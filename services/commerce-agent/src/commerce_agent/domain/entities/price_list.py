@@ -6,12 +6,12 @@ from dataclasses import dataclass, field
 from commerce_agent.domain.value_objects.ids import PriceListId, VariantId
 from commerce_agent.domain.value_objects.pricing import WHOLE, Percent
 from commerce_agent.domain.value_objects.text import line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
-MAX_NAME = 50
 MAX_PRICE_LISTS = 50
 
 
@@ -48,7 +48,7 @@ class PriceList(Aggregate):
                 raise BadPriceList("a price list must take off less than 100%")
             self.percent_off = percent_off
         if name is not None:
-            self.name = line(name, field="name", longest=MAX_NAME)
+            self.name = line(name, field="name", longest=limits.PRICE_LIST_NAME)
 
 
 @dataclass(frozen=True, slots=True)

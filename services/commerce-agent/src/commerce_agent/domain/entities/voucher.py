@@ -15,7 +15,6 @@ from shared.kernel.errors import Conflict, Invalid, NotFound
 from shared.kernel.events import Aggregate
 from shared.kernel.ids import TenantId
 
-MAX_CODE: Final = 32
 MAX_USES: Final = 10**9
 _CODE: Final = re.compile(rf"[A-Z0-9][A-Z0-9_-]{{0,{limits.VOUCHER_CODE - 2}}}[A-Z0-9]")
 
@@ -121,8 +120,8 @@ class VoucherTerms:
     def __post_init__(self) -> None:
         if self.starts_at and self.ends_at and self.ends_at <= self.starts_at:
             raise BadVoucherDates
-        limits = (self.max_uses, self.max_uses_per_customer)
-        if any(each is not None and not 1 <= each <= MAX_USES for each in limits):
+        uses = (self.max_uses, self.max_uses_per_customer)
+        if any(each is not None and not 1 <= each <= MAX_USES for each in uses):
             raise BadVoucherLimit
 
 

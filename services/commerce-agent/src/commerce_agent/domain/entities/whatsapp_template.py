@@ -17,7 +17,6 @@ from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
 from commerce_agent.domain.value_objects.text import tidy_line
 from commerce_agent.domain.value_objects.whatsapp_templates import (
     HEADER_PREFIX,
-    MAX_BODY_LENGTH,
     BadTemplateVariable,
     TemplateContent,
 )
@@ -261,7 +260,7 @@ class WhatsAppTemplate(Aggregate):
             )
         content = self.content
         texts = {slot: _parameter(values[self.variable_of(slot)]) for slot in content.slots}
-        if len(content.render_body(texts.__getitem__)) > MAX_BODY_LENGTH:
+        if len(content.render_body(texts.__getitem__)) > limits.TEMPLATE_BODY:
             raise FilledTemplateTooLong
         parts = {
             "header": {key: texts[HEADER_PREFIX + key] for key in content.header_keys},
@@ -293,7 +292,7 @@ def fill_best(
 
 def _parameter(value: str | None) -> str:
     """Make a value one line: Meta refuses line breaks, tabs, runs of spaces and empty values."""
-    lines = (tidy_line(each, longest=MAX_BODY_LENGTH) for each in (value or "").splitlines())
+    lines = (tidy_line(each, longest=limits.TEMPLATE_BODY) for each in (value or "").splitlines())
     return ", ".join(each for each in lines if each) or "-"
 
 

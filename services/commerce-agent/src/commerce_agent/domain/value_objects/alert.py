@@ -8,9 +8,9 @@ from urllib.parse import urlsplit
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from commerce_agent.domain.value_objects.phone import Phone
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
-MAX_ENDPOINT_LENGTH = 2000
 _AUTH_BYTES = 16
 
 
@@ -79,7 +79,7 @@ def _decode(text: str, size: int) -> bytes:
 
 
 def _is_url(url: str) -> bool:
-    if len(url) > MAX_ENDPOINT_LENGTH or not url.isascii() or not url.isprintable() or " " in url:
+    if len(url) > limits.URL or not url.isascii() or not url.isprintable() or " " in url:
         return False
     try:
         parts = urlsplit(url)

@@ -8,8 +8,7 @@ from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.delivery import Location
 from commerce_agent.domain.value_objects.ids import LineId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import paragraph
-
-MAX_WORDS = 1000
+from shared.kernel import limits
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,7 +42,9 @@ class CorrectionRequest:
     """The customer's own words, for staff."""
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "words", paragraph(self.words, field="words", longest=MAX_WORDS))
+        object.__setattr__(
+            self, "words", paragraph(self.words, field="words", longest=limits.CUSTOMER_REQUEST)
+        )
 
     def merged_with(self, later: "CorrectionRequest") -> "CorrectionRequest":
         """Add a later request. It wins where both name the same value, line or added variant."""
@@ -55,7 +56,7 @@ class CorrectionRequest:
             replace(self, **{name: value for name, value in values.items() if value is not None}),
             location=later.location or (None if later.address else self.location),
             items=tuple(items.values()),
-            words=words[-MAX_WORDS:],
+            words=words[-limits.CUSTOMER_REQUEST :],
         )
 
 

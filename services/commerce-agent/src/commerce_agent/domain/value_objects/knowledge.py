@@ -3,7 +3,8 @@
 from enum import StrEnum
 from typing import Final
 
-from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, KnowledgeFull
+from commerce_agent.domain.entities.knowledge import KnowledgeFull
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 MAX_FILE_BYTES: Final = 10_000_000
@@ -45,7 +46,7 @@ _MESSAGES: Final = {
     ReadFailure.EMPTY: "The file has no text.",
     ReadFailure.TOO_LARGE: f"It is larger than {MAX_FILE_BYTES // 10**6} MB. Split it.",
     ReadFailure.TOO_LONG: (
-        f"It has more than {MAX_PDF_PAGES} pages or {MAX_TEXT_LENGTH:,} characters. Split it."
+        f"It has more than {MAX_PDF_PAGES} pages or {limits.KNOWLEDGE_TEXT:,} characters. Split it."
     ),
     ReadFailure.TOO_COMPLEX: "It is too complex to read. Split it, or paste its text.",
     ReadFailure.ADDRESS_REFUSED: "The address must be a public web page that starts with https://.",

@@ -11,6 +11,7 @@ from commerce_agent.domain.entities.order_line import OrderLine
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.text import line, optional_line
+from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid
 
 WHOLE = 10_000
@@ -65,9 +66,6 @@ def divide_half_up(dividend: int, divisor: int) -> int:
     return (2 * dividend + divisor) // (2 * divisor)
 
 
-MAX_TAX_NAME = 20
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaxRule:
     """Tax and service charge on the goods after discounts. Raises `BadText`.
@@ -84,7 +82,7 @@ class TaxRule:
     """True if the prices already contain both, so that the total does not change."""
 
     def __post_init__(self) -> None:
-        name = optional_line(self.name, field="name", longest=MAX_TAX_NAME)
+        name = optional_line(self.name, field="name", longest=limits.TAX_NAME)
         object.__setattr__(self, "name", name)
 
     @property
@@ -104,7 +102,6 @@ class TaxRule:
 MAX_AMOUNT = 10**12
 """In minor units."""
 MAX_PRODUCTS = 200
-MAX_REASON = 200
 
 
 class BadDiscount(Invalid):
@@ -181,7 +178,7 @@ class StaffDiscount:
     actor: str
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "reason", line(self.reason, field="reason", longest=MAX_REASON))
+        object.__setattr__(self, "reason", line(self.reason, field="reason", longest=limits.REASON))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -193,7 +190,7 @@ class StaffShippingFee:
     actor: str
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "reason", line(self.reason, field="reason", longest=MAX_REASON))
+        object.__setattr__(self, "reason", line(self.reason, field="reason", longest=limits.REASON))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -11,8 +11,6 @@ from commerce_agent.domain.value_objects.ticket_status import TicketPriority
 from shared.kernel import limits
 from shared.kernel.errors import Detail, Invalid
 
-_MAX_SHIFTS = 6
-_MAX_HOLIDAYS = 400
 _DAY = 24 * 60
 _UTC = ZoneInfo("UTC")
 
@@ -56,18 +54,18 @@ class BusinessHours:
     zone: ZoneInfo = _UTC
 
     def __post_init__(self) -> None:
-        if len(self.holidays) > _MAX_HOLIDAYS:
+        if len(self.holidays) > limits.HOLIDAYS:
             raise BadBusinessHours(
-                Detail("at most %(limit)s holidays are allowed", limit=_MAX_HOLIDAYS)
+                Detail("at most %(limit)s holidays are allowed", limit=limits.HOLIDAYS)
             )
         if not self.week:
             return
         if len(self.week) != 7 or not any(self.week):
             raise BadBusinessHours("a week must have seven days and at least one shift")
         for shifts in self.week:
-            if len(shifts) > _MAX_SHIFTS:
+            if len(shifts) > limits.SHIFTS:
                 raise BadBusinessHours(
-                    Detail("a day has at most %(limit)s shifts", limit=_MAX_SHIFTS)
+                    Detail("a day has at most %(limit)s shifts", limit=limits.SHIFTS)
                 )
             if any(later.opens < earlier.closes for earlier, later in pairwise(shifts)):
                 raise BadBusinessHours("the shifts of a day must be in order and must not overlap")

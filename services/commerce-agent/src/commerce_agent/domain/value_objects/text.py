@@ -15,15 +15,12 @@ class BadText(Invalid):
     message = "The text is not valid."
 
 
-NAME_LENGTH = 200
-PARAGRAPH_LENGTH = 4000
-
 _SPACES = re.compile(r"[^\S\n]+")
 _DIRECTION_OVERRIDES = frozenset("\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069")
 """Bidirectional controls can disguise text, and names of products and people need none."""
 
 
-def line(value: str, *, field: str, longest: int = NAME_LENGTH) -> str:
+def line(value: str, *, field: str, longest: int = limits.NAME) -> str:
     """Validate a required single line, trimming it and collapsing whitespace.
 
     Raises:
@@ -35,12 +32,12 @@ def line(value: str, *, field: str, longest: int = NAME_LENGTH) -> str:
     return cleaned
 
 
-def optional_line(value: str | None, *, field: str, longest: int = NAME_LENGTH) -> str:
+def optional_line(value: str | None, *, field: str, longest: int = limits.NAME) -> str:
     """Validate a single line that may be empty. Raises `BadText`."""
     return _validate(value or "", field, longest, breaks=False)
 
 
-def paragraph(value: str | None, *, field: str, longest: int = PARAGRAPH_LENGTH) -> str:
+def paragraph(value: str | None, *, field: str, longest: int = limits.PARAGRAPH) -> str:
     """Validate multi-line text that may be empty. Raises `BadText`."""
     return _validate(value or "", field, longest, breaks=True)
 
@@ -56,7 +53,7 @@ def lines(values: Iterable[str], *, field: str, most: int, longest: int) -> tupl
     return cleaned
 
 
-def tidy_line(value: str | None, *, longest: int = NAME_LENGTH) -> str:
+def tidy_line(value: str | None, *, longest: int = limits.NAME) -> str:
     """Sanitize and truncate text that must not be rejected, such as a WhatsApp name."""
     text = value or ""
     if not text.isprintable():

@@ -10,7 +10,6 @@ from commerce_agent.domain.value_objects.text import line, optional_line, paragr
 from shared.kernel import limits
 from shared.kernel.errors import Conflict, Invalid
 
-MAX_BODY_LENGTH: Final = 1024
 MAX_BUTTONS: Final = 3
 HEADER_PREFIX: Final = "header_"
 """Starts the slot of a header placeholder: header and body are numbered separately."""
@@ -113,8 +112,8 @@ class TemplateContent:
         Raises:
             Invalid: Meta would refuse it. The error is `BadText` or one of this module.
         """
-        body = paragraph(self.body, field="body", longest=MAX_BODY_LENGTH)
-        line(body.replace("\n", " "), field="body", longest=MAX_BODY_LENGTH)
+        body = paragraph(self.body, field="body", longest=limits.TEMPLATE_BODY)
+        line(body.replace("\n", " "), field="body", longest=limits.TEMPLATE_BODY)
         header = optional_line(self.header, field="header", longest=limits.TEMPLATE_LINE)
         footer = optional_line(self.footer, field="footer", longest=limits.TEMPLATE_LINE)
         buttons = tuple(

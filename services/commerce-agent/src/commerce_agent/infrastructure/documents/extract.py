@@ -5,11 +5,12 @@ import unicodedata
 from typing import Final
 
 from commerce_agent.application.ports.documents import Document
-from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
+from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.services.knowledge.formats import DocumentFormat, format_of
 from commerce_agent.domain.services.knowledge.plain_text import without_struck_text
 from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
 from commerce_agent.domain.value_objects.text import tidy_line
+from shared.kernel import limits
 
 _LIGATURES: Final = re.compile("[\ufb00-\ufb06]")
 _INVISIBLE: Final = re.compile("[\u00ad\u200b\ufeff]")
@@ -32,7 +33,7 @@ def extract(content: bytes, *, charset: str = "", url: str = "", locale: str = "
     text = re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).strip()
     if not text:
         raise UnreadableDocument(ReadFailure.EMPTY)
-    if len(text) > MAX_TEXT_LENGTH:
+    if len(text) > limits.KNOWLEDGE_TEXT:
         raise UnreadableDocument(ReadFailure.TOO_LONG)
     if "\ufffd" in text:
         warnings.add(ReadWarning.UNCLEAR_CHARACTERS)

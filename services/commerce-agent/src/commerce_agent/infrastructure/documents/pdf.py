@@ -15,7 +15,7 @@ from pdfplumber.utils.clustering import cluster_objects
 from pdfplumber.utils.exceptions import PdfminerException
 from pdfplumber.utils.text import extract_words
 
-from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
+from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.services.knowledge.plain_text import raised
 from commerce_agent.domain.services.knowledge.tables import is_amount
 from commerce_agent.domain.value_objects.knowledge import (
@@ -25,6 +25,7 @@ from commerce_agent.domain.value_objects.knowledge import (
 )
 from commerce_agent.infrastructure.documents.links import with_address
 from commerce_agent.infrastructure.documents.page_layout import Line, Piece, text_of_pages
+from shared.kernel import limits
 
 _Box: TypeAlias = dict[str, Any]
 """An object of pdfplumber's, with ``x0``, ``x1``, ``top`` and ``bottom``."""
@@ -52,7 +53,7 @@ def read_pdf(content: bytes, warnings: set[ReadWarning]) -> str:
     pages, lengths = [], []
     for page in pdf.pages:
         lengths.append(sum(not each["text"].isspace() for each in page.chars))
-        if sum(lengths) > MAX_TEXT_LENGTH:
+        if sum(lengths) > limits.KNOWLEDGE_TEXT:
             raise UnreadableDocument(ReadFailure.TOO_LONG)
         sizes = [min(each["width"], each["height"]) for each in page.images]
         if lengths[-1] < _MIN_CHARACTERS_PER_PAGE and (sizes or len(page.curves) > 20):

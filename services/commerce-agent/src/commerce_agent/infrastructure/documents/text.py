@@ -9,13 +9,14 @@ from typing import Final
 from commerce_agent.application.ports.documents import Document
 from commerce_agent.application.ports.imports.sheets import UnreadableFile
 from commerce_agent.application.services.imports.report import Warnings
-from commerce_agent.domain.entities.knowledge import MAX_TEXT_LENGTH, ReadWarning
+from commerce_agent.domain.entities.knowledge import ReadWarning
 from commerce_agent.domain.services.knowledge.plain_text import with_tables
 from commerce_agent.domain.services.knowledge.tables import has_digit, is_amount, table_text
 from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
 from commerce_agent.infrastructure.documents.html import read_html
 from commerce_agent.infrastructure.imports.csv_reader import read_csv
 from commerce_agent.infrastructure.imports.encoding import decode
+from shared.kernel import limits
 
 _META_CHARSET: Final = re.compile(rb"<meta[^<>]{0,200}charset\s*=\s*[\"']?([\w-]+)", re.IGNORECASE)
 _PAGE: Final = re.compile(r"<(?:html|body)[\s>]", re.IGNORECASE)
@@ -30,7 +31,7 @@ def read_text(
     text = re.sub(r"\r\n?", "\n", _decode(content, charset, warnings))
     if _PAGE.search(text) or (is_html and not _MARKDOWN_RULE.search(text)):
         return read_html(text, warnings, url=url)
-    if len(text) > 4 * MAX_TEXT_LENGTH:
+    if len(text) > 4 * limits.KNOWLEDGE_TEXT:
         raise UnreadableDocument(ReadFailure.TOO_LONG)
     text = _HTML_TABLE.sub(lambda match: read_html(match[0], warnings, url=url).text, text)
     if re.search(r"!\[[^\[\]]*\]\(|<img\s", text):

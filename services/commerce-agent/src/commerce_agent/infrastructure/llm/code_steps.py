@@ -15,7 +15,6 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolRequest,
     Turn,
 )
-from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH
 from commerce_agent.domain.services.intents.safety import is_safety_question
 from commerce_agent.domain.services.intents.staff_request import asks_for_staff, hand_over_reason
 from commerce_agent.domain.services.text.blocks import strip_placeholders
@@ -29,6 +28,7 @@ from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
 from commerce_agent.infrastructure.llm.tools.knowledge_tools import SEARCH_KNOWLEDGE
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT, PAY
+from shared.kernel import limits
 
 CONFIRM_STEP: Final = ModelResponseStep(
     text="", tool_calls=(ToolRequest(id="agreed", name=CONFIRM, args={}),)
@@ -130,7 +130,7 @@ def safety_step(turn: Turn, steps: Sequence[JournalStep]) -> ModelResponseStep |
     if not is_safety_question(text, earlier=earlier):
         return None
     if not view.called_tool_since_last_message(steps, SEARCH_KNOWLEDGE):
-        return _call("safety", SEARCH_KNOWLEDGE, query=text[-MAX_QUERY_LENGTH:])
+        return _call("safety", SEARCH_KNOWLEDGE, query=text[-limits.KNOWLEDGE_QUERY :])
     if view.called_tool_since_last_message(steps, HAND_OVER) or not any(
         done.request.name == SEARCH_KNOWLEDGE and orjson.loads(done.result).get(NEEDS_PERSON)
         for done in view.tool_result_steps(steps)

@@ -19,6 +19,7 @@ from gateway.domain.value_objects.job_id import JobId
 from gateway.domain.value_objects.job_status import JobStatus
 from gateway.domain.value_objects.plain_json import validate_json_object
 from gateway.domain.value_objects.prompt import Prompt
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Conflict, Detail, Invalid, NotFound
 from shared.kernel.events import Aggregate, json_value
@@ -67,8 +68,6 @@ DEFAULT_MAX_RETRIES = 3
 MAX_RETRIES_LIMIT = 20
 MAX_DEADLINE = timedelta(days=7)
 _MAX_PRIORITY = 10
-_MAX_NAME_LENGTH = 100
-_MAX_URL_LENGTH = 2000
 _MAX_CONTEXT_SIZE = 200_000
 _MAX_VARIABLES_SIZE = 100_000
 _MAX_METADATA_SIZE = 10_000
@@ -333,9 +332,9 @@ class Job(Aggregate):
 
 
 def _validate_name(text: str, *, field: str) -> str:
-    if not 1 <= len(text) <= _MAX_NAME_LENGTH or text != text.strip() or not text.isprintable():
+    if not 1 <= len(text) <= limits.CONFIG_NAME or text != text.strip() or not text.isprintable():
         raise InvalidJob(
-            f"{field} must have 1 to {_MAX_NAME_LENGTH} printable characters", field=field
+            f"{field} must have 1 to {limits.CONFIG_NAME} printable characters", field=field
         )
     return text
 
@@ -348,7 +347,7 @@ def _check_range(field: str, value: int, minimum: int, maximum: int) -> None:
 def _validate_url(text: str) -> str:
     """Validate the URL's syntax. Its address is checked at delivery, because DNS can change."""
     invalid = InvalidJob("callback_url must be an http or https URL", field="callback_url")
-    if len(text) > _MAX_URL_LENGTH or not text.isascii() or not text.isprintable() or " " in text:
+    if len(text) > limits.URL or not text.isascii() or not text.isprintable() or " " in text:
         raise invalid
     try:
         parts = urlsplit(text)

@@ -4,11 +4,11 @@ from typing import Final
 
 from commerce_agent.domain.value_objects.role import Role
 from gateway.domain.entities.api_key import Scope
+from shared.kernel import limits
 from shared.kernel.errors import Forbidden, Invalid, TooMany, Unauthorized
 
 MIN_PASSWORD_LENGTH = 10
 """In characters. There are no composition rules, following NIST SP 800-63B."""
-MAX_PASSWORD_LENGTH = 200
 
 
 class BadPassword(Invalid):
@@ -89,6 +89,6 @@ settings or prices.
 
 def check_password(password: str) -> str:
     """Validate a new password and return it. Raises `BadPassword`."""
-    if not MIN_PASSWORD_LENGTH <= len(password) <= MAX_PASSWORD_LENGTH or "\x00" in password:
+    if not MIN_PASSWORD_LENGTH <= len(password) <= limits.PASSWORD or "\x00" in password:
         raise BadPassword
     return password

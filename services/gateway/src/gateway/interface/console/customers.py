@@ -3,7 +3,7 @@
 from dataclasses import replace
 from typing import Annotated, Final
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 
 from commerce_agent.application.ports.imports.sheets import SheetFormat
 from commerce_agent.application.services.customers.customer_service import CustomerService
@@ -13,7 +13,7 @@ from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Right, Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.controllers.crm.customer_controller import timeline_kinds
@@ -36,9 +36,7 @@ class CustomerForm(FormModel):
 
 
 @router.get("")
-async def customers_page(
-    view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
-) -> Response:
+async def customers_page(view: CurrentView, q: Search = "", cursor: str | None = None) -> Response:
     return await view.page(
         "console/customers/list.html",
         customers=await view.customer_queries.list(

@@ -6,9 +6,10 @@ A form stays on the page when it is refused, so nothing that was typed or attach
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Final, NamedTuple
+from typing import Annotated, Final, NamedTuple
 from urllib.parse import quote
 
+from fastapi import Query
 from pydantic import BaseModel, ConfigDict
 from starlette.responses import JSONResponse, Response
 
@@ -16,11 +17,14 @@ from commerce_agent.domain.entities.variant import MAX_STOCK
 from commerce_agent.domain.services.imports.cells import read_money
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
 _MAX_AMOUNT: Final = 10**14
 _WHOLE_NUMBER: Final = re.compile(r"[0-9]{1,10}|[0-9]{1,3}(?:[.,][0-9]{3}){1,3}")
+
+Search = Annotated[str, Query(max_length=limits.SEARCH)]
 
 
 class FormModel(BaseModel):

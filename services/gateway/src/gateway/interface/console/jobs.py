@@ -1,9 +1,9 @@
 """Console pages for LLM jobs, work that failed for good, and the models' circuit breakers."""
 
-from typing import Annotated, Final
+from typing import Final
 from uuid import UUID
 
-from fastapi import Query, Response
+from fastapi import Response
 
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from gateway.domain.entities.api_key import Scope
@@ -14,11 +14,11 @@ from gateway.interface.console.forms import done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from gateway.interface.schemas.common import Cursor
 
 router = console_router("/console/jobs", Scope.JOBS_READ)
 
 _PAGE_SIZE: Final = 25
-Cursor = Annotated[str | None, Query(max_length=500)]
 
 
 @router.get("")

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Final
 
-from fastapi import Form, Query, Response, UploadFile
+from fastapi import Form, Response, UploadFile
 from pydantic import ConfigDict, Field
 
 from commerce_agent.domain.entities.knowledge import EntryKind, ReadWarning
@@ -17,11 +17,12 @@ from commerce_agent.domain.value_objects.knowledge import (
     UnreadableDocument,
 )
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done
+from gateway.interface.console.forms import FieldError, FormModel, Search, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
+from shared.kernel import limits
 
 router = console_router("/console/knowledge", Scope.KNOWLEDGE_READ)
 
@@ -93,16 +94,14 @@ class PageForm(FormModel):
 
 
 class AnswerForm(FormModel):
-    title: str = Field(max_length=10_000)
-    text: str = Field(max_length=10_000)
+    title: str = Field(max_length=limits.RAW_TEXT)
+    text: str = Field(max_length=limits.RAW_TEXT)
     send: bool = False
     is_for_everyone: bool = False
 
 
 @router.get("")
-async def entries_page(
-    view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
-) -> Response:
+async def entries_page(view: CurrentView, q: Search = "", cursor: str | None = None) -> Response:
     knowledge, tenant = view.knowledge, view.tenant_id
     return await view.page(
         "console/knowledge/entries.html",

@@ -2,13 +2,13 @@
 
 from typing import Annotated, Final
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.catalogue import CatalogueSearch
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.services.price_lists import PriceListService
-from commerce_agent.domain.entities.price_list import MAX_NAME, BadPriceList, PriceListNameTaken
+from commerce_agent.domain.entities.price_list import BadPriceList, PriceListNameTaken
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
@@ -19,11 +19,12 @@ from gateway.interface.console.catalogue.price_changes import (
     doubts_about,
     require_agreement,
 )
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
 from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 router = console_router("/console/price-lists", Scope.PRODUCTS_READ)
@@ -32,8 +33,8 @@ _MAX_FOUND: Final = 20
 
 
 class PriceListForm(FormModel):
-    name: str = Field(default="", max_length=MAX_NAME)
-    percent: str = Field(default="", max_length=10)
+    name: str = Field(default="", max_length=limits.PRICE_LIST_NAME)
+    percent: str = Field(default="", max_length=limits.PERCENTAGE)
     version: int | None = None
 
 
@@ -66,7 +67,7 @@ async def price_list_page(
     list_id: PriceListId,
     price_lists: Service[PriceListService],
     catalogue_search: Service[CatalogueSearch],
-    q: Annotated[str, Query(max_length=100)] = "",
+    q: Search = "",
 ) -> Response:
     overview, prices = await price_lists.get(view.tenant_id, list_id)
     found = await catalogue_search.search(view.tenant_id, q, limit=_MAX_FOUND)

@@ -15,12 +15,11 @@ from gateway.interface.console.navigation import MENU, SETTINGS_PAGES, Link, Pag
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import catalogue
+from shared.kernel import limits
 
 router = console_router("/console/search")
 
 _HITS: Final = 5
-_MAX_LENGTH: Final = 100
-"""The longest text that the full lists accept."""
 
 
 @router.get("")
@@ -31,7 +30,7 @@ async def search_page(
     order_overviews: Service[OrderOverviews],
     q: str = "",
 ) -> Response:
-    text = " ".join(q.split())[:_MAX_LENGTH]
+    text = " ".join(q.split())[: limits.SEARCH]
     tenant_id, may = view.tenant_id, view.caller.may
     found: dict[str, Any] = dict.fromkeys(("pages", "guides", "orders", "customers", "products"))
     if text:

@@ -9,7 +9,7 @@ from pydantic import Field
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
 from commerce_agent.application.services.catalogue import ProductService
-from commerce_agent.application.services.stock import MAX_NOTE, ReceivedGoods, StockService
+from commerce_agent.application.services.stock import ReceivedGoods, StockService
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -18,13 +18,14 @@ from gateway.interface.console.forms import FormModel, done, parse_count, parse_
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.ids import new_id
 
 router = console_router("/console/products/stock", Scope.PRODUCTS_READ)
 
 
 class LimitForm(FormModel):
-    low_stock_at: str = Field(default="", max_length=20)
+    low_stock_at: str = Field(default="", max_length=limits.AMOUNT)
 
     def units(self) -> int | None:
         return parse_count("low_stock_at", self.low_stock_at) if self.low_stock_at else None
@@ -34,8 +35,8 @@ class ReceiptForm(FormModel):
     """The form also has a field ``units-<id>`` for each variant."""
 
     receipt_id: UUID
-    cost: str = Field(default="", max_length=30)
-    note: str = Field(default="", max_length=MAX_NOTE)
+    cost: str = Field(default="", max_length=limits.AMOUNT)
+    note: str = Field(default="", max_length=limits.STOCK_NOTE)
 
 
 @router.get("")

@@ -5,12 +5,11 @@ from datetime import date, datetime, time, timedelta
 from typing import Annotated, Final, Literal
 from zoneinfo import ZoneInfo
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.voucher_queries import VoucherOverview
 from commerce_agent.domain.entities.voucher import (
-    MAX_CODE,
     MAX_USES,
     BadVoucherCode,
     BadVoucherDates,
@@ -21,11 +20,19 @@ from commerce_agent.domain.entities.voucher import (
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.pricing import MAX_PRODUCTS, BadDiscount, Discount
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on, parse_money
+from gateway.interface.console.forms import (
+    FieldError,
+    FormModel,
+    Search,
+    done,
+    errors_on,
+    parse_money,
+)
 from gateway.interface.console.pricing.fields import parse_percent, parse_positive
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 router = console_router("/console/vouchers", Scope.PRODUCTS_READ)
@@ -38,17 +45,16 @@ _NEW_FORM_VALUES: Final = {
     "active": True,
 }
 
-Search = Annotated[str, Query(max_length=100)]
 Day = Annotated[date, Field(ge=date(2000, 1, 1), le=date(2999, 1, 1))]
 
 
 class VoucherForm(FormModel):
-    code: str = Field(default="", max_length=MAX_CODE)
+    code: str = Field(default="", max_length=limits.VOUCHER_CODE)
     kind: Literal["percent", "amount", "shipping"]
-    percent: str = Field(default="", max_length=10)
-    amount: str = Field(default="", max_length=30)
-    max_discount: str = Field(default="", max_length=30)
-    min_spend: str = Field(default="", max_length=30)
+    percent: str = Field(default="", max_length=limits.PERCENTAGE)
+    amount: str = Field(default="", max_length=limits.AMOUNT)
+    max_discount: str = Field(default="", max_length=limits.AMOUNT)
+    min_spend: str = Field(default="", max_length=limits.AMOUNT)
     covers: Literal["all", "some"] = "all"
     product: list[ProductId] = Field(default=[], max_length=MAX_PRODUCTS)
     first_day: Day | None = None
@@ -108,7 +114,7 @@ async def new_voucher_page(view: CurrentView) -> Response:
 @router.post("/products")
 async def find_products(
     view: CurrentView,
-    search: Annotated[str, Form(max_length=100)] = "",
+    search: Annotated[str, Form(max_length=limits.SEARCH)] = "",
     product: Annotated[list[ProductId] | None, Form(max_length=MAX_PRODUCTS)] = None,
 ) -> Response:
     """Draw the product list again after a search. Ticked products stay in it."""

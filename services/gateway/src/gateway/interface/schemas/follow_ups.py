@@ -7,11 +7,7 @@ from typing import Annotated, Final
 from pydantic import AwareDatetime, Field
 
 from commerce_agent.application.queries.follow_up_queries import FollowUpStatus
-from commerce_agent.domain.services.customer_texts.follow_ups import (
-    MAX_TEXT_LENGTH,
-    PLACEHOLDERS,
-    text_in_effect,
-)
+from commerce_agent.domain.services.customer_texts.follow_ups import PLACEHOLDERS, text_in_effect
 from commerce_agent.domain.value_objects.follow_up_rules import (
     MAX_DELAY,
     FollowUpKind,
@@ -81,7 +77,7 @@ class FollowUpResponse(ResponseBody):
 class FollowUpRuleBody(RequestBody):
     enabled: bool
     delay_minutes: int = Field(strict=True, ge=1, le=MAX_DELAY // _MINUTE)
-    texts: dict[Language, Annotated[str, Field(max_length=MAX_TEXT_LENGTH)]] = Field(
+    texts: dict[Language, Annotated[str, Field(max_length=limits.FOLLOW_UP_TEXT)]] = Field(
         default={}, description="By language. Other languages use the default text."
     )
     template: TemplateName = ""

@@ -6,13 +6,7 @@ from uuid import UUID
 
 from pydantic import Field, computed_field
 
-from commerce_agent.domain.entities.knowledge import (
-    MAX_TEXT_LENGTH,
-    MAX_TITLE_LENGTH,
-    EntryKind,
-    EntryStatus,
-    ReadWarning,
-)
+from commerce_agent.domain.entities.knowledge import EntryKind, EntryStatus, ReadWarning
 from commerce_agent.domain.value_objects.knowledge import ReadFailure
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
@@ -21,8 +15,8 @@ from shared.kernel import limits
 class KnowledgeCreate(RequestBody):
     """A question with its answer, or any text."""
 
-    title: str = Field(max_length=MAX_TITLE_LENGTH, examples=["Apakah ada wifi?"])
-    text: str = Field(max_length=MAX_TEXT_LENGTH, examples=["Ada, gratis untuk pelanggan."])
+    title: str = Field(max_length=limits.KNOWLEDGE_TITLE, examples=["Apakah ada wifi?"])
+    text: str = Field(max_length=limits.KNOWLEDGE_TEXT, examples=["Ada, gratis untuk pelanggan."])
     kind: Literal["qa", "text"] | None = Field(
         default=None, description="By default `qa` if the title ends with a question mark."
     )
@@ -31,8 +25,8 @@ class KnowledgeCreate(RequestBody):
 class KnowledgeUpdate(RequestBody):
     """The fields to change."""
 
-    title: str | None = Field(default=None, max_length=MAX_TITLE_LENGTH)
-    text: str | None = Field(default=None, max_length=MAX_TEXT_LENGTH)
+    title: str | None = Field(default=None, max_length=limits.KNOWLEDGE_TITLE)
+    text: str | None = Field(default=None, max_length=limits.KNOWLEDGE_TEXT)
 
 
 class PageCreate(RequestBody):
@@ -40,7 +34,7 @@ class PageCreate(RequestBody):
 
     url: str = Field(max_length=limits.URL, examples=["https://example.com/faq"])
     title: str = Field(
-        default="", max_length=MAX_TITLE_LENGTH, description="By default the page's."
+        default="", max_length=limits.KNOWLEDGE_TITLE, description="By default the page's."
     )
 
 
@@ -49,7 +43,9 @@ class QuestionAnswer(RequestBody):
 
     text: str = Field(max_length=limits.PARAGRAPH)
     title: str | None = Field(
-        default=None, max_length=MAX_TITLE_LENGTH, description="By default the question as asked."
+        default=None,
+        max_length=limits.KNOWLEDGE_TITLE,
+        description="By default the question as asked.",
     )
     send: bool = Field(default=False, description="Also send it to customers who still wait.")
 

@@ -7,12 +7,12 @@ from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import UserId
 from commerce_agent.domain.value_objects.role import Right, Role, Visibility
-from gateway.domain.entities.staff import MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH
+from gateway.domain.entities.staff import MIN_PASSWORD_LENGTH
 from gateway.interface.schemas.common import RequestBody, ResponseBody
 from shared.kernel import limits
 
 Name = Annotated[str, Field(min_length=1, max_length=limits.MEMBER_NAME)]
-Password = Annotated[str, Field(min_length=MIN_PASSWORD_LENGTH, max_length=MAX_PASSWORD_LENGTH)]
+Password = Annotated[str, Field(min_length=MIN_PASSWORD_LENGTH, max_length=limits.PASSWORD)]
 Team = Annotated[str, Field(max_length=limits.TEAM)]
 
 

@@ -8,14 +8,14 @@ from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.value_objects.options import (
     MAX_CHOICES,
     MAX_GROUPS,
-    MAX_OPTION_NAME,
     OptionChoice,
     OptionGroup,
 )
 from gateway.interface.schemas.common import MoneyAmount, RequestBody, ResponseBody
+from shared.kernel import limits
 from shared.kernel.money import Money
 
-OptionName = Annotated[str, Field(max_length=MAX_OPTION_NAME)]
+OptionName = Annotated[str, Field(max_length=limits.OPTION_NAME)]
 
 
 class OptionChoiceBody(RequestBody):

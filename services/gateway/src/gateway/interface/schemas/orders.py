@@ -12,7 +12,7 @@ from commerce_agent.application.services.orders.items import OrderItem
 from commerce_agent.application.services.orders.order_service import OrderPreview
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE, PriceKind
+from commerce_agent.domain.entities.order_line import PriceKind
 from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.services.pricing import MAX_TIERS, DistanceTier, ShippingRule
 from commerce_agent.domain.value_objects.contact import QuietHours, VipRule
@@ -185,7 +185,7 @@ class ItemAdd(RequestBody):
     variant_id: VariantId
     quantity: int = Field(default=1, strict=True, ge=1, le=100_000)
     options: Options = []
-    note: str = Field(default="", max_length=MAX_LINE_NOTE)
+    note: str = Field(default="", max_length=limits.LINE_NOTE)
 
     def item(self) -> OrderItem:
         return OrderItem(
@@ -200,7 +200,7 @@ class ItemAdd(RequestBody):
 class ItemQuantity(RequestBody):
     quantity: int = Field(strict=True, ge=0, le=100_000, description="0 removes the line.")
     options: Options | None = Field(default=None, description="Replaces the line's options.")
-    note: str | None = Field(default=None, max_length=MAX_LINE_NOTE)
+    note: str | None = Field(default=None, max_length=limits.LINE_NOTE)
 
 
 class DeliveryBody(RequestBody):

@@ -8,7 +8,6 @@ from pydantic import Field
 
 from commerce_agent.domain.value_objects.ids import VoucherId
 from commerce_agent.domain.value_objects.pricing import (
-    MAX_REASON,
     Discount,
     Percent,
     StaffDiscount,
@@ -22,7 +21,7 @@ from shared.kernel.money import CurrencyMismatch
 PercentOff = Annotated[
     float, Field(strict=True, gt=0, le=100, description="At most two decimals.", examples=[10])
 ]
-Reason = Annotated[str, Field(min_length=1, max_length=MAX_REASON)]
+Reason = Annotated[str, Field(min_length=1, max_length=limits.REASON)]
 
 
 def minor_units(money: MoneyAmount, currency: str) -> int:

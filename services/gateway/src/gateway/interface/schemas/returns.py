@@ -7,11 +7,7 @@ from pydantic import Field
 
 from commerce_agent.application.services.returns.return_service import ReturnItem
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY
-from commerce_agent.domain.entities.order_return import (
-    MAX_NOTE,
-    ReturnReason,
-    ReturnStatus,
-)
+from commerce_agent.domain.entities.order_return import ReturnReason, ReturnStatus
 from commerce_agent.domain.services.pricing import MAX_FEE
 from commerce_agent.domain.value_objects.ids import (
     LineId,
@@ -22,15 +18,18 @@ from commerce_agent.domain.value_objects.ids import (
     VariantId,
 )
 from gateway.interface.schemas.common import RequestBody, ResponseBody
+from shared.kernel import limits
 
-Answer = Annotated[str, Field(max_length=MAX_NOTE, description="Sent to the customer.")]
+Answer = Annotated[str, Field(max_length=limits.RETURN_NOTE, description="Sent to the customer.")]
 
 
 class ReturnItemBody(RequestBody):
     line_id: LineId
     quantity: int = Field(default=1, strict=True, ge=1, le=MAX_QUANTITY)
     reason: ReturnReason
-    note: str = Field(default="", max_length=MAX_NOTE, description="The customer's words.")
+    note: str = Field(
+        default="", max_length=limits.RETURN_NOTE, description="The customer's words."
+    )
     wanted_variant_id: VariantId | None = Field(default=None, description="Null for a refund.")
     wanted_product_id: ProductId | None = Field(
         default=None, description="The wanted variant's product, if it is not the line's own."

@@ -35,6 +35,7 @@ from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _, use_language
 from gateway.interface.pages import page
 from gateway.interface.storefront.picker import Picker
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
 
@@ -42,7 +43,6 @@ router = APIRouter(prefix=storefront_path("{slug}"), include_in_schema=False, de
 
 _COOKIE: Final = "basket"
 _COOKIE_SECONDS: Final = 14 * 24 * 3600
-_MAX_QUERY_LENGTH: Final = 100
 _IMAGE_COST: Final = 0.2
 _SEARCH_COST: Final = 2
 
@@ -75,7 +75,7 @@ async def products_page(
     before: UUID | None = None,
 ) -> Response:
     selection = Selection(category=category, before=ProductId(before) if before else None)
-    if query := " ".join(q.split())[:_MAX_QUERY_LENGTH]:
+    if query := " ".join(q.split())[: limits.SEARCH]:
         selection = Selection(query=query)
     listing = await catalogue.listing(shop, selection)
     return _page(request, shop, "products", selection=selection, listing=listing)

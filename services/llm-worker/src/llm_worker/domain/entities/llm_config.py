@@ -16,6 +16,7 @@ from llm_worker.domain.value_objects.preset import Preset
 from llm_worker.domain.value_objects.prices import Prices, TokenUsage
 from llm_worker.domain.value_objects.provider import ProviderType
 from llm_worker.domain.value_objects.temperature import Temperature
+from shared.kernel import limits
 from shared.kernel.errors import Detail, Forbidden, Invalid
 from shared.kernel.ids import TenantId
 
@@ -32,7 +33,6 @@ class KeyNotAllowed(Forbidden):
 
 DEFAULT_MAX_TOKENS = 4096
 """Enough for a long completion, while leaving space for the prompt in small context windows."""
-_MAX_FALLBACKS = 5
 _MAX_MIN_ANSWER_LENGTH = 10_000
 _PRICE_LIMIT = Decimal(1_000_000)
 _PRICE_STEP = Decimal("0.000001")
@@ -179,9 +179,9 @@ class LLMConfig:
             raise KeyNotAllowed(Detail("LLM_KEY_ENV_ALLOW does not list %(name)s", name=name))
 
     def _check_fallbacks(self) -> None:
-        if len(self.fallbacks) > _MAX_FALLBACKS:
+        if len(self.fallbacks) > limits.FALLBACKS:
             raise InvalidLLMConfig(
-                Detail("at most %(limit)s fallbacks are allowed", limit=_MAX_FALLBACKS)
+                Detail("at most %(limit)s fallbacks are allowed", limit=limits.FALLBACKS)
             )
         if len({self.name, *self.fallbacks}) <= len(self.fallbacks):
             raise InvalidLLMConfig("fallbacks must be other models, without duplicates")

@@ -6,11 +6,11 @@ from typing import Any
 
 from llm_worker.domain.services.template_renderer import find_placeholders, render
 from llm_worker.domain.value_objects.name import checked_name
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import TenantId
 
 MAX_BODY_LENGTH = 50_000
-_MAX_DESCRIPTION_LENGTH = 500
 
 
 class InvalidPromptTemplate(Invalid, ValueError):
@@ -39,9 +39,9 @@ class PromptTemplate:
         checked_name(self.name)
         if not self.body.strip() or len(self.body) > MAX_BODY_LENGTH:
             raise InvalidPromptTemplate(f"body must have 1 to {MAX_BODY_LENGTH} characters")
-        if len(self.description) > _MAX_DESCRIPTION_LENGTH:
+        if len(self.description) > limits.PROMPT_DESCRIPTION:
             raise InvalidPromptTemplate(
-                f"description must have at most {_MAX_DESCRIPTION_LENGTH} characters"
+                f"description must have at most {limits.PROMPT_DESCRIPTION} characters"
             )
         if "\0" in self.body + self.description:
             raise InvalidPromptTemplate("a template must not contain NUL characters")

@@ -1,8 +1,7 @@
 """Validation of configuration and template names."""
 
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
-
-_MAX_LENGTH = 100
 
 
 class InvalidName(Invalid, ValueError):
@@ -12,6 +11,6 @@ class InvalidName(Invalid, ValueError):
 
 def checked_name(name: str) -> str:
     """Return the name if it is valid. Raises `InvalidName`."""
-    if not 1 <= len(name) <= _MAX_LENGTH or name != name.strip() or not name.isprintable():
+    if not 1 <= len(name) <= limits.CONFIG_NAME or name != name.strip() or not name.isprintable():
         raise InvalidName
     return name

@@ -1,7 +1,6 @@
 """A broadcast's message, ready to be filled in for each recipient."""
 
 from dataclasses import dataclass
-from typing import Final
 
 from commerce_agent.application.ports.conversations.send_store import MessagePart
 from commerce_agent.application.services.notifications.send import template_part
@@ -12,9 +11,8 @@ from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.entities.whatsapp_template import WhatsAppTemplate
 from commerce_agent.domain.services.broadcasts.texts import recipient_values, render_text
 from commerce_agent.domain.services.customer_texts.system import language_of
+from shared.kernel import limits
 from shared.media.shop import first_image, may_choose
-
-_MAX_CAPTION_LENGTH: Final = 1024
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -61,7 +59,7 @@ class BroadcastMessage:
         if self.template is not None:
             return template_part(self.template.fill(self._values(customer)))
         text = render_text(self.draft.text, self._values(customer), self._language(customer))
-        if self.photo is None or len(text) > _MAX_CAPTION_LENGTH:
+        if self.photo is None or len(text) > limits.CAPTION:
             return MessagePart(body=text)
         return MessagePart(body=text, media={"type": "image", "path": self.photo})
 

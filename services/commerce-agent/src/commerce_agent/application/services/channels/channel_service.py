@@ -25,7 +25,6 @@ from shared.kernel.clock import Clock
 from shared.kernel.ids import ChannelId, TenantId, new_id
 from shared.security.crypto import KeyRing
 
-MAX_SECRET_LENGTH = 500
 _FIELD_NAMES = {API_KEY: "api_key", WEBHOOK_SECRET: "app_secret", VERIFY_TOKEN: "verify_token"}
 
 

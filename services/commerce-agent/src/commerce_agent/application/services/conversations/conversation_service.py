@@ -32,9 +32,8 @@ from commerce_agent.domain.value_objects.conversation_state import Owner
 from commerce_agent.domain.value_objects.ids import ReplyId, UserId
 from commerce_agent.domain.value_objects.phone import parse_phone
 from shared.channels.choices import Choices
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId, SendId, TenantId, new_id
-
-_MAX_CAPTION_LENGTH: Final = 1024
 
 HANDED_OVER: Final = orjson.dumps({"handed_over": True}).decode()
 """The hand-over tool's result, as returned to the model."""
@@ -235,7 +234,7 @@ async def _build_parts(
     parts = split_into_parts(expanded.text)
     if file is None:
         return images + parts
-    if file["type"] != "voice" and len(parts) == 1 and len(parts[0].body) <= _MAX_CAPTION_LENGTH:
+    if file["type"] != "voice" and len(parts) == 1 and len(parts[0].body) <= limits.CAPTION:
         return [*images, MessagePart(body=parts[0].body, media=file)]
     return [*images, MessagePart(media=file), *parts]
 

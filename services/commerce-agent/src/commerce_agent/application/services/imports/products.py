@@ -24,7 +24,7 @@ from commerce_agent.domain.services.imports.cells import (
     read_json_object,
     read_long_code,
 )
-from commerce_agent.domain.value_objects.text import PARAGRAPH_LENGTH, tidy_line
+from commerce_agent.domain.value_objects.text import tidy_line
 from shared.kernel import limits
 from shared.kernel.errors import Detail
 
@@ -215,10 +215,10 @@ class ProductRows:
         if self._rows.layout.html:
             text = html_to_text(text)
         text = "\n".join(tidy_line(line, longest=len(text)) for line in text.splitlines())
-        if len(text) > PARAGRAPH_LENGTH:
-            detail = f"the description was cut to {PARAGRAPH_LENGTH} characters"
+        if len(text) > limits.PARAGRAPH:
+            detail = f"the description was cut to {limits.PARAGRAPH} characters"
             self._warnings.add("description_shortened", detail, row.number)
-            return text[: PARAGRAPH_LENGTH - 1] + "…"
+            return text[: limits.PARAGRAPH - 1] + "…"
         return text
 
     def _variation(self, row: Row, product: _Product) -> dict[str, Cell | None]:

@@ -11,7 +11,6 @@ from commerce_agent.application.services.knowledge.knowledge_service import has_
 from commerce_agent.application.tasks import read_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.knowledge import (
-    MAX_TITLE_LENGTH,
     MAX_UNREAD_ENTRIES,
     EntryKind,
     EntryStatus,
@@ -28,10 +27,9 @@ from commerce_agent.domain.value_objects.knowledge import (
     UnreadableDocument,
 )
 from commerce_agent.domain.value_objects.text import line, tidy_line
+from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 from shared.messaging.port import Claim
-
-MAX_URL_LENGTH = 2000
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,7 +127,7 @@ async def _add(uow: UnitOfWork, kind: EntryKind, *, source: str, title: str) -> 
         id=KnowledgeId(new_id()),
         tenant_id=uow.tx.tenant_id,
         kind=kind,
-        title=valid_title(title.strip() or source[:MAX_TITLE_LENGTH]),
+        title=valid_title(title.strip() or source[: limits.KNOWLEDGE_TITLE]),
         source=source,
         status=EntryStatus.READING,
         updated_at=await uow.now(),
@@ -160,7 +158,7 @@ async def _finish(uow: UnitOfWork, claim: Claim, outcome: Document | ReadFailure
     if isinstance(outcome, ReadFailure):
         entry.fail_reading(outcome, at=await uow.now())
         return
-    title = tidy_line(outcome.title, longest=MAX_TITLE_LENGTH)
+    title = tidy_line(outcome.title, longest=limits.KNOWLEDGE_TITLE)
     entry.finish_reading(
         text=outcome.text, title=title, warnings=outcome.warnings, at=await uow.now()
     )
@@ -169,7 +167,7 @@ async def _finish(uow: UnitOfWork, claim: Claim, outcome: Document | ReadFailure
 
 def _web_address(text: str) -> str:
     """Validate a URL as people type it. Whether it is public is checked on each download."""
-    url = line(text, field="url", longest=MAX_URL_LENGTH)
+    url = line(text, field="url", longest=limits.URL)
     url = url if "://" in url else f"https://{url}"
     try:
         parts = urlsplit(url)

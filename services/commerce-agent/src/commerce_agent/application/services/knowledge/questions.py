@@ -12,12 +12,13 @@ from commerce_agent.application.services.notifications.send import notify
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.conversation import Conversation
 from commerce_agent.domain.entities.customer import RecipientOptedOut
-from commerce_agent.domain.entities.knowledge import MAX_TITLE_LENGTH, EntryKind, KnowledgeEntry
+from commerce_agent.domain.entities.knowledge import EntryKind, KnowledgeEntry
 from commerce_agent.domain.entities.note import Note
 from commerce_agent.domain.services.knowledge.terms import topic_of
 from commerce_agent.domain.value_objects.ids import QuestionId
 from commerce_agent.domain.value_objects.role import Role
 from commerce_agent.domain.value_objects.text import paragraph, tidy_line
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId, TenantId
 
 _AUTHOR: Final = "AI"
@@ -47,7 +48,7 @@ class QuestionService:
         Raises:
             Fenced: the worker has lost the conversation's lease.
         """
-        question = tidy_line(question, longest=MAX_TITLE_LENGTH)
+        question = tidy_line(question, longest=limits.KNOWLEDGE_TITLE)
         async with self.uow(tenant_id, effect) as uow:
             conversation = await uow.conversations.get(conversation_id)
             is_new = await uow.questions.add(conversation.id, question, topic=topic_of(question))

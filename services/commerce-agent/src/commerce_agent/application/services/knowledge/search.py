@@ -21,6 +21,7 @@ from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.services.knowledge import ranking
 from commerce_agent.domain.services.knowledge.terms import query_words
 from commerce_agent.domain.value_objects.ids import KnowledgeId
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.messaging.port import Claim, Postpone
 
@@ -110,7 +111,6 @@ class EmbeddingUpdate:
         return len(pending) == _PASSAGES_PER_RUN
 
 
-MAX_QUERY_LENGTH: Final = 1000
 MAX_RESULTS: Final = 50
 
 
@@ -139,7 +139,7 @@ class KnowledgeSearch:
         self, tenant_id: TenantId, query: str, *, limit: int = 5
     ) -> list[KnowledgeHit]:
         """Return the best passages, best first. No query text is invalid."""
-        query = query[:MAX_QUERY_LENGTH]
+        query = query[: limits.KNOWLEDGE_QUERY]
         words = query_words(query)
         if not words:
             return []

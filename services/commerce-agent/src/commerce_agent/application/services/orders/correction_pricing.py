@@ -7,7 +7,7 @@ from typing import Final
 from commerce_agent.application.services.delivery import add_shipping_terms, weigh
 from commerce_agent.application.services.orders.items import corrected_lines, products_in
 from commerce_agent.application.unit_of_work import UnitOfWork
-from commerce_agent.domain.entities.order import MAX_NOTE, Order
+from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 from commerce_agent.domain.services.delivery.couriers import ShippingOffer, collecting_cash
 from commerce_agent.domain.services.delivery.routes import (
@@ -36,6 +36,7 @@ from commerce_agent.domain.value_objects.delivery import Delivery, ShippingQuote
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.pricing import Refunds, StaffShippingFee
 from commerce_agent.domain.value_objects.text import optional_line
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 
@@ -107,7 +108,7 @@ async def _unpriced(uow: UnitOfWork, order: Order, request: CorrectionRequest) -
     )
     after.refunds = order.refunds.moved(order.lines, after.lines)
     if request.note is not None:
-        after.note = optional_line(request.note, field="note", longest=MAX_NOTE)
+        after.note = optional_line(request.note, field="note", longest=limits.ORDER_NOTE)
     return after
 
 

@@ -22,7 +22,6 @@ from commerce_agent.application.tasks import check_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.order_return import (
-    MAX_NOTE,
     BadReturn,
     NotReturnable,
     Return,
@@ -54,6 +53,7 @@ from commerce_agent.domain.value_objects.ids import (
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.return_policy import ReturnPolicy
 from commerce_agent.domain.value_objects.text import paragraph
+from shared.kernel import limits
 from shared.kernel.ids import TenantId, new_id
 
 
@@ -356,7 +356,7 @@ async def _lines(
             name=line.name,
             quantity=item.quantity,
             reason=item.reason,
-            note=paragraph(item.note, field="note", longest=MAX_NOTE),
+            note=paragraph(item.note, field="note", longest=limits.RETURN_NOTE),
             wanted=wanted,
         )
     if not lines:

@@ -9,8 +9,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
 )
 from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind, FollowUpRule
 from commerce_agent.domain.value_objects.text import paragraph
-
-MAX_TEXT_LENGTH: Final = 1000
+from shared.kernel import limits
 
 PLACEHOLDERS: Final[Mapping[FollowUpKind, tuple[str, ...]]] = {
     FollowUpKind.ABANDONED_BASKET: ("name", "shop", "items"),
@@ -62,7 +61,7 @@ def validate_follow_up_text(kind: FollowUpKind, text: str) -> str:
     Raises:
         BadText, InvalidTemplate, UnknownPlaceholder: the text is invalid.
     """
-    cleaned = paragraph(text, field="text", longest=MAX_TEXT_LENGTH)
+    cleaned = paragraph(text, field="text", longest=limits.FOLLOW_UP_TEXT)
     require_known_placeholders(cleaned, PLACEHOLDERS[kind])
     return cleaned
 

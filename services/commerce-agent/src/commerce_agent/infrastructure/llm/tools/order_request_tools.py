@@ -9,7 +9,7 @@ from pydantic import Field, model_validator
 from commerce_agent.application.agent_tools.basket_lines import WantedChange, WantedReturn
 from commerce_agent.application.agent_tools.context import AgentContext, ToolExecutor, ToolOutcome
 from commerce_agent.domain.entities.order import MAX_LINES
-from commerce_agent.domain.entities.order_return import MAX_NOTE, ReturnReason
+from commerce_agent.domain.entities.order_return import ReturnReason
 from commerce_agent.infrastructure.llm.tools.arguments import (
     Handle,
     OrderNumber,
@@ -39,7 +39,9 @@ class ChangedItem(OrderedItem):
 class ReturnedItem(OrderedItem):
     quantity: Quantity
     reason: Annotated[ReturnReason, Field(strict=False)]
-    note: Annotated[str, Field(max_length=MAX_NOTE, description="Why, in their words")] = ""
+    note: Annotated[
+        str, Field(max_length=limits.RETURN_NOTE, description="Why, in their words")
+    ] = ""
 
 
 class RequestOrderChange(WithReply):

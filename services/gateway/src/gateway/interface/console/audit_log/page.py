@@ -11,6 +11,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import AuditCategory
 from gateway.interface.console.audit_log.changes import change_lines
 from gateway.interface.console.audit_log.sentences import CATEGORIES, origin, sentence
+from gateway.interface.console.forms import Search
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
@@ -24,7 +25,7 @@ _PAGE_SIZE: Final = 30
 @router.get("")
 async def audit_log_page(
     view: CurrentView,
-    search: Annotated[str, Query(max_length=100)] = "",
+    search: Search = "",
     category: AuditCategory | None = None,
     who: UUID | None = None,
     first_day: Annotated[date | None, Query(alias="from")] = None,

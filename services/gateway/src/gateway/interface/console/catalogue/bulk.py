@@ -3,7 +3,7 @@
 from enum import StrEnum
 from typing import Annotated, Final
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 from pydantic import Field
 from starlette.datastructures import FormData
 
@@ -21,7 +21,7 @@ from gateway.interface.console.catalogue.price_changes import (
     require_agreement,
     undo_of,
 )
-from gateway.interface.console.forms import FieldError, FormModel, done, parse_money
+from gateway.interface.console.forms import FieldError, FormModel, Search, done, parse_money
 from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
@@ -54,7 +54,7 @@ class BulkForm(FormModel):
 async def bulk_page(
     view: CurrentView,
     product_queries: Service[ProductQueries],
-    q: Annotated[str, Query(max_length=100)] = "",
+    q: Search = "",
     category: str = "",
     product: ProductId | None = None,
     cursor: str | None = None,

@@ -6,7 +6,7 @@ from dataclasses import replace
 from enum import StrEnum
 from typing import Annotated, Any, Final
 
-from fastapi import Form, Query, Response, UploadFile
+from fastapi import Form, Response, UploadFile
 from pydantic import Field
 from starlette.datastructures import FormData
 
@@ -45,6 +45,7 @@ from gateway.interface.console.downloads import TranslatedFiles
 from gateway.interface.console.forms import (
     FieldError,
     FormModel,
+    Search,
     done,
     errors_on,
     parse_count,
@@ -57,6 +58,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.audit_actor import audit_export
 from gateway.interface.http.files import sheet_download
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 router = console_router("/console/products", Scope.PRODUCTS_READ)
@@ -76,7 +78,7 @@ class ProductForm(FormModel):
     name: str
     category: str = ""
     description: str = ""
-    deposit: str = Field(default="", max_length=30)
+    deposit: str = Field(default="", max_length=limits.AMOUNT)
 
 
 class NewProductForm(ProductForm):
@@ -99,7 +101,7 @@ class CopyForm(FormModel):
 @router.get("")
 async def products_page(
     view: CurrentView,
-    q: Annotated[str, Query(max_length=100)] = "",
+    q: Search = "",
     category: str = "",
     show: Shown = Shown.ON_SALE,
     cursor: str | None = None,

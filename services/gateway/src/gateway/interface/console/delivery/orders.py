@@ -17,18 +17,19 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
+from shared.kernel import limits
 
 router = console_router("/console/orders", Scope.ORDERS_READ)
 
 
 class DeliveryDetailsForm(FormModel):
-    recipient_name: str = Field(default="", max_length=100)
-    recipient_phone: str = Field(default="", max_length=40)
-    sender_name: str = Field(default="", max_length=100)
-    sender_phone: str = Field(default="", max_length=40)
+    recipient_name: str = Field(default="", max_length=limits.CONTACT_NAME)
+    recipient_phone: str = Field(default="", max_length=limits.PHONE)
+    sender_name: str = Field(default="", max_length=limits.CONTACT_NAME)
+    sender_phone: str = Field(default="", max_length=limits.PHONE)
     scheduled_for: NaiveDatetime | None = None
     """In the shop's time zone."""
-    courier: str = Field(default="", max_length=100)
+    courier: str = Field(default="", max_length=limits.COURIER_SERVICE)
 
     async def with_details(
         self, view: View, new: NewOrder

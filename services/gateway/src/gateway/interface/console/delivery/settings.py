@@ -29,23 +29,24 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import moved_to, read_area
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 router = console_router("/console/settings/delivery", Scope.TENANT_WRITE)
 
 Grams = Annotated[int, Field(ge=1, le=10**6)]
-Places = Annotated[str, Field(max_length=10_000)]
+Places = Annotated[str, Field(max_length=limits.RAW_TEXT)]
 
 
 class AreaForm(FormModel):
     places: Places = ""
     outside: OutsideArea
-    home_city: str = Field(default="", max_length=100)
+    home_city: str = Field(default="", max_length=limits.PLACE_NAME)
     default_grams: Grams
 
 
 class ZoneForm(FormModel):
-    name: str = Field(min_length=1, max_length=50)
+    name: str = Field(min_length=1, max_length=limits.ZONE_NAME)
     places: Places
     fee: str = "0"
     included_grams: Grams
@@ -55,12 +56,12 @@ class ZoneForm(FormModel):
 
 class CourierForm(FormModel):
     provider: RateProvider = RateProvider.BITESHIP
-    api_key: str = Field(default="", max_length=2100)
-    origin_postal_code: str = Field(max_length=10)
+    api_key: str = Field(default="", max_length=limits.COURIER_KEY)
+    origin_postal_code: str = Field(max_length=limits.RAW_TEXT)
     couriers: list[str] = Field(default=[], max_length=len(COURIERS))
-    contact_name: str = Field(default="", max_length=100)
-    contact_phone: str = Field(default="", max_length=40)
-    origin_address: str = Field(default="", max_length=500)
+    contact_name: str = Field(default="", max_length=limits.CONTACT_NAME)
+    contact_phone: str = Field(default="", max_length=limits.PHONE)
+    origin_address: str = Field(default="", max_length=limits.ADDRESS)
     collection: CollectionMethod = CollectionMethod.PICK_UP
 
 
@@ -70,7 +71,7 @@ class TimesForm(FormModel):
 
 
 class TrialForm(FormModel):
-    address: str = Field(min_length=1, max_length=500)
+    address: str = Field(min_length=1, max_length=limits.ADDRESS)
     grams: Grams
 
 

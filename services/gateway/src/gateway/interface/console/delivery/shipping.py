@@ -21,6 +21,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import step_done
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 from shared.kernel.money import Money
 
@@ -37,7 +38,7 @@ class ShippingForm(FormModel):
     flat_fee: str = ""
     free_from: str = ""
     service_fee: str = ""
-    origin: str = Field(default="", max_length=2000)
+    origin: str = Field(default="", max_length=limits.URL)
     kilometres: list[str] = Field(default=[], max_length=MAX_TIERS)
     fee: list[str] = Field(default=[], max_length=MAX_TIERS)
 

@@ -3,7 +3,7 @@
 from datetime import datetime, time, timedelta
 from typing import Annotated, Final
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 from pydantic import Field, NaiveDatetime
 
 from commerce_agent.application.ports.catalogue import CatalogueSearch
@@ -17,12 +17,13 @@ from commerce_agent.domain.value_objects.follow_up_rules import FollowUpKind
 from commerce_agent.domain.value_objects.ids import FollowUpId, ProductId, VariantId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.forms import FormModel, Search, done, errors_on
 from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
 from gateway.wiring.container import FollowUpServices
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.ids import ConversationId
 
@@ -33,11 +34,11 @@ _MAX_CHOICES: Final = 12
 
 
 class ScheduleForm(FormModel):
-    text: str = Field(max_length=4096)
+    text: str = Field(max_length=limits.MESSAGE)
     send_at: NaiveDatetime
     """In the shop's time zone."""
     only_if_unchanged: bool = False
-    template: str = Field(default="", max_length=512)
+    template: str = Field(default="", max_length=limits.TEMPLATE_NAME)
 
 
 @router.post("/schedule/new")
@@ -91,7 +92,7 @@ async def stock_request_dialog(
     read: CurrentInboxPage,
     follow_ups: Service[FollowUpServices],
     catalogue: Service[CatalogueSearch],
-    search: Annotated[str, Query(max_length=100)] = "",
+    search: Search = "",
 ) -> Response:
     await read.conversation(conversation_id)
     rules = await follow_ups.settings.rules(read.tenant_id)

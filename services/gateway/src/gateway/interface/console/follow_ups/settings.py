@@ -3,7 +3,7 @@
 from datetime import time, timedelta
 from typing import Annotated, Final, Literal
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.queries.follow_up_queries import FollowUpFilter
@@ -24,8 +24,10 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.placeholders import with_names
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_, _
+from gateway.interface.schemas.common import Cursor
 from gateway.interface.schemas.follow_ups import AutomaticKind
 from gateway.wiring.container import FollowUpServices
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 router = console_router("/console/settings/follow-ups", Scope.TENANT_WRITE)
@@ -44,8 +46,8 @@ class RuleForm(FormModel):
     enabled: bool = False
     delay: int = Field(ge=1, le=100_000)
     unit: Literal["days", "hours", "minutes"]
-    text: str = Field(default="", max_length=texts.MAX_TEXT_LENGTH)
-    template: str = Field(default="", max_length=512)
+    text: str = Field(default="", max_length=limits.FOLLOW_UP_TEXT)
+    template: str = Field(default="", max_length=limits.TEMPLATE_NAME)
 
 
 class QuietHoursForm(FormModel):
@@ -61,7 +63,7 @@ async def follow_ups_page(
     view: CurrentView,
     follow_ups: Service[FollowUpServices],
     language: Language | None = None,
-    cursor: Annotated[str | None, Query(max_length=500)] = None,
+    cursor: Cursor = None,
 ) -> Response:
     tenant = await view.tenants.get(view.tenant_id)
     language = language or tenant.language

@@ -13,14 +13,15 @@ from gateway.interface.console.forms import FormModel
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import current_language
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 router = console_router("/console/inbox", Scope.CONVERSATIONS_WRITE)
 
 
 class TextForm(FormModel):
-    text: str = Field(default="", max_length=4096)
-    language: str = Field(default="", max_length=20)
+    text: str = Field(default="", max_length=limits.MESSAGE)
+    language: str = Field(default="", max_length=limits.LANGUAGE_TAG)
 
 
 @router.post("/{conversation_id}/suggest-reply")

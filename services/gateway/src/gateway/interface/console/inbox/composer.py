@@ -23,6 +23,7 @@ from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.formatting.placeholders import STAFF_TEXTS
 from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 router = console_router("/console/inbox", Scope.CONVERSATIONS_WRITE)
@@ -76,8 +77,8 @@ async def send_file(
     conversation_id: ConversationId,
     read: CurrentInboxPage,
     files: Service[ChatFiles],
-    x_file_name: Annotated[str, Header(max_length=2000)] = "",
-    x_caption: Annotated[str, Header(max_length=10_000)] = "",
+    x_file_name: Annotated[str, Header(max_length=limits.URL)] = "",
+    x_caption: Annotated[str, Header(max_length=limits.RAW_TEXT)] = "",
 ) -> Response:
     """Send the request body as a file.
 

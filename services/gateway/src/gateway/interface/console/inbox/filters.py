@@ -9,6 +9,7 @@ from fastapi import Depends, Query
 from commerce_agent.application.queries.conversation_queries import ConversationFilter, InboxView
 from commerce_agent.domain.value_objects.conversation_state import ConversationStatus, Owner
 from commerce_agent.domain.value_objects.ids import LabelId
+from gateway.interface.console.forms import Search
 
 PAGE_SIZE: Final = 50
 PageSize = Annotated[int, Query(ge=1, le=200)]
@@ -63,7 +64,7 @@ async def _read_filter(
     status: ConversationStatus | Literal["any", ""] = "",
     label: LabelId | Literal[""] = "",
     mine: bool = False,
-    text: Annotated[str, Query(max_length=100)] = "",
+    text: Search = "",
     count: PageSize = PAGE_SIZE,
 ) -> InboxFilter:
     search = text.replace("\0", "").strip()

@@ -2,7 +2,7 @@
 
 from typing import Annotated, Final
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.application.ports.catalogue import CatalogueSearch
@@ -17,10 +17,11 @@ from commerce_agent.domain.value_objects.phone import BadPhone
 from gateway.application.services.conversations.outreach import ChatOfColleague, Outreach
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.forms import FormModel, Search, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId, ConversationId
 
 router = console_router("/console/inbox", Scope.CONVERSATIONS_WRITE)
@@ -29,9 +30,9 @@ _MAX_CHOICES: Final = 12
 
 
 class NewChatForm(FormModel):
-    phone: str = Field(max_length=40)
-    name: str | None = Field(default=None, max_length=100)
-    text: str = Field(max_length=4096)
+    phone: str = Field(max_length=limits.PHONE)
+    name: str | None = Field(default=None, max_length=limits.NAME)
+    text: str = Field(max_length=limits.MESSAGE)
     channel_id: ChannelId | None = None
 
 
@@ -66,7 +67,7 @@ async def product_dialog(
     conversation_id: ConversationId,
     view: CurrentView,
     catalogue: Service[CatalogueSearch],
-    search: Annotated[str, Query(max_length=100)] = "",
+    search: Search = "",
 ) -> Response:
     found = await catalogue.search(view.tenant_id, search, limit=_MAX_CHOICES)
     return view.fragment("console/inbox/_send_product.html", found=found, search=search)

@@ -23,6 +23,7 @@ from gateway.interface.console.inbox.page import CurrentInboxPage
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 router = console_router("/console/inbox", Scope.CONVERSATIONS_READ)
@@ -32,11 +33,11 @@ _MAX_SUBJECT_LENGTH: Final = 80
 
 
 class CustomerForm(FormModel):
-    name: str = Field(default="", max_length=200)
-    phone: str | None = Field(default=None, max_length=40)
-    address: str = Field(default="", max_length=500)
+    name: str = Field(default="", max_length=limits.NAME)
+    phone: str | None = Field(default=None, max_length=limits.PHONE)
+    address: str = Field(default="", max_length=limits.ADDRESS)
     language: str = ""
-    note: str = Field(default="", max_length=2000)
+    note: str = Field(default="", max_length=limits.CUSTOMER_NOTE)
     version: int | None = None
 
 

@@ -3,7 +3,7 @@
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import Header, Query, Response
+from fastapi import Header, Response
 from pydantic import AwareDatetime
 
 from gateway.application.services.conversations.attachments import ChatFiles
@@ -16,11 +16,11 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.http.console_session import CurrentSession
 from gateway.interface.http.files import file_response
 from gateway.interface.pages import page
+from gateway.interface.schemas.common import Cursor
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 router = console_router("/console/inbox", Scope.CONVERSATIONS_READ)
-
-Cursor = Annotated[str | None, Query(max_length=500)]
 
 
 @router.get("")
@@ -83,7 +83,7 @@ async def download_file(
     message_id: UUID,
     desk: CurrentSession,
     files: Service[ChatFiles],
-    range: Annotated[str | None, Header(max_length=100)] = None,
+    range: Annotated[str | None, Header(max_length=limits.HEADER)] = None,
 ) -> Response:
     """Serve a message's attachment."""
     attachment = await files.get(desk.tenant_id, conversation_id, message_id)

@@ -15,17 +15,18 @@ from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.ids import ConversationId
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
 
 
 class ShipForm(FormModel):
-    tracking: str = Field(default="", max_length=100)
+    tracking: str = Field(default="", max_length=limits.TRACKING_NUMBER)
 
 
 class CancelForm(FormModel):
-    reason: str = Field(default="", max_length=500)
+    reason: str = Field(default="", max_length=limits.ORDER_REASON)
     notify: bool = False
     keep_deposit: bool = False
 

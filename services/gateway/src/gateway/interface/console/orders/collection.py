@@ -28,6 +28,7 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.controllers.crm.payments.collection_controller import get_payment_proof_file
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.money import Money
 
@@ -47,9 +48,9 @@ _REFUSALS: Final = (
 
 
 class ApproveForm(FormModel):
-    amount: str | None = Field(default=None, max_length=30)
+    amount: str | None = Field(default=None, max_length=limits.AMOUNT)
     paid_at: NaiveDatetime | None = None
-    paid_into: str = Field(default="", max_length=200)
+    paid_into: str = Field(default="", max_length=limits.NAME)
     allow_partial: bool = False
     allow_overpayment: bool = False
     as_unapplied: bool = False
@@ -57,7 +58,7 @@ class ApproveForm(FormModel):
 
 
 class RejectForm(FormModel):
-    reason: str = Field(max_length=200)
+    reason: str = Field(max_length=limits.REASON)
 
 
 @files_router.get("/{proof_id:uuid}/file")

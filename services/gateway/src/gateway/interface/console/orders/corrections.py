@@ -14,12 +14,11 @@ from commerce_agent.application.queries.product_queries import ProductRow
 from commerce_agent.application.services.orders.correction_pricing import ShippingChoice
 from commerce_agent.application.services.orders.correction_requests import CorrectionRequests
 from commerce_agent.application.services.orders.corrections import CorrectedOrder, Correction
-from commerce_agent.domain.entities.order import MAX_NOTE, Order, RecapOutdated
+from commerce_agent.domain.entities.order import Order, RecapOutdated
 from commerce_agent.domain.services.order_corrections import corrected_delivery, require_correctable
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.phone import BadPhone
-from commerce_agent.domain.value_objects.pricing import MAX_REASON
 from commerce_agent.domain.value_objects.role import Right
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.crm.dependencies import Service
@@ -37,6 +36,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import DomainError
 
 router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
@@ -48,7 +48,7 @@ _PREVIEW: Final = "console/corrections/preview.html"
 class Decision(FormModel):
     version: int
     """The order's version when the form was drawn."""
-    reason: str = Field(default="", max_length=MAX_REASON)
+    reason: str = Field(default="", max_length=limits.ORDER_REASON)
     total: int = -1
     """The total that staff saw."""
 
@@ -56,14 +56,15 @@ class Decision(FormModel):
 class CorrectionForm(Decision, ItemsForm):
     line: list[LineId | Literal[""]] = []
     """Empty in the row of an added item."""
-    recipient_name: str = Field(default="", max_length=100)
-    recipient_phone: str = Field(default="", max_length=40)
-    address: str = Field(default="", max_length=500)
-    location: str = Field(default="", max_length=2000)
+    reason: str = Field(default="", max_length=limits.REASON)
+    recipient_name: str = Field(default="", max_length=limits.CONTACT_NAME)
+    recipient_phone: str = Field(default="", max_length=limits.PHONE)
+    address: str = Field(default="", max_length=limits.ADDRESS)
+    location: str = Field(default="", max_length=limits.URL)
     scheduled_for: NaiveDatetime | None = None
-    note: str = Field(default="", max_length=MAX_NOTE)
-    courier: str = Field(default="", max_length=100)
-    shipping_fee: str = Field(default="", max_length=30)
+    note: str = Field(default="", max_length=limits.ORDER_NOTE)
+    courier: str = Field(default="", max_length=limits.COURIER_SERVICE)
+    shipping_fee: str = Field(default="", max_length=limits.AMOUNT)
     keep_fee: bool = False
     answers_request: bool = False
     notify: bool = False

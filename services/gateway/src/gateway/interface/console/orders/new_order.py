@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Annotated, Any, Final, Literal
 
-from fastapi import Form, Query
+from fastapi import Form
 from pydantic import Field, Json
 from starlette.responses import Response
 
@@ -15,7 +15,6 @@ from commerce_agent.application.ports.catalogue import OutOfStock
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
 from commerce_agent.application.services.orders.staff_orders import NewOrder, OrderItem
 from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order, RecapOutdated
-from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE
 from commerce_agent.domain.services.option_choice import OptionRequest
 from commerce_agent.domain.services.order_changes import is_changeable, require_changeable
 from commerce_agent.domain.services.pricing import LocationNeeded, TooFar
@@ -33,7 +32,7 @@ from commerce_agent.domain.value_objects.payments import PaymentMethod
 from commerce_agent.domain.value_objects.phone import BadPhone, parse_phone
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.delivery.orders import DeliveryDetailsForm, details_of
-from gateway.interface.console.forms import FieldError, FormModel, done, errors_on
+from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
 from gateway.interface.console.orders.actions import send_payment_link, visible_chat
 from gateway.interface.console.pricing.deposits import deposit_input, parse_deposit
 from gateway.interface.console.pricing.fields import AdjustmentForm
@@ -41,6 +40,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ConversationId, new_id
 
@@ -49,12 +49,10 @@ router = console_router("/console/orders/new", Scope.ORDERS_WRITE)
 _MAX_RESULTS: Final = 8
 _COORDINATES: Final = re.compile(r"(-?\d{1,2}\.\d+)(?:,|%2C)[\s+]*(-?\d{1,3}\.\d+)")
 
-Search = Annotated[str, Query(max_length=100)]
-
 
 class CustomerForm(FormModel):
-    name: str = Field(max_length=200)
-    phone: str | None = Field(default=None, max_length=40)
+    name: str = Field(max_length=limits.NAME)
+    phone: str | None = Field(default=None, max_length=limits.PHONE)
 
 
 class ItemsForm(FormModel):
@@ -63,7 +61,7 @@ class ItemsForm(FormModel):
     quantity: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
     option: list[Json[tuple[int, str, str]] | Literal[""]] = []
     """Row, group and choice; empty where nothing is chosen."""
-    line_note: list[Annotated[str, Field(max_length=MAX_LINE_NOTE)]] = []
+    line_note: list[Annotated[str, Field(max_length=limits.LINE_NOTE)]] = []
 
     def rows(self) -> list[OrderItem]:
         rows = zip(self.product, self.variant, self.quantity, strict=False)
@@ -91,13 +89,13 @@ class OrderForm(ItemsForm, AdjustmentForm, DeliveryDetailsForm):
     replaces: OrderId | None = None
     is_agreed: bool = False
     method: DeliveryMethod
-    address: str = Field(default="", max_length=500)
-    location: str = Field(default="", max_length=2000)
-    note: str = Field(default="", max_length=500)
+    address: str = Field(default="", max_length=limits.ADDRESS)
+    location: str = Field(default="", max_length=limits.URL)
+    note: str = Field(default="", max_length=limits.ORDER_NOTE)
     total: int | None = None
     send_link: bool = False
     notify: bool = False
-    deposit: str = Field(default="", max_length=30)
+    deposit: str = Field(default="", max_length=limits.AMOUNT)
     payment_method: PaymentMethod | None = None
 
     def deposit_rule(self, currency: str) -> DepositRule | None:

@@ -30,6 +30,7 @@ from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.domain.entities.audit_entry import ExportKind
 from gateway.interface.console.downloads import TranslatedFiles
+from gateway.interface.console.forms import Search
 from gateway.interface.console.orders.actions import visible_chat
 from gateway.interface.console.orders.corrections import products_of, requested_items
 from gateway.interface.console.orders.photos import line_photos
@@ -57,7 +58,7 @@ async def _order_filter(
     period: Period | None = None,
     first_day: Annotated[date | None, Query(alias="from")] = None,
     last_day: Annotated[date | None, Query(alias="to")] = None,
-    search: Annotated[str, Query(max_length=100)] = "",
+    search: Search = "",
     cash: bool = False,
     tests: bool = False,
 ) -> OrderFilter:

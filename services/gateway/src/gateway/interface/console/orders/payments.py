@@ -21,6 +21,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 router = console_router("/console/payments", Scope.ORDERS_READ)
@@ -29,8 +30,8 @@ _PAGE_SIZE: Final = 25
 
 
 class RefundForm(FormModel):
-    amount: str = Field(max_length=30)
-    reason: str = Field(default="", max_length=200)
+    amount: str = Field(max_length=limits.AMOUNT)
+    reason: str = Field(default="", max_length=limits.REASON)
     by_hand: bool = False
     restock: bool | None = None
     order: OrderId | None = None

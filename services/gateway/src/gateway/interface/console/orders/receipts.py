@@ -32,6 +32,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console", Scope.PAYMENTS_RECORD)
 
@@ -39,22 +40,22 @@ _MAX_CHOICES: Final = 20
 
 
 class WaiveForm(FormModel):
-    reason: str = Field(max_length=200)
+    reason: str = Field(max_length=limits.REASON)
 
 
 class ReverseForm(FormModel):
-    reason: str = Field(max_length=200)
+    reason: str = Field(max_length=limits.REASON)
     payment: PaymentId | None = None
     notify: bool = False
 
 
 class CorrectForm(ReceiptFields):
-    reason: str = Field(default="", max_length=200)
+    reason: str = Field(default="", max_length=limits.REASON)
 
 
 class ApplyForm(FormModel):
     order: OrderId
-    amount: str = Field(default="", max_length=30)
+    amount: str = Field(default="", max_length=limits.AMOUNT)
     honour_voucher: bool = False
     unapplied: int
     """The unapplied money when the form was drawn, so that a double tap applies once."""

@@ -30,6 +30,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.values import money
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.money import Money
 
@@ -45,7 +46,7 @@ Answer = Literal["part", "fee", "waive", "change", "surplus", "unapplied", "hono
 
 class ReceiptFields(FormModel):
     method: ManualMethod
-    paid_into: str = Field(default="", max_length=200)
+    paid_into: str = Field(default="", max_length=limits.NAME)
     paid_at: date | None = None
 
     @property
@@ -63,9 +64,9 @@ class ReceiptFields(FormModel):
 
 
 class RecordForm(ReceiptFields):
-    amount: str = Field(max_length=30)
-    fee: str = Field(default="", max_length=30)
-    note: str = Field(default="", max_length=200)
+    amount: str = Field(max_length=limits.AMOUNT)
+    fee: str = Field(default="", max_length=limits.AMOUNT)
+    note: str = Field(default="", max_length=limits.PAYMENT_NOTE)
     allow_overpayment: bool = False
     as_unapplied: bool = False
     receipts: int | None = None
@@ -73,7 +74,7 @@ class RecordForm(ReceiptFields):
     answer: list[Answer] = []
     asked: str = ""
     """What the answers were given for. They do not count once the member changes that."""
-    reason: str = Field(default="", max_length=200)
+    reason: str = Field(default="", max_length=limits.REASON)
 
 
 class SharedForm(RecordForm):

@@ -8,7 +8,6 @@ from pydantic import Field
 from commerce_agent.application.services.orders.staff_orders import NewOrder
 from commerce_agent.domain.value_objects.delivery import DeliveryMethod
 from commerce_agent.domain.value_objects.pricing import (
-    MAX_REASON,
     BadDiscount,
     BadPercent,
     Discount,
@@ -21,13 +20,14 @@ from commerce_agent.domain.value_objects.text import BadText
 from gateway.interface.console.forms import FieldError, FormModel, errors_on, parse_money
 from gateway.interface.console.view import View
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 
 class AdjustmentForm(FormModel):
-    voucher: str = Field(default="", max_length=64)
-    discount: str = Field(default="", max_length=30)
-    shipping_fee: str = Field(default="", max_length=30)
-    reason: str = Field(default="", max_length=MAX_REASON)
+    voucher: str = Field(default="", max_length=limits.TYPED_VOUCHER_CODE)
+    discount: str = Field(default="", max_length=limits.AMOUNT)
+    shipping_fee: str = Field(default="", max_length=limits.AMOUNT)
+    reason: str = Field(default="", max_length=limits.REASON)
 
     def adjust(self, view: View, new: NewOrder) -> NewOrder:
         """Add what was entered to an order made by hand. Raises `RightMissing`, `FieldError`."""

@@ -15,6 +15,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.values import decimal_sign, price, rate
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/settings/rates", Scope.TENANT_WRITE)
 
@@ -49,7 +50,9 @@ def _parse_rate(name: str, text: str, rates: CostRates) -> Decimal:
     currency = rates.currency
     if (saved := rates.entered.get(name)) and text == rate(saved, currency):
         return saved
-    values = set(possible_values(bare_number(text, currency)).values() if len(text) <= 30 else ())
+    values = set(
+        possible_values(bare_number(text, currency)).values() if len(text) <= limits.AMOUNT else ()
+    )
     if not values:
         raise FieldError(name, _("Enter a number, such as 357 or 0,025."))
     with errors_on(name, BadRate):

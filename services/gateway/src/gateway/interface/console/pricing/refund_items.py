@@ -19,6 +19,7 @@ from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/payments/{payment_id:uuid}/refund-items", Scope.ORDERS_WRITE)
 
@@ -29,7 +30,7 @@ class RefundItemsForm(FormModel):
     units: list[Annotated[int, Field(ge=0, le=MAX_QUANTITY)]] = []
     shipping: bool = False
     fees: bool = False
-    reason: str = Field(default="", max_length=200)
+    reason: str = Field(default="", max_length=limits.REASON)
     by_hand: bool = False
     restock: bool | None = None
     refunded: int | None = None

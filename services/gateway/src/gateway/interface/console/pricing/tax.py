@@ -6,7 +6,7 @@ from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.domain.value_objects.locale import minor_digits
-from commerce_agent.domain.value_objects.pricing import MAX_TAX_NAME, TaxRule
+from commerce_agent.domain.value_objects.pricing import TaxRule
 from commerce_agent.domain.value_objects.text import BadText
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.forms import FormModel, done, errors_on
@@ -14,14 +14,15 @@ from gateway.interface.console.pricing.fields import parse_percent
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/settings/tax", Scope.TENANT_WRITE)
 
 
 class TaxForm(FormModel):
-    name: str = Field(default="", max_length=MAX_TAX_NAME)
-    percent: str = Field(default="", max_length=10)
-    service_percent: str = Field(default="", max_length=10)
+    name: str = Field(default="", max_length=limits.TAX_NAME)
+    percent: str = Field(default="", max_length=limits.PERCENTAGE)
+    service_percent: str = Field(default="", max_length=limits.PERCENTAGE)
     included: bool = False
 
 

@@ -13,6 +13,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import after_step
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _, current_language
+from shared.kernel import limits
 
 router = console_router("/console/settings/alerts")
 
@@ -35,7 +36,7 @@ KINDS: Final = {
 
 class PreferencesForm(FormModel):
     kinds: list[AlertKind] = []
-    phone: str = Field(default="", max_length=40)
+    phone: str = Field(default="", max_length=limits.PHONE)
 
 
 class DeviceForm(FormModel):

@@ -12,6 +12,7 @@ from gateway.interface.console.forms import FieldError, FormModel, done
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 
 router = console_router("/console/settings/api-keys", Scope.ALL, fresh=True)
@@ -21,7 +22,7 @@ _READ_SCOPES: Final = [scope for scope in _SCOPES if scope.endswith(":read")]
 
 
 class KeyForm(FormModel):
-    name: str = Field(min_length=1, max_length=80)
+    name: str = Field(min_length=1, max_length=limits.API_KEY_NAME)
     access: Literal["read", "all", "custom"] = "read"
     scopes: list[Scope] = []
     days: int | None = Field(default=None, ge=1, le=3650)

@@ -12,6 +12,7 @@ from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
+from shared.kernel import limits
 
 router = console_router("/console/settings/labels", Scope.DESK_WRITE)
 
@@ -28,9 +29,9 @@ COLORS: Final = {
 
 
 class LabelForm(FormModel):
-    name: str = Field(min_length=1, max_length=60)
+    name: str = Field(min_length=1, max_length=limits.LABEL_NAME)
     color: str
-    description: str = Field(default="", max_length=300)
+    description: str = Field(default="", max_length=limits.LABEL_TEXT)
 
 
 class LabelUpdateForm(LabelForm):

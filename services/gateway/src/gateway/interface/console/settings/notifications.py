@@ -21,6 +21,7 @@ from gateway.interface.console.view import CurrentView, View
 from gateway.interface.formatting.placeholders import with_labels, with_names
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_, _
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.errors import Invalid
 
@@ -98,7 +99,7 @@ LABELS: Final = reduce(or_, OWN_PLACEHOLDERS.values(), PLACEHOLDERS)
 
 
 class NotificationForm(FormModel):
-    text: str = Field(min_length=1, max_length=2000)
+    text: str = Field(min_length=1, max_length=limits.NOTIFICATION_TEXT)
     is_sent: bool = False
 
 

@@ -2,17 +2,18 @@
 
 from typing import Annotated, Any, Final
 
-from fastapi import Form, Query, Response
+from fastapi import Form, Response
 from pydantic import Field
 
 from commerce_agent.domain.entities.quick_reply import BadShortcut, ReplyDraft, ShortcutTaken
 from commerce_agent.domain.value_objects.ids import QuickReplyId
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.forms import FormModel, done, errors_on
+from gateway.interface.console.forms import FormModel, Search, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.placeholders import STAFF_TEXTS, with_names
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 
 router = console_router("/console/settings/quick-replies", Scope.DESK_WRITE)
@@ -21,9 +22,9 @@ PLACEHOLDERS: Final = STAFF_TEXTS
 
 
 class QuickReplyForm(FormModel):
-    shortcut: str = Field(min_length=1, max_length=33)
-    content: str = Field(min_length=1, max_length=4000)
-    category: str = Field(default="", max_length=60)
+    shortcut: str = Field(min_length=1, max_length=limits.SHORTCUT)
+    content: str = Field(min_length=1, max_length=limits.PARAGRAPH)
+    category: str = Field(default="", max_length=limits.QUICK_REPLY_CATEGORY)
 
     def stored(self) -> dict[str, Any]:
         return dict(self) | {"content": with_names(self.content)}
@@ -35,7 +36,7 @@ class QuickReplyUpdateForm(QuickReplyForm):
 
 @router.get("")
 async def quick_replies_page(
-    view: CurrentView, q: Annotated[str, Query(max_length=100)] = "", cursor: str | None = None
+    view: CurrentView, q: Search = "", cursor: str | None = None
 ) -> Response:
     queries = view.desk_queries
     search = q.replace("\0", "").strip()

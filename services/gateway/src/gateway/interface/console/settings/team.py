@@ -18,6 +18,7 @@ from gateway.interface.console.forms import FormModel, done, errors_on
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
+from shared.kernel import limits
 
 router = console_router("/console/settings/team", Scope.MEMBERS_WRITE, fresh=True)
 
@@ -50,14 +51,14 @@ VISIBILITIES: Final = {
 
 
 class MemberForm(FormModel):
-    name: str = Field(min_length=1, max_length=80)
+    name: str = Field(min_length=1, max_length=limits.MEMBER_NAME)
     role: Role = Role.AGENT
-    team: str = Field(default="", max_length=80)
+    team: str = Field(default="", max_length=limits.TEAM)
     sees: Visibility = Visibility.ALL
 
 
 class InvitationForm(MemberForm):
-    email: str = Field(max_length=254)
+    email: str = Field(max_length=limits.EMAIL)
 
 
 class RightsForm(FormModel):

@@ -27,6 +27,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import N_, _
 from gateway.interface.schemas.custom_tools import CustomToolBody, TimeoutSeconds, ToolTrialResponse
+from shared.kernel import limits
 
 URL: Final = "/console/settings/tools"
 router = console_router(URL, Scope.WEBHOOKS_WRITE)
@@ -47,16 +48,16 @@ _EMPTY_VALUES: Final = {"integer": 1, "number": 1, "boolean": False, "array": []
 
 
 class ToolForm(FormModel):
-    name: str = Field(max_length=100)
-    description: str = Field(min_length=1, max_length=1000)
-    url: str = Field(max_length=2000)
-    parameters: str = Field(default='{"type": "object"}', max_length=20_000)
+    name: str = Field(max_length=limits.TYPED_TOOL_NAME)
+    description: str = Field(min_length=1, max_length=limits.TOOL_DESCRIPTION)
+    url: str = Field(max_length=limits.URL)
+    parameters: str = Field(default='{"type": "object"}', max_length=limits.TOOL_JSON)
     timeout_seconds: TimeoutSeconds = DEFAULT_TIMEOUT_SECONDS
     active: bool = False
-    auth_header: str = Field(default="", max_length=100)
-    auth_value: str = Field(default="", max_length=2000)
-    amount_words: str = Field(default="", max_length=400)
-    link_hosts: str = Field(default="", max_length=1000)
+    auth_header: str = Field(default="", max_length=limits.HEADER)
+    auth_value: str = Field(default="", max_length=limits.TOOL_CREDENTIAL)
+    amount_words: str = Field(default="", max_length=limits.RAW_TEXT)
+    link_hosts: str = Field(default="", max_length=limits.RAW_TEXT)
 
     def body(self) -> CustomToolBody:
         """Convert to the REST body, whose `definition` validates the rest."""
@@ -70,7 +71,7 @@ class ToolForm(FormModel):
 
 
 class TrialForm(FormModel):
-    arguments: str = Field(default="{}", max_length=20_000)
+    arguments: str = Field(default="{}", max_length=limits.TOOL_JSON)
 
 
 @router.get("")

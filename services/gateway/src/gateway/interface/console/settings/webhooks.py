@@ -14,6 +14,7 @@ from gateway.interface.console.forms import FieldError, FormModel, done, errors_
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 
 URL: Final = "/console/settings/webhooks"
@@ -23,8 +24,8 @@ _REPLAY_WINDOW: Final = timedelta(days=7)
 
 
 class EndpointForm(FormModel):
-    url: str = Field(min_length=1, max_length=2000)
-    description: str = Field(default="", max_length=200)
+    url: str = Field(min_length=1, max_length=limits.URL)
+    description: str = Field(default="", max_length=limits.WEBHOOK_DESCRIPTION)
     choice: Literal["all", "custom"] = "all"
     events: list[str] = []
 

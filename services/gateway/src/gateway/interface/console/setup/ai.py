@@ -34,6 +34,7 @@ from llm_worker.application.probe import ProbeOutcome
 from llm_worker.domain.entities.llm_budget import InvalidLLMBudget, LLMBudget
 from llm_worker.domain.entities.llm_config import InvalidLLMConfig
 from llm_worker.infrastructure.price_list import load_price_list, prices_of
+from shared.kernel import limits
 
 router = console_router("/console/ai", Scope.TENANT_WRITE)
 
@@ -55,7 +56,7 @@ _FAILURES: Final = {
 
 
 class BehaviourForm(FormModel):
-    persona: str = Field(default="", max_length=1100)
+    persona: str = Field(default="", max_length=limits.RAW_TEXT)
     tone: Tone = Tone.POLITE
     hand_over_rules: str = ""
     hand_over_words: str = ""
@@ -65,17 +66,17 @@ class BehaviourForm(FormModel):
 
 class ModelForm(FormModel):
     provider: str
-    api_key: str = Field(default="", max_length=500, pattern=r"^[!-~]*$", repr=False)
-    model: str = Field(default="", max_length=200)
-    base_url: str = Field(default="", max_length=500)
+    api_key: str = Field(default="", max_length=limits.SECRET, pattern=r"^[!-~]*$", repr=False)
+    model: str = Field(default="", max_length=limits.MODEL_NAME)
+    base_url: str = Field(default="", max_length=limits.BASE_URL)
 
 
 class ExistingModelForm(FormModel):
-    name: str = Field(max_length=100)
+    name: str = Field(max_length=limits.CONFIG_NAME)
 
 
 class CheckingModelForm(FormModel):
-    checker: str = Field(default="", max_length=100)
+    checker: str = Field(default="", max_length=limits.CONFIG_NAME)
     """Empty to switch the check off."""
 
 
@@ -85,7 +86,7 @@ class BudgetForm(FormModel):
 
 
 class SettingsForm(BehaviourForm, CheckingModelForm):
-    budget: str = Field(default="", max_length=30)
+    budget: str = Field(default="", max_length=limits.AMOUNT)
     in_dollars: bool = False
     """The page showed dollars, because the shop had no rate for them."""
     tokens: int | None = Field(default=None, ge=0, le=2**53)
@@ -93,7 +94,7 @@ class SettingsForm(BehaviourForm, CheckingModelForm):
 
 class MessageForm(FormModel):
     chat: str | None = Field(default=None, pattern=TEST_CHAT)
-    text: str = Field(min_length=1, max_length=4096)
+    text: str = Field(min_length=1, max_length=limits.MESSAGE)
 
 
 @router.get("")
@@ -158,8 +159,15 @@ async def save_behaviour(view: CurrentView, form: Annotated[BehaviourForm, Form(
     behaviour = AiBehaviour(
         persona=form.persona,
         tone=form.tone,
-        hand_over_rules=read_lines("hand_over_rules", form.hand_over_rules, most=20, longest=200),
-        hand_over_words=read_lines("hand_over_words", words, most=50, longest=50),
+        hand_over_rules=read_lines(
+            "hand_over_rules",
+            form.hand_over_rules,
+            most=limits.HAND_OVER_RULES,
+            longest=limits.HAND_OVER_RULE,
+        ),
+        hand_over_words=read_lines(
+            "hand_over_words", words, most=limits.HAND_OVER_WORDS, longest=limits.HAND_OVER_WORD
+        ),
         returns_after=form.returns_after * _MINUTE or None,
     )
     with errors_by_field():

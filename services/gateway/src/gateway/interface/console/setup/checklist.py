@@ -28,6 +28,7 @@ from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.translations import _
 from gateway.interface.pages import page
 from gateway.interface.simulator.access import console_session, has_simulator
+from shared.kernel import limits
 from shared.kernel.audit_actor import ActorKind
 from shared.kernel.clock import utc_now
 from shared.kernel.demo import DEMO_SLUGS
@@ -41,14 +42,14 @@ _CURRENCIES: Final = ("IDR", "MYR", "SGD", "PHP", "USD", "EUR")
 class NewShopForm(BaseModel):
     """Not a `FormModel`, which would strip the spaces around a password."""
 
-    token: str = Field(default="", max_length=200)
-    shop_name: str = Field(max_length=100)
-    owner_name: str = Field(max_length=80)
-    email: str = Field(max_length=254)
+    token: str = Field(default="", max_length=limits.TOKEN)
+    shop_name: str = Field(max_length=limits.NAME)
+    owner_name: str = Field(max_length=limits.MEMBER_NAME)
+    email: str = Field(max_length=limits.EMAIL)
     password: str = Field(repr=False)
-    timezone: str = Field(default="Asia/Jakarta", max_length=64)
-    language: str = Field(default="id", max_length=2)
-    currency: str = Field(default="IDR", max_length=3)
+    timezone: str = Field(default="Asia/Jakarta", max_length=limits.TIMEZONE)
+    language: str = Field(default="id", max_length=limits.LANGUAGE)
+    currency: str = Field(default="IDR", max_length=limits.CURRENCY)
 
 
 @public.get(SETUP_PATH, dependencies=PUBLIC)

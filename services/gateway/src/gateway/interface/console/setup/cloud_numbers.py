@@ -16,6 +16,7 @@ from gateway.interface.console.setup.numbers import free_name
 from gateway.interface.console.setup.steps import is_from_setup
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.ids import ChannelId
 from shared.whatsapp_cloud.errors import MetaRefused
 
@@ -24,12 +25,12 @@ router = console_router(_PATH, Scope.CHANNELS_WRITE)
 
 
 class CloudForm(FormModel):
-    name: str = Field(default="", max_length=100)
-    phone_number_id: str = Field(max_length=100)
-    business_account_id: str = Field(max_length=100)
-    access_token: str = Field(default="", max_length=500, repr=False)
-    app_secret: str = Field(default="", max_length=500, repr=False)
-    base_url: str = Field(default="", max_length=500)
+    name: str = Field(default="", max_length=limits.CHANNEL_NAME)
+    phone_number_id: str = Field(max_length=limits.PROVIDER_ID)
+    business_account_id: str = Field(max_length=limits.PROVIDER_ID)
+    access_token: str = Field(default="", max_length=limits.SECRET, repr=False)
+    app_secret: str = Field(default="", max_length=limits.SECRET, repr=False)
+    base_url: str = Field(default="", max_length=limits.BASE_URL)
 
     def settings(self, *, needs_secrets: bool) -> dict[str, Any]:
         """Return the filled-in fields as arguments of `ChannelService`. Raises `FieldError`."""
@@ -52,7 +53,7 @@ class CloudForm(FormModel):
 
 
 class PinForm(FormModel):
-    pin: str = Field(max_length=20, repr=False)
+    pin: str = Field(max_length=limits.RAW_TEXT, repr=False)
 
 
 @router.get("")

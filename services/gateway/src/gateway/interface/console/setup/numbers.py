@@ -19,6 +19,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import errors_by_field, is_from_setup
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import DomainError
 from shared.kernel.ids import ChannelId
 from shared.security.addresses import AddressRefused
@@ -68,17 +69,17 @@ async def waha_state(view: View) -> WahaState:
 
 
 class NumberForm(FormModel):
-    name: str = Field(default="", max_length=100)
+    name: str = Field(default="", max_length=limits.CHANNEL_NAME)
 
 
 class OwnServerForm(NumberForm):
-    base_url: str = Field(max_length=500)
-    api_key: str = Field(default="", max_length=500, repr=False)
-    session: str = Field(default="default", pattern=r"^[A-Za-z0-9_-]{1,54}$")
+    base_url: str = Field(max_length=limits.BASE_URL)
+    api_key: str = Field(default="", max_length=limits.SECRET, repr=False)
+    session: str = Field(default="default", pattern=rf"^[A-Za-z0-9_-]{{1,{limits.SESSION_NAME}}}$")
 
 
 class PhoneForm(FormModel):
-    phone: str = Field(max_length=40)
+    phone: str = Field(max_length=limits.PHONE)
 
 
 @router.get("")
@@ -179,8 +180,8 @@ async def switch_off(view: CurrentView, channel_id: ChannelId) -> Response:
 
 
 class ChangeForm(NumberForm):
-    base_url: str = Field(default="", max_length=500)
-    api_key: str = Field(default="", max_length=500, repr=False)
+    base_url: str = Field(default="", max_length=limits.BASE_URL)
+    api_key: str = Field(default="", max_length=limits.SECRET, repr=False)
 
 
 @router.post("/{channel_id}")

@@ -17,6 +17,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import errors_by_field, moved_to
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.errors import DomainError
 
 router = console_router(
@@ -25,8 +26,8 @@ router = console_router(
 
 
 class KeysForm(FormModel):
-    secret_key: str = Field(default="", max_length=500, repr=False)
-    webhook_secret: str = Field(default="", max_length=500, repr=False)
+    secret_key: str = Field(default="", max_length=limits.SECRET, repr=False)
+    webhook_secret: str = Field(default="", max_length=limits.SECRET, repr=False)
 
 
 class AccountForm(KeysForm):

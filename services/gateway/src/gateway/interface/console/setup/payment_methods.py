@@ -29,6 +29,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.setup.steps import read_area, step_done
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 from shared.kernel.money import Money
 
 router = console_router(
@@ -53,12 +54,12 @@ class MethodsForm(FormModel):
     unique_amount: bool = False
     unique_amount_qris: bool = False
     cash_rounding: int = 0
-    cod_percent: str = Field(default="", max_length=30)
-    cod_fee: str = Field(default="", max_length=30)
-    cod_limit: str = Field(default="", max_length=30)
-    cod_area: str = Field(default="", max_length=10_000)
-    deposit: str = Field(default="", max_length=30)
-    deposit_from: str = Field(default="", max_length=30)
+    cod_percent: str = Field(default="", max_length=limits.AMOUNT)
+    cod_fee: str = Field(default="", max_length=limits.AMOUNT)
+    cod_limit: str = Field(default="", max_length=limits.AMOUNT)
+    cod_area: str = Field(default="", max_length=limits.RAW_TEXT)
+    deposit: str = Field(default="", max_length=limits.AMOUNT)
+    deposit_from: str = Field(default="", max_length=limits.AMOUNT)
     due_days: int | None = Field(default=None, ge=1, le=MAX_DUE_DAYS)
     """Without it, the deposit terms stay as they are."""
 

@@ -21,6 +21,7 @@ from gateway.interface.console.setup.steps import (
 )
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/settings", Scope.TENANT_WRITE)
 
@@ -28,13 +29,13 @@ _WEB_ADDRESS: Final = re.compile(r"(\w+://)?[^/@]+\.[^/@]+(/|$)")
 
 
 class ShopForm(FormModel):
-    name: str = Field(min_length=1, max_length=200)
-    about: str = Field(default="", max_length=2100)
-    address: str = Field(default="", max_length=520)
+    name: str = Field(min_length=1, max_length=limits.NAME)
+    about: str = Field(default="", max_length=limits.RAW_TEXT)
+    address: str = Field(default="", max_length=limits.RAW_TEXT)
     policies: str = ""
     links: str = ""
     language: Language
-    timezone: str = Field(max_length=64)
+    timezone: str = Field(max_length=limits.TIMEZONE)
 
 
 @router.get("/shop")
@@ -54,14 +55,16 @@ async def save_shop(view: CurrentView, form: Annotated[ShopForm, Form()]) -> Res
     if has_hours := bool(fields.get("schedule")):
         view.require(Scope.DESK_WRITE)
         read_week(fields)  # refuses before anything is saved
-    links = read_lines("links", form.links, most=20, longest=490)
+    links = read_lines("links", form.links, most=limits.SHOP_LINKS, longest=limits.PROFILE_LINE)
     if wrong := next((link for link in links if not _WEB_ADDRESS.match(link)), None):
         message = _("“%(text)s” is not a link. Write it like instagram.com/yourshop.", text=wrong)
         raise FieldError("links", message)
     profile = {
         "about": form.about,
         "address": form.address,
-        "policies": read_lines("policies", form.policies, most=30, longest=500),
+        "policies": read_lines(
+            "policies", form.policies, most=limits.SHOP_POLICIES, longest=limits.PROFILE_LINE
+        ),
         "links": tuple(link if "://" in link else f"https://{link}" for link in links),
     }
     with errors_by_field(), errors_on("links", BadLink), errors_on("timezone", UnknownTimezone):

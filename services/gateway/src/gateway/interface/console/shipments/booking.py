@@ -32,18 +32,19 @@ from gateway.interface.console.shipments.packing import SelectionForm, latest_sh
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/packing", Scope.ORDERS_WRITE)
 
 
 class BookingForm(SelectionForm):
     collection: CollectionMethod | None = None
-    service: str = Field(default="", max_length=100)
+    service: str = Field(default="", max_length=limits.COURIER_SERVICE)
     replace_quote: bool = False
 
 
 class RetryForm(FormModel):
-    provider_id: str = Field(default="", max_length=100)
+    provider_id: str = Field(default="", max_length=limits.PROVIDER_ID)
 
 
 @router.get("/book")

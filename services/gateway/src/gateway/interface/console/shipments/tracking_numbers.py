@@ -21,16 +21,17 @@ from gateway.interface.console.forms import FieldError, FormModel, done, errors_
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console", Scope.ORDERS_WRITE)
 
 
 class TrackingForm(FormModel):
-    tracking: str = Field(max_length=100)
+    tracking: str = Field(max_length=limits.TRACKING_NUMBER)
 
 
 class ListForm(FormModel):
-    lines: str = Field(max_length=40_000)
+    lines: str = Field(max_length=limits.TRACKING_LIST)
 
 
 @router.get("/orders/{order_id:uuid}/tracking-number")

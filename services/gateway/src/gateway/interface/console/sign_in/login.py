@@ -26,6 +26,7 @@ from gateway.interface.http.origin import origin_of
 from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.pages import page
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 from shared.kernel.demo import DEMO_SLUGS
 
@@ -42,7 +43,7 @@ async def console_home() -> Response:
 @router.get(LOGIN, dependencies=PUBLIC)
 async def login_page(request: Request, shop: str = "", password_changed: bool = False) -> Response:
     """Render the login page. Signing in from another machine requires TLS."""
-    return await _login_form(request, shop=shop[:63], password_changed=password_changed)
+    return await _login_form(request, shop=shop[: limits.SLUG], password_changed=password_changed)
 
 
 @router.post(LOGIN, dependencies=PUBLIC)

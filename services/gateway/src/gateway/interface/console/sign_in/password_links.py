@@ -21,6 +21,7 @@ from gateway.interface.http.route_access import PUBLIC
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import _, current_language
 from gateway.interface.pages import page
+from shared.kernel import limits
 from shared.kernel.clock import utc_now
 
 router = APIRouter(prefix="/console", include_in_schema=False, dependencies=PUBLIC)
@@ -28,7 +29,7 @@ router = APIRouter(prefix="/console", include_in_schema=False, dependencies=PUBL
 
 @router.get("/forgot-password")
 async def forgot_password_page(request: Request, shop: str = "") -> Response:
-    return _forgot_form(request, shop=shop[:63], sent=False)
+    return _forgot_form(request, shop=shop[: limits.SLUG], sent=False)
 
 
 @router.post("/forgot-password")

@@ -17,6 +17,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView, View
 from gateway.interface.http.console_session import TWO_FACTOR, client_address_of, cookie_name
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router(TWO_FACTOR)
 confirmation = console_router("/console/account/confirmation")
@@ -25,8 +26,8 @@ confirmation = console_router("/console/account/confirmation")
 class PasswordAndCodeForm(BaseModel):
     """Not a `FormModel`, which would strip the spaces around a password."""
 
-    password: str = Field(max_length=1000)
-    code: str = Field(default="", max_length=50)
+    password: str = Field(max_length=limits.PASSWORD_ATTEMPT)
+    code: str = Field(default="", max_length=limits.SIGN_IN_CODE)
 
 
 Proof = Annotated[PasswordAndCodeForm, Form()]

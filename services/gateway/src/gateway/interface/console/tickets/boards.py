@@ -19,6 +19,7 @@ from gateway.interface.console.routing import console_router
 from gateway.interface.console.tickets.context import board_label, ticket_context
 from gateway.interface.console.view import CurrentView
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/tickets/boards", Scope.TICKETS_READ)
 
@@ -27,14 +28,14 @@ _CARDS: Final = 20
 
 
 class BoardForm(FormModel):
-    name: str = Field(max_length=80)
-    columns: list[str] = Field(default=[], max_length=10)
+    name: str = Field(max_length=limits.BOARD_NAME)
+    columns: list[str] = Field(default=[], max_length=limits.BOARD_COLUMNS)
     is_default: bool = False
 
 
 class MoveForm(FormModel):
     ticket: TicketId
-    column: str = Field(max_length=80)
+    column: str = Field(max_length=limits.BOARD_NAME)
     after: TicketId | None = None
 
 

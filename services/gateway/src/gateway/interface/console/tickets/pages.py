@@ -2,7 +2,7 @@
 
 from typing import Annotated, Final
 
-from fastapi import APIRouter, Depends, Query, Request, Response
+from fastapi import APIRouter, Depends, Request, Response
 
 from commerce_agent.application.queries.channel_queries import ChannelQueries
 from commerce_agent.application.queries.tenant_queries import TenantQueries
@@ -16,10 +16,12 @@ from gateway.application.services.auth.staff import StaffService
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.console import forms
+from gateway.interface.console.forms import Search
 from gateway.interface.console.sign_in.login import read_form
 from gateway.interface.console.tickets.context import ticket_context
 from gateway.interface.console.view import View, get_view
 from gateway.interface.http.console_session import ConsoleSession, CurrentSession
+from gateway.interface.schemas.common import Cursor
 
 router = APIRouter(include_in_schema=False)
 
@@ -40,9 +42,9 @@ class TicketListView:
         staff: Service[StaffService],
         done: bool = False,
         view: View = _VIEW,
-        text: Annotated[str, Query(max_length=100)] = "",
+        text: Search = "",
         mine: bool = False,
-        cursor: Annotated[str | None, Query(max_length=500)] = None,
+        cursor: Cursor = None,
     ) -> None:
         desk.require(Scope.TICKETS_READ)
         self.desk, self._view, self._tickets, self._cursor = desk, view, tickets, cursor

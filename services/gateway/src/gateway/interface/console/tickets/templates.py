@@ -18,13 +18,14 @@ from gateway.interface.console.tickets.context import board_label
 from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.placeholders import with_names
 from gateway.interface.i18n.translations import _
+from shared.kernel import limits
 
 router = console_router("/console/tickets/templates", Scope.DESK_WRITE)
 
 
 class TemplateForm(FormModel):
     id: TicketTemplateId | None = None
-    name: str = Field(max_length=80)
+    name: str = Field(max_length=limits.BOARD_NAME)
     subject: str
     description: str = ""
     priority: TicketPriority = TicketPriority.NONE

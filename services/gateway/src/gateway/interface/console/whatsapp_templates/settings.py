@@ -21,6 +21,7 @@ from commerce_agent.domain.services.customer_texts.order_notifications import (
 from commerce_agent.domain.value_objects.ids import WhatsAppTemplateId
 from commerce_agent.domain.value_objects.locale import Language
 from commerce_agent.domain.value_objects.whatsapp_templates import (
+    MAX_BUTTONS,
     BadTemplateVariable,
     ButtonNotPlain,
     FooterNotPlain,
@@ -42,6 +43,7 @@ from gateway.interface.console.view import CurrentView
 from gateway.interface.formatting.placeholders import with_names
 from gateway.interface.i18n.errors import error_message
 from gateway.interface.i18n.translations import N_, _
+from shared.kernel import limits
 from shared.kernel.errors import Invalid
 from shared.kernel.ids import ChannelId
 
@@ -59,10 +61,10 @@ FIELDS: Final = {
 
 
 class ContentForm(FormModel):
-    text: str = Field(default="", max_length=1100)
-    header: str = Field(default="", max_length=60)
-    footer: str = Field(default="", max_length=60)
-    buttons: list[str] = Field(default=[], max_length=3)
+    text: str = Field(default="", max_length=limits.RAW_TEXT)
+    header: str = Field(default="", max_length=limits.TEMPLATE_LINE)
+    footer: str = Field(default="", max_length=limits.TEMPLATE_LINE)
+    buttons: list[str] = Field(default=[], max_length=MAX_BUTTONS)
 
     def content(self) -> TemplateContent:
         buttons = tuple(each for each in self.buttons if each)
@@ -71,7 +73,7 @@ class ContentForm(FormModel):
 
 
 class TemplateForm(ContentForm):
-    name: str = Field(max_length=100)
+    name: str = Field(max_length=limits.TEMPLATE_NAME)
     language: Language
     category: Literal["utility", "marketing"]
     notification: NotificationKind | None = None

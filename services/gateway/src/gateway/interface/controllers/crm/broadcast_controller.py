@@ -10,7 +10,6 @@ from pydantic import AwareDatetime, Field
 
 from commerce_agent.application.queries.broadcast_queries import BroadcastProgress, RecipientStatus
 from commerce_agent.domain.entities.broadcast import (
-    MAX_TEXT_LENGTH,
     Broadcast,
     BroadcastDraft,
     BroadcastStatus,
@@ -68,7 +67,7 @@ class BroadcastPreviewBody(RequestBody):
     channel_id: ChannelId
     text: str = Field(
         default="",
-        max_length=MAX_TEXT_LENGTH,
+        max_length=limits.BROADCAST_TEXT,
         description="May use `{{name}}`, `{{first_name}}`, `{{phone}}` and `{{shop}}`.",
     )
     photo_product_id: ProductId | None = Field(

@@ -14,8 +14,7 @@ from commerce_agent.application.services.orders.corrections import (
     Correction,
     CorrectionService,
 )
-from commerce_agent.domain.entities.order import MAX_LINES, MAX_NOTE, MAX_QUANTITY, Order
-from commerce_agent.domain.entities.order_line import MAX_LINE_NOTE
+from commerce_agent.domain.entities.order import MAX_LINES, MAX_QUANTITY, Order
 from commerce_agent.domain.value_objects.corrections import CorrectionRequest, ItemChange
 from commerce_agent.domain.value_objects.ids import LineId, OrderId, ProductId, VariantId
 from commerce_agent.domain.value_objects.role import Right
@@ -106,7 +105,7 @@ class ItemChangeBody(RequestBody):
         default=None, strict=True, ge=0, le=MAX_QUANTITY, description="0 removes the line."
     )
     options: Options | None = None
-    note: str | None = Field(default=None, max_length=MAX_LINE_NOTE)
+    note: str | None = Field(default=None, max_length=limits.LINE_NOTE)
 
     def change(self) -> ItemChange:
         options = None if self.options is None else tuple(each.request() for each in self.options)
@@ -118,7 +117,7 @@ class CorrectionBody(RecipientBody):
 
     scheduled_for: AwareDatetime | None = Field(default=None, description="Null removes the time.")
     items: list[ItemChangeBody] = Field(default=[], max_length=2 * MAX_LINES)
-    note: str | None = Field(default=None, max_length=MAX_NOTE)
+    note: str | None = Field(default=None, max_length=limits.ORDER_NOTE)
     answers_request: bool = Field(
         default=False, description="Count the customer's waiting request as approved."
     )

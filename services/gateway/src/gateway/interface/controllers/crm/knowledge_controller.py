@@ -5,8 +5,8 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Query, Request, Response
 from pydantic import BeforeValidator
 
-from commerce_agent.application.services.knowledge.search import MAX_QUERY_LENGTH, MAX_RESULTS
-from commerce_agent.domain.entities.knowledge import MAX_TITLE_LENGTH, EntryKind
+from commerce_agent.application.services.knowledge.search import MAX_RESULTS
+from commerce_agent.domain.entities.knowledge import EntryKind
 from commerce_agent.domain.value_objects.ids import KnowledgeId, QuestionId
 from gateway.crm.dependencies import CurrentCaller, PathTenant, Service
 from gateway.domain.entities.api_key import Scope
@@ -78,7 +78,9 @@ async def list_knowledge_entries(
 async def search_knowledge(
     tenant: Reader,
     knowledge: Service[KnowledgeServices],
-    q: Annotated[str, Query(max_length=MAX_QUERY_LENGTH, description="A question or words.")] = "",
+    q: Annotated[
+        str, Query(max_length=limits.KNOWLEDGE_QUERY, description="A question or words.")
+    ] = "",
     limit: Annotated[int, BeforeValidator(require_digits), Query(ge=1, le=MAX_RESULTS)] = 5,
 ) -> PageOf[KnowledgeHitResponse]:
     """Find the passages that best answer a question, best first, as the agent does."""
@@ -92,7 +94,7 @@ async def upload_knowledge_file(
     tenant: Writer,
     knowledge: Service[KnowledgeServices],
     name: Annotated[str, Query(max_length=limits.FILE_NAME, description="The file's name.")] = "",
-    title: Annotated[str, Query(max_length=MAX_TITLE_LENGTH)] = "",
+    title: Annotated[str, Query(max_length=limits.KNOWLEDGE_TITLE)] = "",
 ) -> KnowledgeResponse:
     """Add a PDF, Word, Excel, CSV, HTML or text file of up to 10 MB, sent as the request body.
 

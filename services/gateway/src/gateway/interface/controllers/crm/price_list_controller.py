@@ -6,7 +6,6 @@ from fastapi import APIRouter, Depends, Response
 from pydantic import Field
 
 from commerce_agent.application.services.price_lists import PriceListService
-from commerce_agent.domain.entities.price_list import MAX_NAME
 from commerce_agent.domain.repositories.price_list_repository import PriceListOverview
 from commerce_agent.domain.value_objects.ids import CustomerId, PriceListId, ProductId, VariantId
 from commerce_agent.domain.value_objects.pricing import Percent
@@ -26,7 +25,7 @@ from shared.kernel import limits
 from shared.kernel.ids import TenantId
 from shared.kernel.money import Money
 
-Name = Annotated[str, Field(max_length=MAX_NAME, examples=["Reseller"])]
+Name = Annotated[str, Field(max_length=limits.PRICE_LIST_NAME, examples=["Reseller"])]
 Percentage = Annotated[float, Field(strict=True, ge=0, lt=100, examples=[10])]
 
 

@@ -9,7 +9,7 @@ from pydantic import Field
 
 from commerce_agent.application.queries.product_queries import ProductQueries
 from commerce_agent.application.queries.stock_queries import StockQueries
-from commerce_agent.application.services.stock import MAX_NOTE, ReceivedGoods, StockService
+from commerce_agent.application.services.stock import ReceivedGoods, StockService
 from commerce_agent.domain.entities.variant import MAX_STOCK
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.stock import MovementKind
@@ -78,7 +78,7 @@ class ReceivedGoodsBody(RequestBody):
 class GoodsReceiptCreate(RequestBody):
     id: UUID | None = Field(default=None, description="A repeated id adds nothing.")
     items: list[ReceivedGoodsBody] = Field(min_length=1, max_length=limits.RECEIVED_ITEMS)
-    note: str = Field(default="", max_length=MAX_NOTE)
+    note: str = Field(default="", max_length=limits.STOCK_NOTE)
 
 
 class GoodsReceiptResponse(ResponseBody):

@@ -11,7 +11,7 @@ from pydantic import AfterValidator, AwareDatetime, Field
 from commerce_agent.application.queries.tenant_queries import TenantQueries
 from commerce_agent.application.queries.voucher_queries import VoucherOverview
 from commerce_agent.application.services.vouchers import VoucherService
-from commerce_agent.domain.entities.voucher import MAX_CODE, MAX_USES, VoucherStatus, VoucherTerms
+from commerce_agent.domain.entities.voucher import MAX_USES, VoucherStatus, VoucherTerms
 from commerce_agent.domain.value_objects.ids import ProductId, VoucherId
 from commerce_agent.domain.value_objects.pricing import MAX_PRODUCTS, Discount, Percent
 from commerce_agent.infrastructure.persistence.vouchers import SqlVoucherQueries
@@ -96,7 +96,9 @@ class VoucherUpdate(RequestBody):
 class VoucherCreate(VoucherUpdate):
     """A code, and exactly one of `percent_off`, `amount_off` and `free_shipping`."""
 
-    code: str = Field(max_length=MAX_CODE, description="Stored in capitals.", examples=["HEMAT10"])
+    code: str = Field(
+        max_length=limits.VOUCHER_CODE, description="Stored in capitals.", examples=["HEMAT10"]
+    )
 
     def terms(self, currency: str) -> VoucherTerms:
         discount = Discount(**self._discount_fields(currency))

@@ -6,11 +6,12 @@ from fastapi import APIRouter, Depends
 from pydantic import Field
 
 from commerce_agent.application.services.tenants import TenantService
-from commerce_agent.domain.value_objects.pricing import MAX_TAX_NAME, Percent, TaxRule
+from commerce_agent.domain.value_objects.pricing import Percent, TaxRule
 from gateway.crm.dependencies import PathTenant, Service
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.http.api_route import ApiRoute
 from gateway.interface.schemas.common import RequestBody
+from shared.kernel import limits
 from shared.kernel.ids import TenantId
 
 Rate = Annotated[float, Field(strict=True, ge=0, le=100)]
@@ -23,7 +24,7 @@ class TaxBody(RequestBody):
     to the minor unit, once per order.
     """
 
-    name: str = Field(default="", max_length=MAX_TAX_NAME, examples=["PB1"])
+    name: str = Field(default="", max_length=limits.TAX_NAME, examples=["PB1"])
     percent: Rate = 0
     service_percent: Rate = 0
     included: bool = Field(default=False, description="The prices already contain both.")

@@ -8,11 +8,7 @@ from fastapi import APIRouter, Depends
 from pydantic import Field
 
 from commerce_agent.application.ports.alerts import AlertSettings
-from commerce_agent.domain.value_objects.alert import (
-    MAX_ENDPOINT_LENGTH,
-    AlertKind,
-    PushSubscription,
-)
+from commerce_agent.domain.value_objects.alert import AlertKind, PushSubscription
 from gateway.crm.dependencies import PathTenant, Service, SignedInMember
 from gateway.domain.entities.api_key import Scope
 from gateway.interface.errors import errors
@@ -39,7 +35,7 @@ class PushKeys(RequestBody):
 class PushSubscriptionBody(RequestBody):
     """The result of a browser's `PushSubscription.toJSON()`, and a name for the device."""
 
-    endpoint: str = Field(max_length=MAX_ENDPOINT_LENGTH)
+    endpoint: str = Field(max_length=limits.URL)
     keys: PushKeys
     expiration_time: float | None = Field(default=None, alias="expirationTime")
     name: str = Field(default="", max_length=limits.DEVICE_NAME)
