@@ -161,8 +161,8 @@ class SqlCatalogueSearch:
             else:
                 statement = browse_statement("categories" in values, wanted.order)
                 found = await _page(tx.connection, statement, values)
-        limits = Preferences(words="")
-        has_budget = (wanted.min_price, wanted.max_price) != (limits.min_price, limits.max_price)
+        usual = Preferences(words="")
+        has_budget = (wanted.min_price, wanted.max_price) != (usual.min_price, usual.max_price)
         found = replace(found, has_budget=has_budget)
         if wanted.order is not None:
             lacks_sales = wanted.order is ProductOrder.BEST_SELLING and not any(
