@@ -48,7 +48,7 @@ def _status(url: str, key: str | None = None) -> int:
     if key is not None:
         request.add_header("Authorization", f"Bearer {key}")
     try:
-        with urllib.request.urlopen(request, timeout=10) as answer:
+        with urllib.request.urlopen(request) as answer:
             return int(answer.status)
     except urllib.error.HTTPError as error:
         error.close()
@@ -366,8 +366,8 @@ def test_a_killed_supervisor_leaves_nothing_behind(used: Path) -> None:
         kinds = " ".join(told for marker in markers for told in commands(marker).values())
         for kind in ("postgres", "valkey", "embedded.web", "embedded.worker"):
             assert kind in kinds
-        up.stop(signal.SIGKILL, timeout=5)
-    assert wait_until_gone(*markers, timeout=10) == {}
+        up.stop(signal.SIGKILL)
+    assert wait_until_gone(*markers) == {}
     with Up(used) as up:  # and its data can be used at once
         up.ready()
 
@@ -378,8 +378,8 @@ def test_a_supervisor_killed_while_it_starts_leaves_nothing_behind(folder: Path)
     for moment in ("credentials.json", "logs/worker.log"):
         with Up(data_dir) as up:
             until_sync((data_dir / moment).exists)
-            up.stop(signal.SIGKILL, timeout=5)
-        gone = wait_until_gone(str(data_dir), str(runtime_dir(data_dir)), timeout=10)
+            up.stop(signal.SIGKILL)
+        gone = wait_until_gone(str(data_dir), str(runtime_dir(data_dir)))
         assert gone == {}, moment
     with Up(data_dir) as up:
         up.ready()

@@ -9,7 +9,7 @@ from shared.kernel.ids import TenantId
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.waha_webhooks import CUSTOMER, Webhooks
 from tests.support.servers.stack import Json, Stack
-from tests.support.waiting import until
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 SLUG = "kopi-senja"
 
@@ -63,6 +63,6 @@ async def _deliver(webhook: Json, text: str) -> None:
     """As WAHA does: to exactly this address, signed with exactly this key."""
     assert "message.any" in webhook["events"]
     sent = Webhooks(engine="GOWS", secret=webhook["hmac"]["key"]).message(text)
-    async with httpx2.AsyncClient(trust_env=False) as http:
+    async with httpx2.AsyncClient(trust_env=False, timeout=TIMEOUT_SECONDS) as http:
         answer = await http.post(webhook["url"], content=sent.body, headers=sent.headers)
     assert answer.status_code == 200, answer.text

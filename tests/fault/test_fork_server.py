@@ -86,7 +86,7 @@ def test_children_are_stopped_killed_and_paused(tmp_path: Path) -> None:
     asked.resume()
     until_state(asked.pid, "S")
     asked.pause()
-    assert asked.stop(timeout=10) == 3
+    assert asked.stop() == 3
 
 
 def test_no_child_outlives_the_server_and_the_next_spawn_starts_another(

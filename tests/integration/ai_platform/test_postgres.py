@@ -175,7 +175,7 @@ def test_servers_die_with_a_parent_that_is_killed(folder: Path) -> None:
     parent.kill()
     parent.wait()
     parent.stdout.close()
-    assert wait_until_gone(str(data), str(sockets), timeout=10) == {}
+    assert wait_until_gone(str(data), str(sockets)) == {}
     # the shutdown was orderly: the next start has nothing to recover
     again = EmbeddedPostgres(data)
     again.start()

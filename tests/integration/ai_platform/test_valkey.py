@@ -111,4 +111,4 @@ def test_the_substitute_dies_with_its_parent_too(folder: Path) -> None:
     parent.send_signal(signal.SIGKILL)
     parent.wait()
     parent.stdout.close()
-    assert wait_until_gone(str(folder), timeout=10) == {}
+    assert wait_until_gone(str(folder)) == {}

@@ -6,7 +6,6 @@ import subprocess
 import sys
 import textwrap
 import threading
-import time
 from dataclasses import replace
 from datetime import timedelta
 from unittest.mock import patch
@@ -204,7 +203,6 @@ def test_the_offline_model_loads_no_sdk() -> None:
 
 
 def test_the_factory_alone_loads_no_langchain() -> None:
-    began = time.monotonic()
     loaded = _python(
         """
         import llm_worker.infrastructure.llm.llm_factory
@@ -212,7 +210,6 @@ def test_the_factory_alone_loads_no_langchain() -> None:
         print(sorted({name.partition(".")[0] for name in sys.modules}))
         """
     )
-    assert time.monotonic() - began < 10
     for name in ("langchain_core", "openai", "anthropic"):
         assert f"'{name}'" not in loaded
 

@@ -25,6 +25,7 @@ import httpx2
 import orjson
 
 from tests.support.fakes.fake_provider import FakeProvider, Json, Moved, ProviderCall, Refusal
+from tests.support.waiting import TIMEOUT_SECONDS
 
 SERVER_KEY = "SB-Mid-server-kunci-uji"
 JAKARTA = timezone(timedelta(hours=7))
@@ -133,7 +134,7 @@ class FakeMidtrans(FakeProvider):
     async def notify(self, reference: str, /, **changes: Any) -> list[int]:
         """POST the notification to the payment's URLs. Returns the status of each response."""
         headers, body = self.webhook(reference, **changes)
-        async with httpx2.AsyncClient(trust_env=False, timeout=15) as client:
+        async with httpx2.AsyncClient(trust_env=False, timeout=TIMEOUT_SECONDS) as client:
             return [
                 (await client.post(url, headers=headers, content=body)).status_code
                 for url in self.pages[reference].notification_urls

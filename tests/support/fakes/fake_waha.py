@@ -31,6 +31,7 @@ from tests.support.fakes.waha_webhooks import (
     new_native_id,
 )
 from tests.support.servers.ports import free_port
+from tests.support.waiting import TIMEOUT_SECONDS
 
 API_KEY = "test-waha-key"
 PASSKEY_CHALLENGE = {
@@ -248,7 +249,7 @@ class FakeWaha:
         return httpx2.AsyncClient(
             base_url=self.url,
             headers={"x-api-key": api_key or self.api_key},
-            timeout=5,
+            timeout=TIMEOUT_SECONDS,
             trust_env=False,
         )
 
@@ -278,7 +279,7 @@ class FakeWaha:
     ) -> None:
         """From now on report each sent message to ``url``, as WAHA's webhook does: ``message.any``
         with source api, then its acks. ``client`` may go straight into an ASGI app."""
-        own = client or httpx2.AsyncClient(timeout=10, trust_env=False)
+        own = client or httpx2.AsyncClient(timeout=TIMEOUT_SECONDS, trust_env=False)
         self._echo = _Echo(
             url=url, secret=secret, client=own, acks=acks, before_answer=before_answer
         )

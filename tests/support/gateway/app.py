@@ -27,7 +27,7 @@ from shared.security.crypto import KeyRing, read_secret_key
 from shared.security.signatures import hmac_sha512
 from tests.support.servers.ports import is_listening
 from tests.support.servers.postgres import TestDatabase
-from tests.support.waiting import until
+from tests.support.waiting import TIMEOUT_SECONDS, until
 
 MASTER_KEY = SecretStr(base64.b64encode(os.urandom(32)).decode())
 
@@ -224,7 +224,9 @@ async def serving(settings: PlatformSettings) -> AsyncIterator[tuple[httpx2.Asyn
     task = asyncio.create_task(serve(settings, stop))
     url = f"http://127.0.0.1:{settings.http.http_port}"
     try:
-        async with httpx2.AsyncClient(base_url=url, trust_env=False) as http:
+        async with httpx2.AsyncClient(
+            base_url=url, trust_env=False, timeout=TIMEOUT_SECONDS
+        ) as http:
             await until(lambda: task.done() or is_listening(settings.http.http_port))
             if not task.done():
                 await http.get("/health")

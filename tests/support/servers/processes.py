@@ -3,7 +3,7 @@
 import os
 from pathlib import Path
 
-from tests.support.waiting import until_sync
+from tests.support.waiting import TIMEOUT_SECONDS, until_sync
 
 
 def commands(marker: str) -> dict[int, str]:
@@ -22,7 +22,7 @@ def commands(marker: str) -> dict[int, str]:
     return found
 
 
-def wait_until_gone(*markers: str, timeout: float) -> dict[int, str]:
+def wait_until_gone(*markers: str, timeout: float = TIMEOUT_SECONDS) -> dict[int, str]:
     """What is still there after ``timeout`` seconds; nothing as soon as all are gone."""
 
     def left() -> dict[int, str]:

@@ -3,7 +3,7 @@
     async with Stack(folder) as stack:
         shop = await stack.a_shop("kopi", llm=llm, waha=waha)
         await shop.receives(hooks.message("halo"))
-        await waha.until(lambda: waha.texts(...))
+        await until(lambda: waha.texts(...))
         stack.kill("commerce-agent"); stack.start("commerce-agent")
 
 PostgreSQL and Valkey are the real ones; services are forked from a process that has imported them

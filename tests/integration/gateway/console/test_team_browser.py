@@ -11,6 +11,7 @@ from tests.support.gateway.console import console_member
 from tests.support.gateway.served import served
 from tests.support.gateway.staff import PASSWORD, add_member, token_of
 from tests.support.gateway.team import push_keys
+from tests.support.waiting import TIMEOUT_SECONDS
 
 pytestmark = pytest.mark.browser
 
@@ -94,7 +95,7 @@ async def test_an_owner_invites_rewords_and_turns_on_alerts(gateway_db, shop):
 async def test_a_refused_action_is_repeated_after_the_password(gateway_db, shop):
     other, _ = await console_member(gateway_db, shop, name="Dewi")
     async with open_browser() as browser, served(gateway_db) as url:
-        async with httpx2.AsyncClient(base_url=url) as http:
+        async with httpx2.AsyncClient(base_url=url, timeout=TIMEOUT_SECONDS) as http:
             email = (await add_member(http, gateway_db, shop, role="owner"))["email"]
             token = (await token_of(http, email))["authorization"].removeprefix("Bearer ")
         context = await browser.new_context(viewport=PHONE, locale="en")

@@ -9,6 +9,7 @@ import pytest_asyncio
 from aio_pika.abc import AbstractIncomingMessage
 
 from shared.kernel.ids import new_id
+from shared.kernel.waiting import sleep_until
 from shared.messaging import rabbitmq
 from shared.messaging.delayed_publisher import DelayedTaskPublisher
 from shared.messaging.port import Claim, Queue, Task
@@ -68,12 +69,22 @@ async def attach(bench: SqlBench, server: RabbitForTests, *, consumers: int) -> 
 
 
 async def start_waiting(bench: SqlBench) -> asyncio.Task[Claim]:
+    """Start a claim, and return once it has nothing left to do but wait."""
+    asleep = asyncio.Event()
+
+    async def sleep(woken: asyncio.Event, seconds: float) -> None:
+        if not woken.is_set():
+            asleep.set()
+        await sleep_until(woken, seconds)
+
     async def claim() -> Claim:
         [claimed] = await bench.queue.claim(QUEUE, 8, wait=NEVER)
         return claimed
 
-    waiting = asyncio.create_task(claim())
-    await asyncio.sleep(0.5)  # its first query finds nothing
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("shared.messaging.postgres.sleep_until", sleep)
+        waiting = asyncio.create_task(claim())
+        await asleep.wait()
     return waiting
 
 
