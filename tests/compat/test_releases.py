@@ -3,7 +3,9 @@
 import importlib
 import inspect
 import json
+from functools import cache
 from pathlib import Path
+from pkgutil import resolve_name
 
 import pytest
 
@@ -13,6 +15,11 @@ from tests.compat import surface
 RELEASES = sorted((Path(__file__).parent / "releases").iterdir())
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")
 each_release = pytest.mark.parametrize("release", RELEASES, ids=lambda path: path.name)
+
+
+@cache
+def _today(contract):
+    return surface.CONTRACTS[contract]()
 
 
 def _recorded(release, name):
@@ -30,6 +37,18 @@ def test_python_names_resolve_and_take_the_same_arguments(release, package):
         if (problem := _check_name(module, name, old))
     ]
     assert not problems, "\n".join(problems)
+
+
+def test_further_imports_of_a_release_resolve():
+    """``imports.txt`` lists what programs import beyond the names in the snapshots."""
+    gone = []
+    for path in (path for release in RELEASES for path in release.glob("imports.txt")):
+        for name in path.read_text().split():
+            try:
+                resolve_name(name if ":" in name else f"{name}:")
+            except (ImportError, AttributeError):
+                gone.append(name)
+    assert gone == []
 
 
 def _check_name(module, name, old):
@@ -87,7 +106,7 @@ def test_the_signature_rule(new, fits):
 @each_release
 @pytest.mark.parametrize("contract", surface.CONTRACTS)
 def test_routes_commands_variables_and_events_only_grow(release, contract):
-    today = surface.CONTRACTS[contract]()
+    today = _today(contract)
     problems = []
     for name, old in _recorded(release, contract).items():
         new = today.get(name)
