@@ -1,20 +1,13 @@
-import shutil
-import tempfile
-from pathlib import Path
-
 import pytest
 import pytest_asyncio
 
-from tests.upgrade.release import RELEASE_0_1, install, open_servers
+from tests.upgrade.release import RELEASE_0_1, install, open_servers, server_folder
 
 
 @pytest.fixture
 def folder():
-    """Not pytest's own, which the user that runs PostgreSQL for root may not enter."""
-    path = Path(tempfile.mkdtemp(prefix="aip-pg-"))
-    path.chmod(0o755)
-    yield path
-    shutil.rmtree(path)
+    with server_folder() as path:
+        yield path
 
 
 @pytest.fixture

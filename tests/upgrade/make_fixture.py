@@ -64,6 +64,15 @@ class Shop:
         assert answer.is_success, f"{path}: {answer.text}"
         return answer.json() if answer.content else None
 
+    async def post(self, path: str, body: Any = None, **options: Any) -> Any:
+        return await self.call("POST", self.base + path, body, **options)
+
+    async def put(self, path: str, body: Any = None) -> Any:
+        return await self.call("PUT", self.base + path, body)
+
+    async def rows(self, path: str) -> Any:
+        return (await self.call("GET", self.base + path))["data"]
+
     async def create(self) -> None:
         self.key = self.command("keys", "create", "--platform", "--name", "operator")
         await self.call("POST", "/v1/crm/tenants", {"slug": self.slug, "name": self.slug.title()})
@@ -177,8 +186,13 @@ def save(data_dir: Path, facts: dict[str, Any], output: Path) -> None:
 
 
 @asynccontextmanager
-async def installation(output: Path, **settings: str) -> AsyncIterator[Installation]:
-    """Run the platform with two shops that have sold, and save it when the block ends."""
+async def installation(
+    output: Path, earlier: Callable[[Shop], Awaitable[None]] | None = None, **settings: str
+) -> AsyncIterator[Installation]:
+    """Run the platform with two shops that have sold, and save it when the block ends.
+
+    ``earlier`` runs before those shops are opened.
+    """
     async with (
         FakeWaha() as waha,
         FakeMidtrans() as midtrans,
@@ -194,6 +208,8 @@ async def installation(output: Path, **settings: str) -> AsyncIterator[Installat
             try:
                 async with httpx2.AsyncClient(base_url=up.base_url, trust_env=False) as http:
                     shop, tea = (Shop(up, http, waha, slug) for slug in ("kopi-senja", "teh-sore"))
+                    if earlier:
+                        await earlier(shop)
                     await shop.open()
                     await tea.open()
                     facts = await sell(shop, midtrans, receiver)

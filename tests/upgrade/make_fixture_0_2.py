@@ -5,11 +5,15 @@ Copy this file and make_fixture.py into a checkout of that commit. After ``make 
     .venv/bin/python -m tests.upgrade.make_fixture_0_2 <output folder>
 
 It holds what ``release_0_1`` does, and a clothes shop that uses what release 0.2 added.
+Later releases build on this file, so it may import only what release 0.2 had.
 """
 
 import asyncio
 import sys
 import time
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -23,7 +27,7 @@ from tests.support.fakes.fake_meta_templates import FakeMetaTemplates
 from tests.support.fakes.receiver import Receiver
 from tests.support.gateway.team import push_keys
 from tests.support.servers.stack import PASSWORD, a_product, until
-from tests.upgrade.make_fixture import PICTURE, Shop, installation
+from tests.upgrade.make_fixture import PICTURE, Installation, Shop, installation
 
 NAMES = ("proof", "subscriber", "refused", "failed_later", "late", "erased", "waiting", "photo")
 PHONES = {name: f"628124000000{number}" for number, name in enumerate(NAMES, 1)}
@@ -39,15 +43,6 @@ class CloudShop(Shop):
     def __init__(self, beside: Shop, meta: FakeMetaTemplates) -> None:
         super().__init__(beside.up, beside.http, beside.waha, "batik-sari")
         self.meta = meta
-
-    async def post(self, path: str, body: Any = None, **options: Any) -> Any:
-        return await self.call("POST", self.base + path, body, **options)
-
-    async def put(self, path: str, body: Any = None) -> Any:
-        return await self.call("PUT", self.base + path, body)
-
-    async def rows(self, path: str) -> Any:
-        return (await self.call("GET", self.base + path))["data"]
 
     async def open(self) -> None:
         await self.create()
@@ -152,7 +147,14 @@ async def erase_a_buyer(shop: CloudShop) -> None:
     refund = {"by_hand": True, "amount": 1000, "reason": "rek a.n. WULAN"}
     await shop.call("POST", f"/v1/crm{path}/refund", refund)
     await asyncio.sleep(3)  # its notifications
-    await shop.call("DELETE", f"{shop.base}/customers/{order['customer_id']}")
+
+    async def erase() -> bool:
+        """It is rejected while one of them is being sent."""
+        path = f"{shop.base}/customers/{order['customer_id']}"
+        response = await shop.http.delete(path, headers={"Authorization": f"Bearer {shop.key}"})
+        return response.is_success
+
+    await until(erase)
 
 
 async def leave_work(shop: CloudShop, template_id: str) -> dict[str, Any]:
@@ -170,12 +172,14 @@ async def leave_work(shop: CloudShop, template_id: str) -> dict[str, Any]:
     return {"photo": await shop.sends_photo("photo")}
 
 
-async def main(output: Path) -> None:
+@asynccontextmanager
+async def installation_0_2(output: Path, **options: Any) -> AsyncIterator[Installation]:
+    """Add the clothes shop to `installation`, whose options it takes."""
     async with (
         FakeMetaTemplates() as meta,
         FakeBiteship() as biteship,
         Receiver() as outside,
-        installation(output, BITESHIP_SERVER_URL=biteship.url) as made,
+        installation(output, BITESHIP_SERVER_URL=biteship.url, **options) as made,
     ):
         shop = CloudShop(made.shop, meta)
         await shop.open()
@@ -184,10 +188,20 @@ async def main(output: Path) -> None:
         synced = await shop.post("/whatsapp-templates/sync", {"channel_id": shop.channel["id"]})
         await converse(shop)
         await erase_a_buyer(shop)
-        await made.leave_work()
-        facts |= await leave_work(shop, synced["data"][0]["id"])
         facts |= {"key": shop.key, "webhook_path": shop.webhook_path, "owner": OWNER}
-        made.facts["shops"][shop.slug] = facts | {"phones": PHONES, "templates": meta.templates}
+        made.facts["shops"][shop.slug] = facts
+
+        async def leave_all_work() -> None:
+            await made.leave_work()
+            facts.update(await leave_work(shop, synced["data"][0]["id"]))
+            facts.update(phones=PHONES, templates=meta.templates)
+
+        yield replace(made, leave_work=leave_all_work)
+
+
+async def main(output: Path) -> None:
+    async with installation_0_2(output) as made:
+        await made.leave_work()
 
 
 if __name__ == "__main__":

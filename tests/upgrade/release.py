@@ -2,7 +2,8 @@
 
 Each has two shops. Besides finished sales it holds work that was waiting: a "ya" in the inbox, a
 turn in the middle of its journal, a staff reply, a shipping notice, a webhook delivery and a job.
-Release 0.2 has a third shop, on the Cloud API.
+Release 0.2 has a third shop, on the Cloud API. Release 0.3 has a fourth, with deposits,
+corrections, returns and a waiting courier booking.
 """
 
 import asyncio
@@ -10,11 +11,12 @@ import base64
 import json
 import re
 import subprocess
-from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+import tempfile
+from collections.abc import AsyncIterator, Iterator
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
 from copy import deepcopy
 from dataclasses import dataclass
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 from uuid import uuid4
 
@@ -35,6 +37,7 @@ from tests.support.fakes.receiver import Receiver
 from tests.support.fakes.waha_webhooks import Webhooks
 from tests.support.servers.stack import QUICK, until
 from tests.support.servers.up import Up
+from tests.upgrade.books import SHOP_ZONE
 from tests.upgrade.make_fixture import PICTURE
 
 
@@ -53,6 +56,8 @@ class Release:
 
 RELEASE_0_1 = Release("release_0_1", schema="0033")
 RELEASE_0_2 = Release("release_0_2", schema="0074")
+RELEASE_0_3 = Release("release_0_3", schema="0109")
+RELEASES = (RELEASE_0_1, RELEASE_0_2, RELEASE_0_3)
 
 # The tests of backups use the oldest release.
 FACTS, FILES = RELEASE_0_1.facts, RELEASE_0_1.files
@@ -60,7 +65,9 @@ HOOKS, UNPAID = RELEASE_0_1.hooks, RELEASE_0_1.unpaid
 KEYS = {name.upper(): key for name, key in json.loads(FILES["credentials.json"]).items()}
 CHATS = FACTS["chats"]
 
-_TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(\.\d+)?\+00")
+# in a column, and in JSON
+_TIMESTAMP = re.compile(r"\d{4}-\d\d-\d\d([ T])\d\d:\d\d:\d\d(?:\.\d+)?(?:\+\d\d(?::00)?|Z)")
+_DATE = re.compile(r"(?<=\t)\d{4}-\d\d-\d\d(?=[\t\n])")
 _AS_IT_WAS = r"""
     SET search_path = public;
     SET session_replication_role = replica;  -- no trigger takes these for changes by the shop
@@ -72,6 +79,13 @@ _AS_IT_WAS = r"""
     DO $$ BEGIN
         WHILE pg_current_xact_id() <= (SELECT max(tx) FROM domain_events) LOOP COMMIT; END LOOP;
     END $$;
+    """
+# The days of the stored report totals have moved, perhaps into other months.
+_SUM_MONTHS = """
+    DELETE FROM report_totals WHERE span = 'month';
+    INSERT INTO report_totals (tenant_id, metric, span, day, key, value)
+    SELECT tenant_id, metric, 'month', date_trunc('month', day::timestamp), key, sum(value)
+    FROM report_totals GROUP BY 1, 2, 4, 5 HAVING sum(value) <> 0;
     """
 
 
@@ -113,8 +127,19 @@ async def open_servers(release: Release = RELEASE_0_1) -> AsyncIterator[Servers]
         yield servers
 
 
-async def install(data_dir: Path, servers: Servers) -> None:
-    """Lay the installation out as if it had been stopped a moment ago, beside these servers."""
+@contextmanager
+def server_folder() -> Iterator[Path]:
+    """Not pytest's own, which the user that runs PostgreSQL for root may not enter."""
+    with tempfile.TemporaryDirectory(prefix="aip-pg-") as name:
+        Path(name).chmod(0o755)
+        yield Path(name)
+
+
+async def install(data_dir: Path, servers: Servers) -> timedelta:
+    """Lay the installation out as if it had been stopped a moment ago, beside these servers.
+
+    Returns the whole days by which its dates have moved.
+    """
     for name, content in servers.release.files.items():
         (data_dir / name).parent.mkdir(parents=True, exist_ok=True)
         (data_dir / name).write_bytes(content)
@@ -135,20 +160,34 @@ async def install(data_dir: Path, servers: Servers) -> None:
         await create_empty_database(postgres)
         dsn = connect_arguments(postgres.url(SUPERUSER, "ai_platform"))["dsn"]
         psql = [postgres_bin_dir() / "psql", "-Xq", "--set", "ON_ERROR_STOP=1", dsn]
-        dump = _dump_of_just_now(servers.release)
+        dump, days = _dump_of_just_now(servers.release)
         script = "SET synchronous_commit = off;\n" + dump + _AS_IT_WAS + addresses
+        if "dress-laras" in servers.release.shops:
+            script += _SUM_MONTHS
         loaded = subprocess.run(psql, input=script.encode(), capture_output=True, check=False)
         assert loaded.returncode == 0, loaded.stderr
+    return days
 
 
-def _dump_of_just_now(release: Release) -> str:
-    """Move all times alike: waiting work would otherwise be dropped for its age."""
+def _dump_of_just_now(release: Release) -> tuple[str, timedelta]:
+    """Move all times, since waiting work would otherwise be dropped for its age.
+
+    Those of earlier days move by whole days, like dates, so that no sale changes its day.
+    """
     dump = (release.folder / "database.sql").read_text(encoding="utf-8")
     last_job = re.search(r"Apa kabar\?.*", dump)[0]
-    age = datetime.now(UTC) - min(
-        datetime.fromisoformat(found[0]) for found in _TIMESTAMP.finditer(last_job)
-    )
-    return _TIMESTAMP.sub(lambda found: str(datetime.fromisoformat(found[0]) + age), dump)
+    stopped = min(datetime.fromisoformat(found[0]) for found in _TIMESTAMP.finditer(last_job))
+    now = datetime.now(UTC)
+    days = now.astimezone(SHOP_ZONE).date() - stopped.astimezone(SHOP_ZONE).date()
+
+    def moved(found: re.Match[str]) -> str:
+        at = datetime.fromisoformat(found[0])
+        return (at + (days if at < stopped - timedelta(days=1) else now - stopped)).isoformat(
+            found[1]
+        )
+
+    dump = _DATE.sub(lambda found: str(date.fromisoformat(found[0]) + days), dump)
+    return _TIMESTAMP.sub(moved, dump), days
 
 
 async def read_rows(url: str) -> dict[str, list[dict]]:
@@ -179,8 +218,11 @@ class Running:
         assert answer.is_success, answer.text
         return answer
 
+    async def read(self, path):
+        return (await self.call("GET", path)).json()
+
     async def get(self, path):
-        return (await self.call("GET", path)).json()["data"]
+        return (await self.read(path))["data"]
 
     async def receives(self, webhook):
         path = self.facts["webhook_path"]

@@ -22,7 +22,7 @@ from shared.persistence.database import open_database
 from shared.persistence.migrate import migrate
 from shared.persistence.roles import OWNER, RUNTIME
 from tests.support import rows
-from tests.upgrade.release import RELEASE_0_1, RELEASE_0_2, read_rows
+from tests.upgrade.release import RELEASE_0_1, RELEASE_0_2, RELEASES, read_rows
 
 MARCH = Period(date(2026, 3, 1), date(2026, 3, 31))
 NOON = datetime.fromisoformat("2026-03-01T12:00+07:00")
@@ -95,13 +95,17 @@ async def test_a_payment_that_a_release_reversed_is_no_sale(postgres, release):
     assert days["cash"] == {1: 54321, 2: -4320, 3: 300, 4: -50000}
 
 
-@pytest.mark.parametrize("release", [RELEASE_0_1, RELEASE_0_2], ids=lambda r: r.name)
+@pytest.mark.parametrize("release", RELEASES, ids=lambda r: r.name)
 async def test_the_orders_that_a_release_stored_keep_their_figures(release, old_data_dir):
     today = datetime.now(UTC).date()
     week = Period(today - timedelta(days=5), today + timedelta(days=1))
     sums, cash, orders = Counter(), 0, {}
     async with temporary_server(DataDir(old_data_dir)) as postgres:
         before = await read_rows(postgres.url(OWNER, "ai_platform"))
+        # test_upgrade.py compares this shop with the figures that its release gave
+        dresses = {row["id"] for row in before["tenants"] if row["slug"] == "dress-laras"}
+        for table in ("orders", "payments"):
+            before[table] = [row for row in before[table] if row["tenant_id"] not in dresses]
         await prepare_database(postgres)
         settings = DatabaseSettings(database_url=postgres.url(RUNTIME, "ai_platform"))
         async with open_database(settings) as database:

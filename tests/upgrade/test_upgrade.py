@@ -2,9 +2,12 @@
 
 import json
 import time
+from dataclasses import dataclass
+from datetime import date, timedelta
 
 import pyotp
 import pytest
+import pytest_asyncio
 
 from ai_platform.backup.installation import temporary_server
 from ai_platform.embedded.data_dir import DataDir
@@ -15,10 +18,22 @@ from tests.support.fakes.receiver import verified
 from tests.support.fakes.waha_webhooks import Webhook
 from tests.support.servers.stack import until
 from tests.support.servers.up import ai_platform
+from tests.upgrade.books import as_recorded, read_day, read_order
 from tests.upgrade.make_fixture import PICTURE
-from tests.upgrade.release import CHATS, RELEASE_0_1, RELEASE_0_2, Running, read_rows, running
-
-pytestmark = pytest.mark.parametrize("release", [RELEASE_0_1, RELEASE_0_2], ids=lambda r: r.name)
+from tests.upgrade.release import (
+    CHATS,
+    RELEASE_0_1,
+    RELEASE_0_2,
+    RELEASE_0_3,
+    RELEASES,
+    Running,
+    Servers,
+    install,
+    open_servers,
+    read_rows,
+    running,
+    server_folder,
+)
 
 
 def migrated_columns(release, table, row):
@@ -35,6 +50,7 @@ def migrated_columns(release, table, row):
     return {"version_num"} if table == "alembic_version" else set()
 
 
+@pytest.mark.parametrize("release", RELEASES, ids=lambda r: r.name)
 async def test_the_migrations_keep_every_row_and_column(release, old_data_dir):
     async with temporary_server(DataDir(old_data_dir)) as postgres:
         url = postgres.url(OWNER, "ai_platform")
@@ -51,10 +67,43 @@ async def test_the_migrations_keep_every_row_and_column(release, old_data_dir):
             assert any(kept.items() <= each.items() for each in after[table]), (table, row)
 
 
-async def test_up_opens_it_and_finishes_the_waiting_work(release, old_data_dir, servers):
-    servers.llm.script("Ada, Kak.")
-    servers.midtrans.pay(release.unpaid)
-    async with running(old_data_dir, servers) as shop:
+@dataclass
+class Upgraded:
+    shop: Running
+    servers: Servers
+    days_moved: timedelta
+
+    def of(self, slug):
+        return Running(self.shop.up, self.shop.http, self.servers.release, slug)
+
+
+@pytest_asyncio.fixture(scope="class", loop_scope="session")
+async def upgraded(request):
+    """``ai-platform up`` on what the class's release left. Afterwards, the audit finds nothing."""
+    release = request.cls.release
+    with server_folder() as folder:
+        data_dir = folder / "old"
+        async with open_servers(release) as servers:
+            days_moved = await install(data_dir, servers)
+            servers.llm.script("Ada, Kak.")
+            servers.midtrans.pay(release.unpaid)
+            async with running(data_dir, servers) as shop:
+                yield Upgraded(shop, servers, days_moved)
+
+                await shop.settled()
+                audit = ai_platform("audit", "--data-dir", str(data_dir))
+                assert audit.returncode == 0, audit.stdout
+                assert await shop.value("SELECT count(*) FROM dead_letters") == 0
+        assert {name: (data_dir / name).read_bytes() for name in release.files} == release.files
+
+
+class TestRelease01:
+    """Each release holds what the one before it did, so its class inherits these tests."""
+
+    release = RELEASE_0_1
+
+    async def test_up_opens_it_and_finishes_the_waiting_work(self, upgraded):
+        release, shop, servers = self.release, upgraded.shop, upgraded.servers
         await until(lambda: all(servers.texts().values()), seconds=90)
         await shop.settled()
 
@@ -83,20 +132,113 @@ async def test_up_opens_it_and_finishes_the_waiting_work(release, old_data_dir, 
             assert "set-cookie" in login.headers
         picture = f"media/{release.facts['picture']}"
         assert (await shop.http.get(f"/{picture}")).content == release.files[picture]
-        if release is RELEASE_0_2:
-            clothes = Running(shop.up, shop.http, release, "batik-sari")
-            await check_the_waiting_work_of_the_cloud_shop(clothes, servers)
-            await check_the_records_of_the_cloud_shop(clothes)
-            await check_the_secrets_of_the_cloud_shop(clothes, servers)
 
-        await shop.settled()
-        audit = ai_platform("audit", "--data-dir", str(old_data_dir))
-        assert audit.returncode == 0, audit.stdout
-        assert await shop.value("SELECT count(*) FROM dead_letters") == 0
-        backups = old_data_dir / "backups"
+    async def test_it_is_backed_up_daily_and_before_a_migration(self, upgraded):
+        backups = upgraded.shop.up.data_dir / "backups"
         await until(lambda: list(backups.glob("daily-*.zip")))
-        assert len(list(backups.glob("before-migration-*.zip"))) == 1
-    assert {name: (old_data_dir / name).read_bytes() for name in release.files} == release.files
+        schema = await upgraded.shop.value("SELECT version_num FROM alembic_version")
+        assert len(list(backups.glob("before-migration-*.zip"))) == (schema != self.release.schema)
+
+
+class TestRelease02(TestRelease01):
+    release = RELEASE_0_2
+
+    async def test_the_cloud_shop_keeps_its_work_records_and_secrets(self, upgraded):
+        clothes = upgraded.of("batik-sari")
+        await check_the_waiting_work_of_the_cloud_shop(clothes, upgraded.servers)
+        await check_the_records_of_the_cloud_shop(clothes)
+        await check_the_secrets_of_the_cloud_shop(clothes, upgraded.servers)
+
+
+@pytest_asyncio.fixture(scope="class", loop_scope="session")
+async def dresses(upgraded):
+    """The dress shop, with its ``orders`` as they were before any test changed one."""
+    shop = upgraded.of("dress-laras")
+    ids = shop.facts["order_ids"]
+    shop.orders = {name: await read_order(shop.read, ids[name]) for name in ids}
+    return shop
+
+
+class TestRelease03(TestRelease02):
+    release = RELEASE_0_3
+
+    async def test_orders_keep_their_totals_and_amounts_due(self, dresses):
+        recorded = dresses.facts["orders"]
+        assert as_recorded(dresses.orders, recorded) == recorded
+
+    async def test_past_days_keep_their_figures_when_they_are_computed_again(
+        self, upgraded, dresses
+    ):
+        await check_the_past_days(upgraded)
+
+        # a new time zone recomputes the whole history, and this one has the same offset
+        await dresses.call("PATCH", "", {"timezone": "Asia/Pontianak"})
+
+        await check_the_past_days(upgraded)
+
+    async def test_the_waiting_courier_booking_is_made_once(self, upgraded, dresses):
+        [shipment] = await until(lambda: dresses.get("/shipments?status=booked"))
+        await dresses.settled()
+
+        biteship = upgraded.servers.biteship
+        [booking] = biteship.orders.values()
+        assert booking["reference_id"] == shipment["id"]
+        collected = booking["destination"]["cash_on_delivery"]["amount"]
+        assert collected == dresses.facts["orders"]["cod_to_book"]["amount_due"]
+        order = await dresses.read(f"/orders/{dresses.facts['order_ids']['cod_to_book']}")
+        assert order["tracking"] == booking["courier"]["waybill_id"]
+        assert [each["status"] for each in await dresses.get("/shipments")] == ["booked"]
+
+    async def test_the_rest_of_a_deposit_can_be_paid(self, upgraded, dresses):
+        order_id = dresses.facts["order_ids"]["deposit_open"]
+        recorded = dresses.facts["orders"]["deposit_open"]
+        rest = {"amount": recorded["amount_due"], "currency": "IDR"}
+
+        receipt = {"method": "bank_transfer", "amount": rest}
+        await dresses.call("POST", f"/orders/{order_id}/record-payment", receipt)
+        await dresses.call("POST", f"/orders/{order_id}/ship", {})
+
+        order = await read_order(dresses.read, order_id)
+        assert (order["status"], order["amount_due"]) == ("shipped", 0)
+        assert order["amount_paid"] == order["total"] == recorded["total"]
+        await check_the_past_days(upgraded)
+
+    async def test_the_open_return_can_be_completed(self, upgraded, dresses):
+        [approved] = await dresses.get("/returns?status=approved")
+        assert approved["order_id"] == dresses.facts["order_ids"]["return_open"]
+
+        await dresses.call("POST", f"/returns/{approved['id']}/receive", {})
+        done = (await dresses.call("POST", f"/returns/{approved['id']}/replace")).json()
+
+        assert done["status"] == "completed"
+        replacement = await read_order(dresses.read, done["replacement_id"])
+        assert [(line["sku"], line["quantity"]) for line in replacement["lines"]] == [("DL-L", 1)]
+        assert (replacement["status"], replacement["amount_due"]) == ("paid", 0)
+        assert replacement["total"] == dresses.facts["open_return_credit"]
+        await check_the_past_days(upgraded)
+
+    async def test_a_restricted_agent_still_sees_only_their_own_chat(self, dresses):
+        agent = dresses.facts["agent"]
+        login = {"email": agent["email"], "password": self.release.facts["password"]}
+        token = (await dresses.http.post("/v1/sessions", json=login)).json()["token"]
+
+        chats = await dresses.http.get(
+            "/v1/crm/tenants/dress-laras/conversations",
+            headers={"Authorization": f"Bearer {token}"},
+        )
+
+        assert [each["id"] for each in chats.json()["data"]] == [agent["chat"]]
+        assert len(await dresses.get("/conversations")) > 1
+
+
+async def check_the_past_days(upgraded):
+    dresses = upgraded.of("dress-laras")
+    recorded = dresses.facts["days"]
+    found = {
+        day: await read_day(dresses.read, date.fromisoformat(day) + upgraded.days_moved)
+        for day in recorded
+    }
+    assert as_recorded(found, recorded) == recorded
 
 
 def cloud_texts(shop, servers, name):

@@ -1,0 +1,50 @@
+"""Read a shop's amounts over REST, in the same way from a release and after its upgrade."""
+
+from datetime import date
+from zoneinfo import ZoneInfo
+
+SHOP_ZONE = ZoneInfo("Asia/Jakarta")
+_REPORTS = (
+    *("sales", "charges", "gross-profit", "payment-methods", "vouchers", "top-products"),
+    "return-reasons",
+)
+_ORDER_FIELDS = (
+    *("status", "fulfilment_status", "subtotal", "charges", "total"),
+    *("deposit", "amount_paid", "amount_due"),
+)
+_LINE_FIELDS = ("sku", "quantity", "unit_price", "amount")
+
+
+async def read_order(read, order_id):
+    """Return an order's statuses and amounts. ``read`` gets the JSON at a path of the shop."""
+    order = await read(f"/orders/{order_id}")
+    lines = [{name: line[name] for name in _LINE_FIELDS} for line in order["lines"]]
+    return _plain({name: order[name] for name in _ORDER_FIELDS} | {"lines": lines})
+
+
+async def read_day(read, day: date):
+    """Return the rows of each report for a day, and the cash book's totals."""
+    period = f"?from={day}&to={day}"
+    found = {name: (await read(f"/reports/{name}{period}"))["data"] for name in _REPORTS}
+    totals = (await read(f"/reports/cash-book{period}"))["totals"]
+    return _plain(found | {"cash-book": {name: totals[name] for name in ("total", "by_method")}})
+
+
+def _plain(value):
+    """Reduce money to its amount, and leave out dates, which move with the installation."""
+    if isinstance(value, list):
+        return [_plain(each) for each in value]
+    if not isinstance(value, dict):
+        return value
+    if value.keys() == {"amount", "currency"}:
+        return value["amount"]
+    return {name: _plain(each) for name, each in value.items() if name != "date"}
+
+
+def as_recorded(value, recorded):
+    """Return a value without the fields that were added since ``recorded`` was read."""
+    if isinstance(value, dict) and isinstance(recorded, dict):
+        return {name: as_recorded(value[name], recorded[name]) for name in value.keys() & recorded}
+    if isinstance(value, list) and isinstance(recorded, list) and len(value) == len(recorded):
+        return list(map(as_recorded, value, recorded))
+    return value
