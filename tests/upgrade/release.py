@@ -35,8 +35,9 @@ from tests.support.fakes.fake_midtrans import FakeMidtrans, SnapPage
 from tests.support.fakes.fake_waha import FakeWaha
 from tests.support.fakes.receiver import Receiver
 from tests.support.fakes.waha_webhooks import Webhooks
-from tests.support.servers.stack import QUICK, until
+from tests.support.servers.stack import QUICK
 from tests.support.servers.up import Up
+from tests.support.waiting import until
 from tests.upgrade.books import SHOP_ZONE
 from tests.upgrade.make_fixture import PICTURE
 

@@ -4,8 +4,8 @@ import asyncio
 import time
 
 from tests.support.servers import fork_server
-from tests.support.servers.stack import until
 from tests.support.servers.up import ai_platform
+from tests.support.waiting import until
 from tests.upgrade.release import CHATS, FACTS, FILES, HOOKS, UNPAID, running
 
 

@@ -16,8 +16,8 @@ from shared.persistence.roles import OWNER
 from tests.support.fakes import meta_webhooks
 from tests.support.fakes.receiver import verified
 from tests.support.fakes.waha_webhooks import Webhook
-from tests.support.servers.stack import until
 from tests.support.servers.up import ai_platform
+from tests.support.waiting import until
 from tests.upgrade.books import as_recorded, read_day, read_order
 from tests.upgrade.make_fixture import PICTURE
 from tests.upgrade.release import (
