@@ -261,7 +261,8 @@ class SqlUnitOfWork:
         return moment
 
     async def flush(self) -> None:
-        used = (self.stores[name] for name in store_names(type(self)) if name in self.stores)
+        own_class: type = type(self)
+        used = (self.stores[name] for name in store_names(own_class) if name in self.stores)
         events = [event for each in used if hasattr(each, "flush") for event in await each.flush()]
         self.tx.record(*events)
         if events and await handle_events(self, events):
