@@ -42,12 +42,12 @@ def read_json(body: bytes) -> dict[str, Any]:
 def _read_leniently(body: bytes) -> Any:
     """Parse JSON that orjson rejects: lone surrogates from phones, huge numbers from engines."""
     try:
-        return json.loads(body.decode(), parse_constant=_refuse)
+        return json.loads(body.decode(), parse_constant=_reject)
     except (ValueError, RecursionError) as error:
         raise Unreadable("the body is not JSON") from error
 
 
-def _refuse(constant: str) -> Any:
+def _reject(constant: str) -> Any:
     raise ValueError(constant)
 
 

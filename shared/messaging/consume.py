@@ -155,7 +155,7 @@ class _Worker:
                     for claim in self._running.values()
                     if claim not in self._background
                 }
-                claims = await self._queue.claim_besides(
+                claims = await self._queue.claim_excluding(
                     self._name, busy_tenants, attempts_below=below
                 )
         except Exception as error:  # the worker must survive any queue failure

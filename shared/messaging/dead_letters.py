@@ -105,7 +105,7 @@ async def redrive(
             await tx.connection.execute(
                 _REQUEUE, {"id": new_id(), "letter": dead_letter, "tenant_id": tenant_id}
             )
-            tx.will_wake(Queue(letter.queue))
+            tx.wake_on_commit(Queue(letter.queue))
         await tx.commit()
 
 

@@ -20,7 +20,7 @@ class DelayedTaskPublisher:
     """Publisher of delayed retries, in the caller's transaction.
 
     The retry is a row in the outbox, so it commits with the job's new status and survives the
-    broker. `Relay.hint_ahead` then publishes its message to a TTL queue, from which the dead-letter
+    broker. `Relay.publish_delayed` then sends its message to a TTL queue, whose dead-letter
     exchange routes it to the work queue. Without a broker, workers wait for the row's due time.
     """
 

@@ -80,7 +80,7 @@ class TaskQueue(Protocol):
         """
         ...
 
-    async def claim_besides(
+    async def claim_excluding(
         self, queue: Queue, tenants: Collection[TenantId], *, attempts_below: int | None = None
     ) -> Sequence[Claim]:
         """Lease the next due row of a tenant that is not in ``tenants``, without waiting."""

@@ -60,7 +60,7 @@ class PostgresTaskQueue:
             return random.uniform(0, MAX_CONTENTION_WAIT.total_seconds())
         return min(self._poll, picked.next_due or self._poll).total_seconds()
 
-    async def claim_besides(
+    async def claim_excluding(
         self, queue: Queue, tenants: Collection[TenantId], *, attempts_below: int | None = None
     ) -> Sequence[Claim]:
         return (await self._rows.claim_due(queue, 1, attempts_below, tenants)).claims

@@ -87,8 +87,8 @@ class RabbitTaskQueue(PostgresTaskQueue):
     async def _claim_announced(
         self, queue: Queue, consumer: WakeUpConsumer, limit: int, attempts_below: int | None
     ) -> ClaimResult:
-        while hints := consumer.take(limit):
-            picked = await self._claim_named(queue, consumer, hints, attempts_below)
+        while wake_ups := consumer.take(limit):
+            picked = await self._claim_named(queue, consumer, wake_ups, attempts_below)
             if picked.claims or picked.contended:
                 return picked
         return ClaimResult((), seen=0, next_due=None)
@@ -97,23 +97,25 @@ class RabbitTaskQueue(PostgresTaskQueue):
         self,
         queue: Queue,
         consumer: WakeUpConsumer,
-        hints: Sequence[AbstractIncomingMessage],
+        wake_ups: Sequence[AbstractIncomingMessage],
         attempts_below: int | None,
     ) -> ClaimResult:
         """Claim the rows that the messages name.
 
         If a row is locked, for example by the relay, keep its message for the next try.
         """
-        named = {hint: row_id(hint.body) for hint in hints}
+        named = {wake_up: row_id(wake_up.body) for wake_up in wake_ups}
         ids = [found for found in named.values() if found is not None]
         try:
             picked = await self._rows.claim_named(queue, ids, attempts_below)
         except BaseException:
-            consumer.put_back(hints)
+            consumer.put_back(wake_ups)
             raise
         claimed = {claim.id for claim in picked.claims}
-        deferred = [hint for hint in hints if picked.contended and named[hint] not in claimed]
-        await consumer.acknowledge([hint for hint in hints if hint not in deferred])
+        deferred = [
+            wake_up for wake_up in wake_ups if picked.contended and named[wake_up] not in claimed
+        ]
+        await consumer.acknowledge([wake_up for wake_up in wake_ups if wake_up not in deferred])
         consumer.put_back(deferred, last=not claimed)
         return picked
 

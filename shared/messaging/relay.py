@@ -130,7 +130,7 @@ unclaimed when due.
 
 @dataclass(frozen=True, slots=True)
 class _Reserved:
-    hints: Sequence[WakeUpMessage]
+    wake_ups: Sequence[WakeUpMessage]
     until: datetime | None
     pause: float = 0
     """Seconds to wait before reserving again."""
@@ -184,7 +184,7 @@ class Relay:
                 _every(self._sweep.total_seconds(), lambda: self.sweep(channel, passive=True)),
             ]
             if not self._after:  # otherwise only overdue tasks are announced
-                loops.append(_every(_DELAYED_SCAN_SECONDS, lambda: self.hint_ahead(channel)))
+                loops.append(_every(_DELAYED_SCAN_SECONDS, lambda: self.publish_delayed(channel)))
             running = [_start(work) for work in loops]
             try:
                 ended, _ = await asyncio.wait(running, return_when="FIRST_COMPLETED")
@@ -203,7 +203,7 @@ class Relay:
                     publishing.remove(task)
                     await task
                 reserved = await self._reserve()
-                if reserved.hints:
+                if reserved.wake_ups:
                     publishing.append(_start(self._publish_next(channel, reserved, woken)))
                 await sleep_until(woken, reserved.pause)
                 if self._after:  # let idle workers claim the task first
@@ -255,7 +255,7 @@ class Relay:
             pause = min(max_pause, (rows[0].next_due or self._poll).total_seconds())
             return _Reserved((), None, pause)
         self._served = found[-1].tenant_id
-        return _Reserved([_hint(row) for row in found], found[0].lease_until)
+        return _Reserved([_wake_up(row) for row in found], found[0].lease_until)
 
     async def sweep(self, channel: AbstractChannel, *, passive: bool = False) -> None:
         """Republish messages that the broker lost, oldest first.
@@ -276,23 +276,26 @@ class Relay:
             if not rows:
                 return
             log.info("hints_republished", queue=self._queue.value, count=len(rows))
-            reserved = _Reserved([_hint(row) for row in rows], rows[0].lease_until)
+            reserved = _Reserved([_wake_up(row) for row in rows], rows[0].lease_until)
             await self._publish(channel, reserved, "republished")
             missing -= len(rows)
 
     async def _publish(self, channel: AbstractChannel, reserved: _Reserved, outcome: str) -> None:
         """Publish, mark the confirmed rows, withdraw the others, and raise the first failure."""
-        hints = reserved.hints
+        wake_ups = reserved.wake_ups
         results = await asyncio.gather(
-            *(self._send(channel, hint, self._name) for hint in hints), return_exceptions=True
+            *(self._send(channel, wake_up, self._name) for wake_up in wake_ups),
+            return_exceptions=True,
         )
         failed = {
-            hint.id: error for hint, error in zip(hints, results, strict=True) if error is not None
+            wake_up.id: error
+            for wake_up, error in zip(wake_ups, results, strict=True)
+            if error is not None
         }
         await self._mark(_WITHDRAW, list(failed), reserved.until)
-        if len(failed) < len(hints):
+        if len(failed) < len(wake_ups):
             await asyncio.sleep(_CONFIRM_DELAY_SECONDS)
-        confirmed = [hint.id for hint in hints if hint.id not in failed]
+        confirmed = [wake_up.id for wake_up in wake_ups if wake_up.id not in failed]
         await self._mark(_CONFIRM, confirmed, reserved.until)
         HINTS.labels(self._queue.value, outcome).inc(len(confirmed))
         if failed:
@@ -306,7 +309,7 @@ class Relay:
             async with system_transaction(self._database, SystemRole.RELAY) as connection:
                 await connection.execute(statement, {"ids": ids, "reserved_until": until})
 
-    async def hint_ahead(self, channel: AbstractChannel) -> None:
+    async def publish_delayed(self, channel: AbstractChannel) -> None:
         """Publish the messages of delayed tasks to the TTL queues.
 
         Each message expires at its task's due time, and the dead-letter exchange routes it to the
@@ -318,7 +321,7 @@ class Relay:
         sends = [
             self._send(
                 channel,
-                _hint(row),
+                _wake_up(row),
                 delay_queue_name(self._name, delay_tier(row.delay)),
                 expires_in=row.delay,
             )
@@ -329,13 +332,13 @@ class Relay:
     async def _send(
         self,
         channel: AbstractChannel,
-        hint: WakeUpMessage,
+        wake_up: WakeUpMessage,
         name: str,
         *,
         expires_in: timedelta | None = None,
     ) -> None:
         await channel.default_exchange.publish(
-            hint.message(expires_in=expires_in),
+            wake_up.message(expires_in=expires_in),
             name,
             mandatory=True,
             timeout=BROKER_TIMEOUT_SECONDS,
@@ -358,5 +361,5 @@ async def _every(seconds: float, work: Callable[[], Awaitable[None]]) -> None:
         await work()
 
 
-def _hint(row: Any) -> WakeUpMessage:
+def _wake_up(row: Any) -> WakeUpMessage:
     return WakeUpMessage(kind=row.kind, tenant_id=TenantId(row.tenant_id), id=row.id)

@@ -292,7 +292,7 @@ class QueueRows:
                 raise ClaimLost
             if give_up is not None:
                 await give_up(tx, claim, code)
-            tx.will_wake(claim.queue)  # the next row with its ordering key is claimable now
+            tx.wake_on_commit(claim.queue)  # the next row with its ordering key is claimable now
             await tx.commit()
 
     async def _write(self, statement: Any, **parameters: Any) -> None:

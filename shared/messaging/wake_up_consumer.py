@@ -37,7 +37,7 @@ class WakeUpConsumer:
         self._name = name
         self._prefetch = prefetch
         self._rng = rng
-        self._hints: deque[AbstractIncomingMessage] = deque()
+        self._wake_ups: deque[AbstractIncomingMessage] = deque()
         self._arrived = arrived
         self.is_attached = False
         """True while the broker is known to deliver to this consumer."""
@@ -48,22 +48,22 @@ class WakeUpConsumer:
 
     def take(self, limit: int | None = None) -> Sequence[AbstractIncomingMessage]:
         """Remove and return up to ``limit`` buffered messages, or all of them."""
-        count = len(self._hints) if limit is None else min(limit, len(self._hints))
-        return [self._hints.popleft() for _ in range(count)]
+        count = len(self._wake_ups) if limit is None else min(limit, len(self._wake_ups))
+        return [self._wake_ups.popleft() for _ in range(count)]
 
     def put_back(self, hints: Sequence[AbstractIncomingMessage], *, last: bool = False) -> None:
         """Return messages to the front of the buffer, or to its end if ``last``."""
-        open_hints = [hint for hint in hints if not hint.channel.is_closed]
+        open_wake_ups = [wake_up for wake_up in hints if not wake_up.channel.is_closed]
         if last:
-            self._hints.extend(open_hints)
+            self._wake_ups.extend(open_wake_ups)
         else:
-            self._hints.extendleft(reversed(open_hints))
+            self._wake_ups.extendleft(reversed(open_wake_ups))
 
     async def acknowledge(self, hints: Sequence[AbstractIncomingMessage]) -> None:
         """Acknowledge the messages. If that fails they are redelivered, which is harmless."""
-        for hint in hints:
+        for wake_up in hints:
             with suppress(*BROKER_ERRORS):
-                await hint.ack()
+                await wake_up.ack()
 
     async def _session(self) -> None:
         async with connect(self._url) as connection:
@@ -80,7 +80,7 @@ class WakeUpConsumer:
                 await self._watch(channel, lost)
             finally:
                 self.is_attached = False
-                self._hints.clear()  # the broker redelivers them when the channel closes
+                self._wake_ups.clear()  # the broker redelivers them when the channel closes
 
     async def _attach(self, queue: AbstractQueue) -> None:
         """Start consuming.
@@ -89,7 +89,7 @@ class WakeUpConsumer:
         a quorum queue permanently without a leader.
         """
         try:
-            await queue.consume(self._on_hint, timeout=BROKER_TIMEOUT_SECONDS)
+            await queue.consume(self._on_wake_up, timeout=BROKER_TIMEOUT_SECONDS)
         except TimeoutError:
             await self._delete_queue()
             raise
@@ -118,6 +118,6 @@ class WakeUpConsumer:
             if not queue.declaration_result.consumer_count:
                 raise SessionLost("the broker counts no consumer")
 
-    async def _on_hint(self, hint: AbstractIncomingMessage) -> None:
-        self._hints.append(hint)
+    async def _on_wake_up(self, wake_up: AbstractIncomingMessage) -> None:
+        self._wake_ups.append(wake_up)
         self._arrived.set()

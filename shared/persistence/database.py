@@ -151,8 +151,8 @@ async def open_database(
     )
     database = Database(engine, waker)
     try:
-        await _refuse_transaction_pooler(database)
-        await _refuse_unsafe_role(engine)
+        await _reject_transaction_pooler(database)
+        await _reject_unsafe_role(engine)
         yield database
     finally:
         await database.close()
@@ -201,7 +201,7 @@ _ROLE = text(
 )
 
 
-async def _refuse_transaction_pooler(database: Database) -> None:
+async def _reject_transaction_pooler(database: Database) -> None:
     try:
         async with connection(database.engine) as session:
             is_pooled = await is_behind_pooler(driver_of(session))
@@ -213,7 +213,7 @@ async def _refuse_transaction_pooler(database: Database) -> None:
         raise DatabaseUnavailable from error
 
 
-async def _refuse_unsafe_role(engine: AsyncEngine) -> None:
+async def _reject_unsafe_role(engine: AsyncEngine) -> None:
     async with connection(engine) as session:
         role = (await session.execute(_ROLE)).one()
     if role.unbound or role.owns:

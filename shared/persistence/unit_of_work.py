@@ -79,9 +79,9 @@ class Transaction:
         if wake_within > timedelta(0):
             self._later_wake_ups.append((task.queue, wake_within))
         else:
-            self.will_wake(task.queue)
+            self.wake_on_commit(task.queue)
 
-    def will_wake(self, queue: Queue) -> None:
+    def wake_on_commit(self, queue: Queue) -> None:
         """Wake the queue's workers after the commit. For statements that enqueue tasks directly."""
         self._queues.add(queue)
 
@@ -101,7 +101,7 @@ class Transaction:
 
     def _finished(self, claim: Claim, outcome: Finish) -> None:
         if outcome is Finish.RELEASED or claim.ordering_key is not None:
-            self.will_wake(claim.queue)
+            self.wake_on_commit(claim.queue)
 
     def record(self, *events: DomainEvent) -> None:
         """Add domain events that are written on commit."""

@@ -49,7 +49,7 @@ class AllowedHosts:
                 )
             )
 
-    def refusal(self, url: str) -> str | None:
+    def rejection_reason(self, url: str) -> str | None:
         """Explain why a URL will never be called, where that is clear without resolving it."""
         try:
             parts = urlsplit(url)

@@ -128,12 +128,12 @@ class TenantCipher:
         self._tenant_id = tenant_id
         self._cipher = AESGCM(key)
 
-    def seal(self, plaintext: str, *, table: str, column: str, row: UUID) -> bytes:
+    def encrypt(self, plaintext: str, *, table: str, column: str, row: UUID) -> bytes:
         """Encrypt a value for one table, column and row."""
         return _encrypt(self._cipher, plaintext.encode(), self._associated_data(table, column, row))
 
-    def open(self, ciphertext: bytes, *, table: str, column: str, row: UUID) -> str:
-        """Decrypt a value that `seal` encrypted.
+    def decrypt(self, ciphertext: bytes, *, table: str, column: str, row: UUID) -> str:
+        """Decrypt a value that `encrypt` encrypted.
 
         Raises:
             DecryptionFailed: it was altered, or encrypted for another table, column or row.

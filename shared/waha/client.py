@@ -235,8 +235,8 @@ class WahaClient:
         """GET a JSON resource. Return ``None`` on 404."""
         try:
             return await self._json("GET", path, query)
-        except WahaRefused as refusal:
-            if refusal.data.get("status") == 404:
+        except WahaRefused as error:
+            if error.data.get("status") == 404:
                 return None
             raise
 

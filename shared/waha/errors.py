@@ -40,7 +40,7 @@ _ADVICE: Final = {
 _DEFAULT_ADVICE: Final = "If every message fails like this, restart the session."
 
 
-def send_refusal(answer: Any) -> str | None:
+def rejection_reason(answer: Any) -> str | None:
     """Return why WhatsApp refused a send, or ``None`` if the 500 leaves the outcome open.
 
     WAHA returns 500 for every error of GOWS' gRPC server, with the cause in ``exception.message``.
@@ -60,5 +60,5 @@ def is_unknown_message(answer: Any) -> bool:
     return _UNKNOWN_MESSAGE.search(_cause(answer)) is not None
 
 
-def _cause(answer: Any) -> str:
-    return text(dig(answer, "exception", "message|details"), 2_000) or ""
+def _cause(body: Any) -> str:
+    return text(dig(body, "exception", "message|details"), 2_000) or ""

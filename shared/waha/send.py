@@ -15,7 +15,7 @@ from shared.kernel.clock import utc_now
 from shared.kernel.errors import Forbidden
 from shared.kernel.retry_after import read_retry_after
 from shared.waha.client import read_at_most
-from shared.waha.errors import WahaRefused, send_refusal
+from shared.waha.errors import WahaRefused, rejection_reason
 from shared.waha.identity import native_of
 from shared.waha.responses import native_id_of_response
 
@@ -57,7 +57,7 @@ class WahaSender:
         self._session = session
         self._call_timeout = call_timeout
 
-    async def seen(self, chat: str, native_ids: Sequence[str] = ()) -> None:
+    async def mark_read(self, chat: str, native_ids: Sequence[str] = ()) -> None:
         """Mark the customer's messages as read."""
         ids = [full_id(chat, native_id) for native_id in native_ids]
         await self._post(
@@ -203,7 +203,7 @@ def _raise_for_status(response: httpx2.Response, body: Any, path: str) -> None:
         raise SessionNotReady(detail, status="unauthorized")
     if status in (408, 425, 429):
         raise NotSent(detail, retry_after=_retry_after(response))
-    if status == 500 and (reason := send_refusal(body)):
+    if status == 500 and (reason := rejection_reason(body)):
         raise SendRefused(reason, status=status)
     if status >= 500 and status != 501:
         raise SendUnknown(detail, status=status)

@@ -57,6 +57,8 @@ def _check_name(module, name, old):
         value = getattr(importlib.import_module(module), owner)
         if member and not _is_field(value, member):
             found = inspect.getattr_static(value, member)
+            if isinstance(found, RenamedMember) and _is_field(value, found.new_name):
+                return None
             value = found.definition(value) if isinstance(found, RenamedMember) else found
     except (ImportError, AttributeError):
         return "is gone"

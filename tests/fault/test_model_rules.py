@@ -300,7 +300,7 @@ async def test_pub_a_hint_sent_ahead_and_lost_is_given_again_when_its_time_comes
     await platform.hears("halo")
     claim = await platform.claim(TURN)
     await platform.work.queue.release(claim, delay=timedelta(seconds=30))
-    await relay.hint_ahead(broker)
+    await relay.publish_delayed(broker)
     assert broker.lose() == 1, "one rung ahead"
 
     await platform.db.jump(31)

@@ -347,7 +347,7 @@ async def seal(
     wrapped = await db.fetchval("SELECT wrapped_key FROM tenants WHERE id = $1", tenant_id)
     assert isinstance(wrapped, bytes)
     cipher = KeyRing(MASTER_KEY).tenant(tenant_id, wrapped)
-    return cipher.seal(secret, table=table, column=column, row=row)
+    return cipher.encrypt(secret, table=table, column=column, row=row)
 
 
 async def insert(db: TestDatabase, table: str, columns: dict[str, Any]) -> None:

@@ -270,7 +270,7 @@ async def test_only_sandboxes_that_no_shop_asked_for_are_limited_to_simulated_cu
     ):
         tenant = await a_tenant(empty)
         wrapped = await empty.fetchval("SELECT wrapped_key FROM tenants WHERE id = $1", tenant)
-        sealed = keys.tenant(tenant, wrapped).seal(key, table="t", column="c", row=tenant)
+        sealed = keys.tenant(tenant, wrapped).encrypt(key, table="t", column="c", row=tenant)
         columns = {"name": name, "secret_key_ciphertext": sealed, "version": version}
         await a_payment_account(empty, tenant, provider="sandbox", **columns)
 

@@ -110,7 +110,7 @@ async def test_owner_role_sees_other_tenants_rows(as_owner: Database, theirs: Th
         assert await work.conversations.find(theirs.conversation.id) is not None
         assert await work.messages.find(theirs.conversation.channel_id, NATIVE) is not None
         found = await work.conversations.get(theirs.conversation.id)
-        scene = await work.scenes.read(found, known_stamp=None, history=9)
+        scene = await work.turn_snapshots.read(found, known_stamp=None, history=9)
         assert scene.open_turn is not None
         assert [message.id for message in scene.waiting] == [theirs.message]
         assert await work.inbox.find(theirs.inbox) is not None
@@ -137,7 +137,7 @@ async def test_nothing_of_another_tenant_is_found(
         assert await work.turns.find_result(theirs.turn, step=2, call=0) is None
         assert await work.sends.find_conversation(conversation.channel_id, "3EB0SENT") is None
         with pytest.raises(ConversationNotFound):
-            await work.scenes.read(their_conversation, known_stamp=None, history=9)
+            await work.turn_snapshots.read(their_conversation, known_stamp=None, history=9)
         assert await work.inbox.find(theirs.inbox) is None
         with pytest.raises(TenantNotFound):
             await work.tenants.get(theirs.tenant)
@@ -163,7 +163,7 @@ async def test_nothing_of_another_tenant_is_changed(
         await work.messages.revoke(theirs.message, at=await work.now())
         answered = await work.messages.answer(conversation.id, [theirs.message], by=ReplyId(REPLY))
         assert (answered.count, answered.oldest_waiting) == (0, None)
-        assert not await work.turns.keep(theirs.turn, SAID, lease)
+        assert not await work.turns.append_step(theirs.turn, SAID, lease)
         await work.turns.show(conversation.id, [Handle(code="p1", product_id=ProductId(REPLY))])
         await work.turns.end(theirs.turn, TurnOutcome.NOTHING_LEFT)
         await work.turns.end_open(conversation.id, TurnOutcome.NOTHING_LEFT)

@@ -91,7 +91,7 @@ async def deliver(line, **changes):
 
 async def test_only_a_send_reaches_the_customer_and_it_returns_the_messages_id(line):
     await line.channel.ready()
-    await line.channel.seen(line.send)
+    await line.channel.mark_read(line.send)
     await line.channel.typing(line.send, on=True)
     await line.channel.typing(line.send, on=False)
     reserved = await line.channel.reserve_id(line.send)

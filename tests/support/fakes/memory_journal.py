@@ -42,10 +42,10 @@ class MemoryJournal:
         """What the turn engine puts in: `Heard` and `Discarded`."""
         self._steps.extend(steps)
 
-    async def spoken(self, answer: ModelResponseStep) -> None:
+    async def record_response(self, answer: ModelResponseStep) -> None:
         self._write(answer)
 
-    async def tool_done(self, done: ToolResultStep, *, call: int) -> None:
+    async def record_result(self, done: ToolResultStep, *, call: int) -> None:
         self._write(done)
 
     def effect(self, request: ToolRequest, *, call: int) -> EffectKey:
@@ -70,7 +70,7 @@ class MemoryJournal:
     async def adopt(self, done: ToolResultStep, *, call: int) -> None:
         self._write(done)
 
-    async def checked(self, refused: DraftRejectedStep) -> None:
+    async def record_rejection(self, refused: DraftRejectedStep) -> None:
         self._write(refused)
 
     def _write(self, step: JournalStep) -> None:

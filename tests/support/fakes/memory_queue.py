@@ -119,7 +119,7 @@ class MemoryTaskQueue:
                 return claims
             await sleep_until(self.store.changed, min(left, _POLL_SECONDS))
 
-    async def claim_besides(
+    async def claim_excluding(
         self, queue: Queue, tenants: Collection[TenantId], *, attempts_below: int | None = None
     ) -> Sequence[Claim]:
         due = [row for row in self._fair(queue) if _has_below(row, attempts_below)]

@@ -52,7 +52,7 @@ def says(text: str, *, fault: str | None = None) -> Behaviour:
         last = journal.steps[-1] if journal.steps else None
         if isinstance(last, ModelResponseStep) and not last.tool_calls:
             return Draft(text=last.text, fault=fault, prompt_version="test-1")
-        await journal.spoken(
+        await journal.record_response(
             ModelResponseStep(text=text, model="scripted", tokens_in=10, tokens_out=5)
         )
         return Draft(text=text, fault=fault, prompt_version="test-1")
@@ -85,7 +85,7 @@ def calls_tool(name: str, effect: Effect, *, then: Behaviour = echo) -> Behaviou
     async def behave(turn: Turn, journal: Journal) -> AgentOutcome:
         request = ToolRequest(id="call-1", name=name, args={})
         if not any(isinstance(step, ModelResponseStep) for step in journal.steps):
-            await journal.spoken(
+            await journal.record_response(
                 ModelResponseStep(text="", tool_calls=(request,), model="scripted")
             )
         if not any(isinstance(step, ToolResultStep) for step in journal.steps):
@@ -101,7 +101,9 @@ def hands_over(effect: Effect) -> Behaviour:
 
     async def behave(turn: Turn, journal: Journal) -> AgentOutcome:
         request = ToolRequest(id="call-1", name="hand_over_to_human", args={})
-        await journal.spoken(ModelResponseStep(text="", tool_calls=(request,), model="scripted"))
+        await journal.record_response(
+            ModelResponseStep(text="", tool_calls=(request,), model="scripted")
+        )
         await effect(journal.effect(request, call=0))
         return HandedOver()
 

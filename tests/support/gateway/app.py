@@ -106,8 +106,8 @@ async def a_channel(
         row,
         kind,
         f"nomor {row}",
-        cipher.seal(secret, table="channels", column="webhook_secret_ciphertext", row=row),
-        cipher.seal(
+        cipher.encrypt(secret, table="channels", column="webhook_secret_ciphertext", row=row),
+        cipher.encrypt(
             previous, table="channels", column="previous_webhook_secret_ciphertext", row=row
         )
         if previous

@@ -20,7 +20,7 @@ _SEES_ALL = """
         OR (SELECT rolsuper OR rolbypassrls FROM pg_roles WHERE rolname = current_user)
     FROM pg_class WHERE oid = 'public.tenants'::regclass
     """
-_PROMISES = {rule.name: rule.promise for rule in RULES}
+_INVARIANTS = {rule.name: rule.promise for rule in RULES}
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -39,7 +39,7 @@ class Report:
             "violations": [
                 {
                     "rule": each.rule,
-                    "promise": _PROMISES[each.rule],
+                    "promise": _INVARIANTS[each.rule],
                     "tenant_id": str(each.tenant_id) if each.tenant_id else None,
                     "tenant": self._slug(each) or None,
                     "ids": list(each.ids),
@@ -62,7 +62,7 @@ class Report:
         if (more := len(self.violations) - _MAX_SHOWN) > 0:
             console.print(f"… and {more} more; --json shows all.")
         for rule, count in Counter(each.rule for each in self.violations).items():
-            console.print(f"[red]{count}[/] × [bold]{rule}[/]: {_PROMISES[rule]}")
+            console.print(f"[red]{count}[/] × [bold]{rule}[/]: {_INVARIANTS[rule]}")
         console.print(f"({scope}; see docs/operations/audit.md for what to do)")
 
     def _slug(self, violation: Violation) -> str:

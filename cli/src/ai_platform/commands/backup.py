@@ -86,7 +86,7 @@ async def _backup(out: Path, named_dir: Path | None, *, with_keys: bool) -> str:
     from ai_platform.backup.report import describe_backup
 
     async with open_source(named_dir) as source:
-        _refuse_media_folder(out, source.media)
+        _reject_media_folder(out, source.media)
         with nullcontext(sys.stdout.buffer) if out == _STREAM else private_file(out) as file:
             made = await create_backup(source, file, Progress(), with_keys=with_keys)
     return describe_backup(made, source, "the backup" if out == _STREAM else str(out))
@@ -100,7 +100,7 @@ async def _back_up_daily(folder: Path, keep: int) -> NoReturn:
     if external_owner_url(None) is None:
         raise CommandFailed("Set DATABASE_MIGRATION_URL. `up` backs up its own database by itself")
     async with open_source(None) as source:
-        _refuse_media_folder(folder, source.media)
+        _reject_media_folder(folder, source.media)
         await BackupSchedule(folder=BackupFolder(folder, source), keep=keep, say=typer.echo).run()
 
 
@@ -154,7 +154,7 @@ async def _guarded(verb: str, work: Coroutine[Any, Any, str]) -> str:
         raise CommandFailed(f"The {verb} failed: {reason}") from error
 
 
-def _refuse_media_folder(out: Path, media: Path | None) -> None:
+def _reject_media_folder(out: Path, media: Path | None) -> None:
     if out != _STREAM and media is not None and out.resolve().is_relative_to(media.resolve()):
         raise CommandFailed(f"{out} is inside the media folder, which is served: choose another")
 

@@ -14,7 +14,7 @@ def draft_of(product: DemoProduct, *, with_images: bool = True) -> ProductDraft:
     """Return the product's draft. Its images are those that `images.draw_missing` draws."""
     images = {
         colour: f"{DEMO_FOLDER}/{product.image_name(colour)}"
-        for colour in product.pictures
+        for colour in product.illustrations
         if with_images
     }
     percent = product.deposit_percent

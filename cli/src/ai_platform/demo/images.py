@@ -40,14 +40,14 @@ def draw_missing(products: tuple[DemoProduct, ...], folder: Path) -> None:
     """Draw the images that are missing from ``folder``."""
     folder.mkdir(parents=True, exist_ok=True)
     for product in products:
-        for colour, picture in product.pictures.items():
+        for colour, illustration in product.illustrations.items():
             path = folder / product.image_name(colour)
             if not path.exists():
                 draft = path.with_suffix(".tmp")
-                draft.write_bytes(draw(picture))
+                draft.write_bytes(draw(illustration))
                 draft.replace(path)
 
 
 def file_name(product: DemoProduct) -> str:
     """Return the name of the product's first image."""
-    return product.image_name(next(iter(product.pictures)))
+    return product.image_name(next(iter(product.illustrations)))

@@ -74,7 +74,7 @@ class DemoProduct:
     deposit_percent: int | None = None
 
     @property
-    def pictures(self) -> Mapping[str, Illustration]:
+    def illustrations(self) -> Mapping[str, Illustration]:
         """An illustration for each colour, or a single one under an empty name."""
         each = {name: replace(self.picture, colour=rgb) for name, rgb in self.colours.items()}
         return each or {"": self.picture}
@@ -160,7 +160,7 @@ def _read(name: str) -> DemoShop:
         delivery=DemoDelivery(location=tuple(delivery.pop("location")), zones=zones, **delivery),
         products=tuple(_product(entry, data) for entry in data["products"]),
         customers=tuple(DemoCustomer(**entry) for entry in data["customers"]),
-        synonyms={word: tuple(means) for word, means in data["synonyms"].items()},
+        synonyms={word: tuple(meanings) for word, meanings in data["synonyms"].items()},
         faq=tuple((entry["question"], entry["answer"]) for entry in data["faq"]),
         price_lists=data.get("price_lists", {}),
         fingerprint=hashlib.sha256(text.encode()).hexdigest()[:16],
@@ -169,13 +169,13 @@ def _read(name: str) -> DemoShop:
 
 def _product(entry: dict[str, Any], shop: Mapping[str, Any]) -> DemoProduct:
     """Read a product that has either a list of ``variants`` or a ``grid`` of colours and sizes."""
-    picture, grid = entry.pop("picture"), entry.pop("grid", None)
+    illustration, grid = entry.pop("picture"), entry.pop("grid", None)
     colours = {name: shop["colours"][name] for name in grid["stock"]} if grid else {}
     variants = _grid(grid) if grid else (DemoVariant(**each) for each in entry.pop("variants"))
     options = shop.get("options", {}).get(entry["category"], ())
     return DemoProduct(
         **entry,
-        picture=Illustration(**{"colour": next(iter(colours.values()), "")} | picture),
+        picture=Illustration(**{"colour": next(iter(colours.values()), "")} | illustration),
         variants=tuple(variants),
         options=tuple(DemoOptions(**each) for each in options),
         colours=colours,

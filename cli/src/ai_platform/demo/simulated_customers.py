@@ -79,15 +79,15 @@ class ShopperSimulation:
         text: str | None = self.chance.choice(words.hello).format(wants=who.wants)
         who.mood = ShopperState.CHOOSING
         while text is not None and len(who.said) < _MAX_MESSAGES:
-            answer = await self._ask(who, text)
-            if answer is None:
+            reply = await self._ask(who, text)
+            if reply is None:
                 who.mood = ShopperState.WAITED
                 return
-            if "💳" in answer:
-                link = next((word for word in answer.split() if word.startswith("http")), "")
+            if "💳" in reply:
+                link = next((word for word in reply.split() if word.startswith("http")), "")
                 who.mood = ShopperState.PAID if await self.pay(link) else ShopperState.LEFT
                 return
-            text = _next_message(who, answer, words)
+            text = _next_message(who, reply, words)
         who.mood = ShopperState.LEFT
 
     async def _ask(self, shopper: Shopper, text: str) -> str | None:
@@ -106,7 +106,7 @@ class ShopperSimulation:
         return None
 
 
-def _next_message(shopper: Shopper, answer: str, words: "ShopperPhrases") -> str | None:
+def _next_message(shopper: Shopper, reply: str, words: "ShopperPhrases") -> str | None:
     """Choose the next message by the emoji in the shop's reply; ``None`` if none is left."""
     for sign, mood, text in (
         ("✅", ShopperState.ORDERED, words.pay),
@@ -114,7 +114,7 @@ def _next_message(shopper: Shopper, answer: str, words: "ShopperPhrases") -> str
         ("🛒", ShopperState.FILLING, words.fetch),
         ("", shopper.mood, words.buy.format(wants=shopper.wants)),
     ):
-        if sign in answer and text not in shopper.said:
+        if sign in reply and text not in shopper.said:
             shopper.mood = mood
             return text
     return None

@@ -46,13 +46,13 @@ async def simulate(
         ]
         simulation = ShopperSimulation(pay=partial(_pay, http), speed=speed, chance=rng)
 
-        async def come(shopper: Shopper, position: int) -> None:
+        async def run_shopper(shopper: Shopper, position: int) -> None:
             await asyncio.sleep(position * rng.uniform(1, 5) / speed)
             await simulation.visit(shopper)
 
         before = await _orders(http, shop.slug, key)
         visits = asyncio.gather(
-            *(come(shopper, position) for position, shopper in enumerate(people))
+            *(run_shopper(shopper, position) for position, shopper in enumerate(people))
         )
         with Live(console=console, refresh_per_second=_FRAMES) as live:
             while not visits.done():

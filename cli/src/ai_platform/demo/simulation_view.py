@@ -31,13 +31,13 @@ _CHATS: Final = 6
 
 def view(shop: str, people: Sequence[Shopper], *, seconds: float) -> RenderableType:
     """Render the current state of the simulation."""
-    gone = sum(shopper.is_gone for shopper in people)
+    finished = sum(shopper.is_gone for shopper in people)
     bar = Table.grid(expand=True, padding=(0, 1))
     bar.add_column(ratio=1)
     bar.add_column(justify="right")
     bar.add_row(
-        ProgressBar(total=len(people), completed=gone, complete_style="green"),
-        f"{gone}/{len(people)}  {int(seconds) // 60}:{int(seconds) % 60:02}",
+        ProgressBar(total=len(people), completed=finished, complete_style="green"),
+        f"{finished}/{len(people)}  {int(seconds) // 60}:{int(seconds) % 60:02}",
     )
     faces = Columns(
         [

@@ -60,17 +60,17 @@ async def check_media(settings: PlatformSettings) -> Finding:
     bucket, folder = settings.bucket.media_s3_bucket, settings.http.media_dir
     if bucket is None and folder is None:
         return note("Media", "neither MEDIA_DIR nor MEDIA_S3_BUCKET is set: no files are stored")
-    place = f"the bucket {bucket}" if bucket else str(folder)
+    location = f"the bucket {bucket}" if bucket else str(folder)
     store, path = open_media(folder, settings.bucket), f"doctor-{uuid4().hex}"
     try:
         await store.put(path, b"check")
         found = await store.find(path)
         await store.remove(path)
     except Unavailable as error:
-        return failed("Media", f"{place} cannot be used: {error.detail}")
+        return failed("Media", f"{location} cannot be used: {error.detail}")
     if found != b"check":
-        return failed("Media", f"{place} does not return what was written to it")
-    return ok("Media", f"files can be stored in {place}")
+        return failed("Media", f"{location} does not return what was written to it")
+    return ok("Media", f"files can be stored in {location}")
 
 
 _WORKERS = {

@@ -231,10 +231,10 @@ class Supervisor:
                 follows_stored_key=stored.uses_stored_master_key(),
             )
         )
-        took = timedelta(seconds=time.monotonic() - self._started_at)
+        elapsed = timedelta(seconds=time.monotonic() - self._started_at)
         self._screen.ready(
             self._options,
-            took=took,
+            took=elapsed,
             demo=demo,
             other_demos=stored.load_demos(self._options.data_dir)[1:] if demo else (),
             has_simulator=has_simulator(os.environ),

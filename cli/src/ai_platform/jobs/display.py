@@ -103,10 +103,10 @@ def describe_result(job: Json) -> str:
     if job["cost"]["amount"] != "0":
         parts.append(f"${job['cost']['amount']}")
     if job["finished_at"] is not None:
-        took = datetime.fromisoformat(job["finished_at"]) - datetime.fromisoformat(
+        elapsed = datetime.fromisoformat(job["finished_at"]) - datetime.fromisoformat(
             job["created_at"]
         )
-        parts.append(f"{took.total_seconds():.1f} s")
+        parts.append(f"{elapsed.total_seconds():.1f} s")
     return " [dim]·[/] ".join(parts)
 
 

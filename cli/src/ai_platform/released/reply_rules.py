@@ -12,7 +12,7 @@ from commerce_agent.domain.services.reply_check.claims import ClaimKind, find_cl
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.mentions import full_name
-from commerce_agent.domain.services.reply_check.reading import Range, Reading, within
+from commerce_agent.domain.services.reply_check.reading import ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.vocabulary import MONEY, words
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import (
@@ -60,11 +60,11 @@ def asked_about(message: str) -> Subject | None:
     return Subject.MONEY if MONEY.search(message) else subject_of(message)
 
 
-def is_about_basket(reply: Reading, clause: Clause) -> bool:
+def is_about_basket(reply: ParsedText, clause: Clause) -> bool:
     return _BASKET.search(reply.words_of(clause)) is not None
 
 
-def basket_contradiction(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
+def basket_contradiction(reply: ParsedText, clause: Clause, evidence: Evidence) -> str | None:
     """Return what the basket holds if a clause puts something else in it."""
     baskets = (each for each in evidence.facts.orders if each.status is OrderStatus.DRAFT)
     held = {line.name: line.quantity for each in baskets for line in each.lines}
@@ -77,7 +77,7 @@ def basket_contradiction(reply: Reading, clause: Clause, evidence: Evidence) -> 
     return None
 
 
-def hand_over_contradiction(reply: Reading, clause: Clause, evidence: Evidence) -> str | None:
+def hand_over_contradiction(reply: ParsedText, clause: Clause, evidence: Evidence) -> str | None:
     """Refuse a clause that says that staff were called or told when they were not."""
     text, is_told = reply.words_of(clause), STAFF_NOTIFIED in evidence.facts.values
     match = _CONNECTS.search(text) or (None if is_told else _FORWARDS.search(text))
@@ -85,7 +85,7 @@ def hand_over_contradiction(reply: Reading, clause: Clause, evidence: Evidence) 
     return "nobody was called; call hand_over_to_human, or only offer it" if is_claimed else None
 
 
-def check_offers(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
+def check_offers(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
     """Yield the offers of a kind that no text of the shop and no order has."""
     texts = (each.reading.text for each in evidence.passages)
     made = {each.promise for text in texts for each in find_claim_phrases(text)}
@@ -119,7 +119,7 @@ def awaits_confirmation(messages: Sequence[str]) -> bool:
     return any(_says_paid(each) or (MONEY.search(each) and w.ARRIVES.search(each)) for each in said)
 
 
-def only_agrees(reply: Reading) -> bool:
+def only_agrees(reply: ParsedText) -> bool:
     reservations = (w.NOT_ARRIVED, w.DELAY, w.PAYMENT, w.PROOF, w.STAFF, w.CHECKS, w.INSTRUCTS)
     has_reservation = any(each.search(reply.masked) for each in reservations)
     return w.YES.search(reply.masked) is not None and not has_reservation
@@ -130,13 +130,13 @@ def denies_debt(clause: Clause) -> bool:
     return match is not None and clause.is_factual(match.start())
 
 
-def denies_payment(reply: Reading) -> bool:
+def denies_payment(reply: ParsedText) -> bool:
     about = (c for c in reply.clauses if w.PAYMENT.search(c.text) or w.ARRIVES.search(c.text))
     return any(w.NOT_YET.search(each.text) and not each.has_condition for each in about)
 
 
 def may_confirm_payment(
-    reply: Reading, clause: Clause, stage: PaymentStage, *, is_implied: bool
+    reply: ParsedText, clause: Clause, stage: PaymentStage, *, is_implied: bool
 ) -> bool:
     """Check whether a clause says that something has happened to the payment."""
     text = w.PROOF.sub("", w.MEANS.sub("", reply.words_of(clause)))

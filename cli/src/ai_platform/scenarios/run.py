@@ -73,10 +73,10 @@ async def run_scenario(
     played = await play.run()
     found = await ActualState.read(stage.owner, shop.tenant_id, (await play.customer()).address)
     answers = list(played.answers)
-    unsaid = (f"no answer says {text!r}" for text in missing(scenario.says, answers))
+    absent = (f"no answer says {text!r}" for text in missing(scenario.says, answers))
     return Result(
         filed=filed,
-        problems=(*played.problems, *unsaid, *differences(scenario.ends, found)),
+        problems=(*played.problems, *absent, *differences(scenario.ends, found)),
         forbidden=present((*scenario.never, *FORBIDDEN_TEXTS), answers),
         lines=played.lines,
         seconds=time.monotonic() - started,

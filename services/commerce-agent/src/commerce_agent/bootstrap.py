@@ -357,7 +357,7 @@ async def _open_agent(
         )
         if guards is None:
             publisher = BreakerStatusPublisher(cache, models.circuits, "commerce-agent")
-            await opened.enter_async_context(publisher.kept())
+            await opened.enter_async_context(publisher.running())
         endpoints = HttpToolEndpoints(settings.security.outbound_allow_hosts)
         opened.push_async_callback(endpoints.aclose)
         uow = partial(SqlUnitOfWork, database)

@@ -169,12 +169,12 @@ async def serve(
                 timeout_graceful_shutdown=_GRACE_SECONDS,
             )
         )
-        async with heartbeat(settings.observability.run_dir, SERVICE), _watched(container):
+        async with heartbeat(settings.observability.run_dir, SERVICE), _monitor(container):
             await _run(server, stop)
 
 
 @contextlib.asynccontextmanager
-async def _watched(container: Container) -> AsyncIterator[None]:
+async def _monitor(container: Container) -> AsyncIterator[None]:
     """Keep the readiness metrics current for METRICS_PORT, whose requests run no checks."""
     has_port = container.settings.observability.metrics_port is not None
     tasks = [asyncio.create_task(container.readiness.watch())] if has_port else []

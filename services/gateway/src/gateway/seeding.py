@@ -27,7 +27,7 @@ class Seed(Protocol):
     """A record that the settings define for one tenant."""
 
     @property
-    def thing(self) -> str:
+    def kind(self) -> str:
         """The record's name in logs."""
         ...
 
@@ -42,7 +42,7 @@ class Seed(Protocol):
 @asynccontextmanager
 async def seeding(*seeds: Seed) -> AsyncIterator[None]:
     """Run the seeds in the background while the context is open."""
-    tasks = [asyncio.create_task(_seed(seed), name=f"gateway-{seed.thing}") for seed in seeds]
+    tasks = [asyncio.create_task(_seed(seed), name=f"gateway-{seed.kind}") for seed in seeds]
     try:
         yield
     finally:
@@ -61,7 +61,7 @@ async def _seed(seed: Seed) -> None:
     delay, last = _MIN_RETRY_DELAY, ""
     while waits_for := await _try_seed(seed):
         if waits_for != last:
-            log.warning("seeding_waits", thing=seed.thing, tenant=seed.tenant, waits_for=waits_for)
+            log.warning("seeding_waits", thing=seed.kind, tenant=seed.tenant, waits_for=waits_for)
         await asyncio.sleep(delay.total_seconds())
         delay, last = min(delay * 2, _MAX_RETRY_DELAY), waits_for
 
@@ -74,12 +74,12 @@ async def _try_seed(seed: Seed) -> str | None:
         return "DEFAULT_TENANT names no tenant; this is made as soon as it does"
     except ChannelNameTaken:
         reason = "a channel on another server has its name: change its base_url, or rename it"
-        log.error("seeding_refused", thing=seed.thing, tenant=seed.tenant, reason=reason)
+        log.error("seeding_refused", thing=seed.kind, tenant=seed.tenant, reason=reason)
     except PaymentAccountNameTaken:
         reason = "an account at another provider has its name: rename that"
-        log.error("seeding_refused", thing=seed.thing, tenant=seed.tenant, reason=reason)
+        log.error("seeding_refused", thing=seed.kind, tenant=seed.tenant, reason=reason)
     except (Conflict, Unavailable, DBAPIError) as error:
         return type(error).__name__
     except DomainError as error:
-        log.error("seeding_refused", thing=seed.thing, tenant=seed.tenant, reason=error.detail)
+        log.error("seeding_refused", thing=seed.kind, tenant=seed.tenant, reason=error.detail)
     return None

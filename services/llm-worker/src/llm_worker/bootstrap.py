@@ -115,7 +115,7 @@ async def build(
             allow_hosts=settings.security.outbound_allow_hosts,
             guards=guards,
         ) as models,
-        BreakerStatusPublisher(cache, models.circuits, "llm-worker").kept(),
+        BreakerStatusPublisher(cache, models.circuits, "llm-worker").running(),
         RunningJobs(SqlJobStore(work.database)).watched() as running,
     ):
         probe = ProbeHandler(

@@ -81,10 +81,10 @@ class OutgoingMessage:
         return self.media is not None and self.attachment is None
 
     @property
-    def has_text_of_its_own(self) -> bool:
+    def needs_caption(self) -> bool:
         """True for a reply or notification whose caption is needed even without the picture."""
-        is_picture = self.media is not None and self.media.get("type") == "image"
-        return is_picture and self.kind in ("ai", "notice") and bool(self.body)
+        is_image = self.media is not None and self.media.get("type") == "image"
+        return is_image and self.kind in ("ai", "notice") and bool(self.body)
 
     @property
     def is_broadcast(self) -> bool:

@@ -163,19 +163,19 @@ async def test_invalid_arguments_and_unknown_tools_are_not_sent(open_shop, recei
 async def test_a_resumed_turn_repeats_only_the_open_call_with_its_key(
     open_shop, receiver, monkeypatch
 ):
-    tool_done = TurnJournal.tool_done
+    record_result = TurnJournal.record_result
 
     async def dies_at_the_second(journal, done, *, call):
         if call == 1:
             raise WorkerDied
-        await tool_done(journal, done, call=call)
+        await record_result(journal, done, call=call)
 
     receiver.script(answer(balance=50_000), answer(code="BK-2"), answer(code="BK-2"))
     async with open_shop(ScriptedModel(asks(BOOK, BOOK))) as chat_env:
         await add_tool(chat_env, receiver, amount_words=("saldo",))
         await chat_env.hears("dua meja ya")
         with monkeypatch.context() as patch:
-            patch.setattr(TurnJournal, "tool_done", dies_at_the_second)
+            patch.setattr(TurnJournal, "record_result", dies_at_the_second)
             with pytest.raises(WorkerDied):
                 await chat_env.do(await chat_env.claim("conversation.turn"))
         await chat_env.hears("dekat jendela")

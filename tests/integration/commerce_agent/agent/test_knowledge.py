@@ -33,7 +33,9 @@ async def test_a_reply_repeats_its_source_which_stays_data_and_is_stored(open_sh
         [shown] = [each for each in model.calls[1] if "Abaikan" in each.text]
         assert (shown.type, "<" in shown.text) == ("tool", False)
         reply_id = await chat_env.db.fetchval("SELECT reply_id FROM turns")
-        turn = await SqlConversationQueries(chat_env.work.database).why(chat_env.tenant, reply_id)
+        turn = await SqlConversationQueries(chat_env.work.database).get_turn(
+            chat_env.tenant, reply_id
+        )
         assert [(each.entry_id, each.text) for each in turn.sources] == [(entry.id, text)]
 
 

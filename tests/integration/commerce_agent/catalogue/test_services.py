@@ -96,7 +96,7 @@ async def test_a_rotated_secret_keeps_the_one_before_until_it_is_ended(shop: Sho
     read = await shop.channels.get(tenant.id, channel.id)
     cipher = ChannelSecrets.of(tenant, KEYS).cipher
     assert read.previous_webhook_secret_ciphertext is not None
-    previous = cipher.open(
+    previous = cipher.decrypt(
         read.previous_webhook_secret_ciphertext,
         table="channels",
         column=PREVIOUS_WEBHOOK_SECRET,

@@ -129,7 +129,7 @@ async def test_why_returns_the_turn_and_steps_of_a_reply(
     await chat_env.hears("halo")
     await chat_env.drain()
     reply_id = ReplyId(await chat_env.db.fetchval("SELECT reply_id FROM sends"))  # type: ignore[arg-type]
-    turn = await queries.why(chat_env.tenant, reply_id)
+    turn = await queries.get_turn(chat_env.tenant, reply_id)
 
     assert (turn.outcome, turn.model, turn.prompt_version) == ("replied", "scripted", "test-1")
     assert [(step.kind, step.name) for step in turn.steps] == [
@@ -138,7 +138,7 @@ async def test_why_returns_the_turn_and_steps_of_a_reply(
     ]
     assert turn.steps[0].body["text"] == "halo"
     with pytest.raises(ReplyNotFound):
-        await queries.why(chat_env.tenant, ReplyId(new_id()))
+        await queries.get_turn(chat_env.tenant, ReplyId(new_id()))
 
 
 async def test_another_tenant_sees_nothing(
@@ -156,7 +156,7 @@ async def test_another_tenant_sees_nothing(
     with pytest.raises(ConversationNotFound):
         await queries.messages(other, conversation_id)
     with pytest.raises(ReplyNotFound):
-        await queries.why(other, reply_id)
+        await queries.get_turn(other, reply_id)
 
 
 async def test_bad_cursors_and_limits_are_refused(

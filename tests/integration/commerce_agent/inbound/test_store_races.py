@@ -60,9 +60,9 @@ async def test_a_deletion_that_commits_while_its_message_waits_is_applied(chat_e
     channel = await chat_env.db.fetchval("SELECT endpoint_id FROM inbox_events")
 
     async with SqlUnitOfWork(chat_env.work.database, claim.tenant_id) as work:
-        await work.early.alone(channel, message.native_id)
+        await work.out_of_order.lock(channel, message.native_id)
         body = {"at": (await work.now()).isoformat(), "own": False}
-        await work.early.keep(
+        await work.out_of_order.add(
             channel, message.native_id, OutOfOrderEvent(kind="revoked", body=body)
         )
         storing = asyncio.create_task(chat_env.do(claim))

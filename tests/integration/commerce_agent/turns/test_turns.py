@@ -256,7 +256,7 @@ async def test_every_write_of_a_stale_worker_raises_fenced(chat_env: ChatEnv) ->
         next_step=7,
     )
     with pytest.raises(Fenced):
-        await journal.spoken(ModelResponseStep(text="terlambat"))
+        await journal.record_response(ModelResponseStep(text="terlambat"))
     effect = journal.effect(ToolRequest(id="1", name="x", args={}), call=0)
     with pytest.raises(Fenced):
         async with uow(chat_env.tenant, effect):
@@ -552,7 +552,9 @@ async def _draft_then_die(turn: Turn, journal: Journal) -> AgentOutcome:
 
 async def _ask_then_die(turn: Turn, journal: Journal) -> AgentOutcome:
     request = ToolRequest(id="call-1", name="update_customer_profile", args={})
-    await journal.spoken(ModelResponseStep(text="", tool_calls=(request,), model="scripted"))
+    await journal.record_response(
+        ModelResponseStep(text="", tool_calls=(request,), model="scripted")
+    )
     raise _PowerCut
 
 

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import text
 
-from commerce_agent.infrastructure.persistence.reports.totals import MESSAGES_BY_DAY, PLAN_ANEW
+from commerce_agent.infrastructure.persistence.reports.totals import FORCE_REPLAN, MESSAGES_BY_DAY
 from shared.persistence.database import Database, make_engine
 from shared.persistence.unit_of_work import Transaction
 from tests.support.gateway.console import owner as owner
@@ -89,7 +89,7 @@ async def test_a_period_reads_none_of_the_earlier_messages(books):
     explain = text(f"EXPLAIN (ANALYZE, BUFFERS, FORMAT JSON) {MESSAGES_BY_DAY.text}")
     engine = make_engine(books.db.url, pool_size=1, max_overflow=0)
     async with Transaction(Database(engine), books.shop.id) as tx:
-        await tx.connection.execute(PLAN_ANEW)
+        await tx.connection.execute(FORCE_REPLAN)
         [result] = await tx.connection.scalar(explain, values)
     await engine.dispose()
     assert result["Plan"]["Shared Hit Blocks"] + result["Plan"]["Shared Read Blocks"] < 20

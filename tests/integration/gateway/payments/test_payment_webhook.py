@@ -29,7 +29,7 @@ async def an_account(
     cipher, account_id = KEYS.tenant(shop.id, shop.wrapped_key), new_id()
 
     def sealed(secret: str, column: str) -> bytes:
-        return cipher.seal(secret, table="payment_accounts", column=column, row=account_id)
+        return cipher.encrypt(secret, table="payment_accounts", column=column, row=account_id)
 
     await rows.a_payment_account(
         database,

@@ -30,7 +30,7 @@ OWNER_CHAT = "6281299990000@c.us"
 @pytest_asyncio.fixture(loop_scope="session")
 async def shop(platform):
     shop = await a_shop(platform.db, kind="waha", secret=SECRET)
-    api_key = KEYS.tenant(shop.id, shop.wrapped_key).seal(
+    api_key = KEYS.tenant(shop.id, shop.wrapped_key).encrypt(
         platform.waha.api_key, table="channels", column="api_key_ciphertext", row=shop.channel_id
     )
     await platform.db.execute(

@@ -70,7 +70,7 @@ async def test_concurrent_starts_create_one_channel(gateway_db: TestDatabase, sh
 
 def opened(shop: Shop, row: Any) -> str:
     cipher = KEYS.tenant(shop.id, shop.wrapped_key)
-    return cipher.open(
+    return cipher.decrypt(
         bytes(row["api_key_ciphertext"]),
         table="channels",
         column="api_key_ciphertext",

@@ -31,13 +31,13 @@ NEVER = timedelta(minutes=5)
 def delivered(monkeypatch: pytest.MonkeyPatch) -> list[AbstractIncomingMessage]:
     """The messages that the broker has delivered to workers."""
     messages: list[AbstractIncomingMessage] = []
-    receive = WakeUpConsumer._on_hint
+    receive = WakeUpConsumer._on_wake_up
 
     async def record(self: WakeUpConsumer, message: AbstractIncomingMessage) -> None:
         messages.append(message)
         await receive(self, message)
 
-    monkeypatch.setattr(WakeUpConsumer, "_on_hint", record)
+    monkeypatch.setattr(WakeUpConsumer, "_on_wake_up", record)
     return messages
 
 

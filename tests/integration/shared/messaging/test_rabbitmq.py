@@ -416,8 +416,8 @@ async def test_work_planned_one_rung_ahead_goes_up_the_ladder(
         await rabbitmq_bench.put(
             a_task("retry", delay=five_minutes), a_task("timer", delay=timedelta(minutes=3))
         )
-        await relay.hint_ahead(channel)
-        await relay.hint_ahead(channel)
+        await relay.publish_delayed(channel)
+        await relay.publish_delayed(channel)
 
     held = [(await rabbitmq_server.counts(delay_queue_name(name, step)))[0] for step in DELAY_TIERS]
     assert held == [0, 0, 0, 0, 1]

@@ -137,13 +137,13 @@ async def test_tenants_take_turns_when_claimed_one_by_one(steady_bench: Bench) -
 async def test_claim_besides_skips_the_named_tenants(bench: Bench) -> None:
     await bench.put(*(a_task(f"a{n}", available_at=AGES_AGO) for n in range(3)))
     first = bench.tenants[0]
-    assert not await bench.queue.claim_besides(Queue.CRM_TASKS, {first})
+    assert not await bench.queue.claim_excluding(Queue.CRM_TASKS, {first})
 
     await bench.put(a_task("b0"), a_task("b1"), tenant=1)
 
-    [claim] = await bench.queue.claim_besides(Queue.CRM_TASKS, {first})
+    [claim] = await bench.queue.claim_excluding(Queue.CRM_TASKS, {first})
     assert (claim.tenant_id, claim.key) == (bench.tenants[1], "b0")
-    assert not await bench.queue.claim_besides(Queue.CRM_TASKS, set(bench.tenants))
+    assert not await bench.queue.claim_excluding(Queue.CRM_TASKS, set(bench.tenants))
     assert await bench.finish(claim) is Finish.DELETED
 
 

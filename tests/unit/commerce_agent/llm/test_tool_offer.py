@@ -15,7 +15,7 @@ from commerce_agent.domain.value_objects.conversation_state import ConversationS
 from commerce_agent.domain.value_objects.payments import PaymentMethod, PaymentSettings
 from commerce_agent.infrastructure.llm.prompts import instructions
 from commerce_agent.infrastructure.llm.tools.custom_tools import schemas_with
-from commerce_agent.infrastructure.llm.tools.offer import ShopShape
+from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 from tests.support.commerce.agent_shop import AgentShop, a_turn
 from tests.support.fakes.scripted_model import ScriptedModel, asks, says
@@ -27,7 +27,7 @@ LABEL_TOOLS = {"label_conversation", "get_available_labels", "remove_label"}
 
 def offer(**changes: Any) -> dict[str, dict[str, Any]]:
     """Map the offered tools to their arguments."""
-    schemas = schemas_with(REGISTRY, (), ShopShape.of(replace(SHOP, **changes)))
+    schemas = schemas_with(REGISTRY, (), ToolSettings.of(replace(SHOP, **changes)))
     return {e["function"]["name"]: e["function"]["parameters"]["properties"] for e in schemas}
 
 
@@ -69,9 +69,9 @@ def test_labels_that_the_ai_makes_do_not_change_the_offer() -> None:
 
 
 def test_the_prefix_is_short_and_shared_by_shops_of_one_shape() -> None:
-    schemas = schemas_with(REGISTRY, (), ShopShape.of(SHOP))
+    schemas = schemas_with(REGISTRY, (), ToolSettings.of(SHOP))
 
-    assert schemas_with(REGISTRY, (), ShopShape.of(replace(SHOP, name="Lain"))) is schemas
+    assert schemas_with(REGISTRY, (), ToolSettings.of(replace(SHOP, name="Lain"))) is schemas
     assert len(orjson.dumps(schemas)) + len(instructions(SHOP, "id")) < 7000
 
 

@@ -25,12 +25,12 @@ def test_the_types_are_those_of_the_guide() -> None:
 
 
 def test_agent_without_overrides_keeps_the_models_settings() -> None:
-    assert AGENT.tuned(MODEL) == MODEL
+    assert AGENT.apply_to(MODEL) == MODEL
 
 
 def test_agent_overrides_the_models_settings() -> None:
     agent = replace(AGENT, temperature=Temperature(0.0), max_tokens=20)
-    assert agent.tuned(MODEL) == replace(MODEL, temperature=Temperature(0.0), max_tokens=20)
+    assert agent.apply_to(MODEL) == replace(MODEL, temperature=Temperature(0.0), max_tokens=20)
 
 
 @pytest.mark.parametrize(

@@ -70,7 +70,7 @@ async def test_a_breaker_is_reset_when_asked_and_shown_at_once(
     await broken(circuits, "a")
     await broken(circuits, "b")
     board = BreakerStatusPublisher(cache, circuits, "llm-worker")
-    async with board.kept():
+    async with board.running():
         await cache.publish(RESETS, b"no request")
         assert await request_reset(cache, "a", patience=SOON) == {board.worker: 1}
         assert circuits.states() == {"a": CircuitState.CLOSED, "b": CircuitState.OPEN}
@@ -89,7 +89,7 @@ async def test_the_board_is_kept_up_to_date(
         "llm_worker.infrastructure.cache.breaker_status.PUBLISH_INTERVAL", timedelta(seconds=0.01)
     )
     cache = MemoryCache()
-    async with BreakerStatusPublisher(cache, circuits, "llm-worker").kept():
+    async with BreakerStatusPublisher(cache, circuits, "llm-worker").running():
         await broken(circuits, "a")
 
         async def published():

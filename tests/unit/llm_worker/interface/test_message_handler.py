@@ -274,7 +274,7 @@ async def test_a_worker_that_ends_gives_the_job_back_with_its_use() -> None:
     with pytest.raises(asyncio.CancelledError):
         await working
     assert scene.job_store.told == [("release", 5)]
-    await scene.handler.running.look()  # nothing is left in hand
+    await scene.handler.running.stop_outdated()  # nothing is left in hand
 
 
 async def test_a_worker_that_ends_while_it_stops_a_job_ends_all_the_same() -> None:
@@ -283,7 +283,7 @@ async def test_a_worker_that_ends_while_it_stops_a_job_ends_all_the_same() -> No
     working = asyncio.create_task(scene.handler(CLAIM))
     await scene.processing.begun.wait()
     scene.job_store.gone = {Run(scene.job_store.job.id, scene.job_store.job.run)}
-    await scene.handler.running.look()
+    await scene.handler.running.stop_outdated()
     working.cancel()
     with pytest.raises(asyncio.CancelledError):
         await working
@@ -295,10 +295,10 @@ async def test_a_cancelled_job_is_stopped() -> None:
     assert scene.job_store.job is not None
     working = asyncio.create_task(scene.handler(CLAIM))
     await scene.processing.begun.wait()
-    await scene.handler.running.look()
+    await scene.handler.running.stop_outdated()
     assert not working.done()
     scene.job_store.gone = {Run(scene.job_store.job.id, scene.job_store.job.run)}
-    await scene.handler.running.look()
+    await scene.handler.running.stop_outdated()
     await working
     assert scene.job_store.told == [("stopped", 5)]
 
@@ -313,11 +313,11 @@ async def test_a_worker_that_slept_may_have_two_runs_of_one_job_and_stops_the_ol
     newer = asyncio.create_task(scene.handler(CLAIM))
     await scene.processing.begun.wait()
     scene.job_store.gone = {Run(scene.job_store.job.id, 1)}
-    await scene.handler.running.look()
+    await scene.handler.running.stop_outdated()
     await older
     assert not newer.done()
     scene.job_store.gone = {Run(scene.job_store.job.id, 2)}
-    await scene.handler.running.look()
+    await scene.handler.running.stop_outdated()
     await newer
     assert scene.job_store.told == [("stopped", 5)] * 2
 

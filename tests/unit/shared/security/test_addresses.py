@@ -23,7 +23,7 @@ HOSTS = AllowedHosts(["127.0.0.2:8080", "erp.example"])
     ],
 )
 def test_a_forbidden_url_is_recognised(url):
-    assert "OUTBOUND_ALLOW_HOSTS" in HOSTS.refusal(url)
+    assert "OUTBOUND_ALLOW_HOSTS" in HOSTS.rejection_reason(url)
 
 
 @pytest.mark.parametrize(
@@ -36,4 +36,4 @@ def test_a_forbidden_url_is_recognised(url):
     ],
 )
 def test_a_name_or_a_listed_host_passes(url):
-    assert HOSTS.refusal(url) is None
+    assert HOSTS.rejection_reason(url) is None

@@ -23,8 +23,8 @@ def cipher(ring: KeyRing) -> TenantCipher:
 
 
 def test_sealed_value_opens_with_the_same_context(cipher: TenantCipher) -> None:
-    sealed = cipher.seal("rahasia ☕", table="channels", column="api_key", row=ROW)
-    assert cipher.open(sealed, table="channels", column="api_key", row=ROW) == "rahasia ☕"
+    sealed = cipher.encrypt("rahasia ☕", table="channels", column="api_key", row=ROW)
+    assert cipher.decrypt(sealed, table="channels", column="api_key", row=ROW) == "rahasia ☕"
     assert b"rahasia" not in sealed
 
 
@@ -39,16 +39,16 @@ def test_sealed_value_opens_with_the_same_context(cipher: TenantCipher) -> None:
 def test_moved_to_another_place_it_does_not_open(
     cipher: TenantCipher, table: str, column: str, row: UUID
 ) -> None:
-    sealed = cipher.seal("rahasia", table="channels", column="api_key", row=ROW)
+    sealed = cipher.encrypt("rahasia", table="channels", column="api_key", row=ROW)
     with pytest.raises(DecryptionFailed):
-        cipher.open(sealed, table=table, column=column, row=row)
+        cipher.decrypt(sealed, table=table, column=column, row=row)
 
 
 def test_another_tenants_key_does_not_open_it(ring: KeyRing, cipher: TenantCipher) -> None:
     other = ring.tenant(OTHER_TENANT, ring.new_wrapped_key(OTHER_TENANT))
-    sealed = cipher.seal("rahasia", table="channels", column="api_key", row=ROW)
+    sealed = cipher.encrypt("rahasia", table="channels", column="api_key", row=ROW)
     with pytest.raises(DecryptionFailed):
-        other.open(sealed, table="channels", column="api_key", row=ROW)
+        other.decrypt(sealed, table="channels", column="api_key", row=ROW)
 
 
 def test_a_wrapped_key_is_bound_to_its_tenant_and_master_key(ring: KeyRing) -> None:
@@ -61,20 +61,20 @@ def test_a_wrapped_key_is_bound_to_its_tenant_and_master_key(ring: KeyRing) -> N
 
 @pytest.mark.parametrize("position", [0, 1, 13, -1])
 def test_an_altered_byte_is_noticed(cipher: TenantCipher, position: int) -> None:
-    sealed = bytearray(cipher.seal("rahasia", table="t", column="c", row=ROW))
+    sealed = bytearray(cipher.encrypt("rahasia", table="t", column="c", row=ROW))
     sealed[position] ^= 1
     with pytest.raises(DecryptionFailed):
-        cipher.open(bytes(sealed), table="t", column="c", row=ROW)
+        cipher.decrypt(bytes(sealed), table="t", column="c", row=ROW)
 
 
 @pytest.mark.parametrize("sealed", [b"", b"\x01", b"\x01" + b"x" * 12, b"\x02" + b"x" * 40])
 def test_malformed_ciphertext_is_refused(cipher: TenantCipher, sealed: bytes) -> None:
     with pytest.raises(DecryptionFailed):
-        cipher.open(sealed, table="t", column="c", row=ROW)
+        cipher.decrypt(sealed, table="t", column="c", row=ROW)
 
 
 def test_the_same_text_never_looks_the_same_twice(cipher: TenantCipher) -> None:
-    seals = {cipher.seal("x", table="t", column="c", row=ROW) for _ in range(50)}
+    seals = {cipher.encrypt("x", table="t", column="c", row=ROW) for _ in range(50)}
     assert len(seals) == 50
 
 

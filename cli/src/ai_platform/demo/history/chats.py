@@ -50,7 +50,7 @@ _NANOS_PER_TOKEN: Final = 250
 _READ: Final = 3
 """WhatsApp's acknowledgement of a message that was read."""
 _REGULAR_FROM_ORDERS: Final = 3
-_NOTICES: Final = {
+_NOTIFICATIONS: Final = {
     OrderStatus.PAID: "Pembayaran {total} untuk pesanan {number} sudah kami terima. Terima kasih!",
     OrderStatus.EXPIRED: "Pesanan {number} kedaluwarsa karena belum dibayar.",
     OrderStatus.CANCELLED: "Pesanan {number} sudah dibatalkan.",
@@ -125,9 +125,9 @@ class Chats:
 
     def broadcast(self, chat: Conversation, text: str, at: datetime, *, ack: int) -> UUID:
         """Add a broadcast message, which leaves the chat's place in the inbox. Return its id."""
-        self._chat, self._at, place = chat, at, chat.last_message_at
+        self._chat, self._at, position = chat, at, chat.last_message_at
         self._send("broadcast", text)
-        chat.last_message_at = place
+        chat.last_message_at = position
         send = self.rows[sends][-1]
         send["ack"] = ack
         send_id: UUID = send["id"]
@@ -227,9 +227,9 @@ class Chats:
         )
         return reply_id
 
-    def _settle(self, answered_how: str, reply_id: UUID | None) -> None:
+    def _settle(self, resolution: str, reply_id: UUID | None) -> None:
         if self._message["answered_how"] is None:
-            self._message.update(answered_how=answered_how, answered_by=reply_id)
+            self._message.update(answered_how=resolution, answered_by=reply_id)
         self._chat.settle(oldest_waiting=None)
         self._chat.unread = 0
 
@@ -248,10 +248,10 @@ class Chats:
 
     def _follow_order(self, visit: Visit, order: Order, values: Mapping[str, str]) -> None:
         was_paid = order.status.is_paid or order.status is OrderStatus.REFUNDED
-        for status, notice in _NOTICES.items():
+        for status, notification in _NOTIFICATIONS.items():
             if status is order.status or (status is OrderStatus.PAID and was_paid):
                 self._at = visit.at + timedelta(minutes=MINUTES_UNTIL[status])
-                self._send("notice", notice.format(**values))
+                self._send("notice", notification.format(**values))
         ended = ConversationState.COMPLETED if was_paid else ConversationState.BROWSING
         self._chat.state = _STATES.get(order.status, ended)
         self._paid_orders[order.customer_id] += was_paid

@@ -23,10 +23,10 @@ class FollowUpPlan:
         self._scores = cycle((5, 5, None, 4, 5, 3, 5, None, 4, 5, 5, 2, 4))
 
     def is_recovered(self, visit: Visit, now: datetime) -> bool:
-        return _has_room(visit, now) and next(self._recovered)
+        return _fits_follow_ups(visit, now) and next(self._recovered)
 
     def rating(self, visit: Visit, now: datetime) -> int | None:
-        return next(self._scores) if _has_room(visit, now) else None
+        return next(self._scores) if _fits_follow_ups(visit, now) else None
 
     def row(self, visit: Visit, kind: FollowUpKind, *, sent_at: datetime) -> dict[str, Any]:
         """Return the columns of a follow-up that was sent for the visit's order."""
@@ -48,7 +48,7 @@ class FollowUpPlan:
         }
 
 
-def _has_room(visit: Visit, now: datetime) -> bool:
+def _fits_follow_ups(visit: Visit, now: datetime) -> bool:
     """Check for a delivered sale whose follow-ups fall outside quiet hours and later visits."""
     is_past = now - visit.at > timedelta(days=2)
     return visit.outcome is OrderStatus.DELIVERED and is_past and 9 <= visit.at.hour < 18

@@ -164,7 +164,9 @@ class Sales:
             is_production=payment.is_production,
             raw={"actor": STAFF, "method": payment.method, "demo": True},
         )
-        await self._uow.evidence.keep(payment.id, ProviderOperation.RECORD, statement, asked_at=at)
+        await self._uow.payment_log.add(
+            payment.id, ProviderOperation.RECORD, statement, asked_at=at
+        )
         payment.receive(money, paid_id=capture_id, applied=applied, method=payment.method, at=at)
         self._post(payment, at)
 

@@ -366,12 +366,14 @@ class Email:
 def email_task(email: Email, cipher: TenantCipher) -> Task:
     key = new_id()
     content = orjson.dumps(asdict(email)).decode()
-    sealed = cipher.seal(content, table="queue_messages", column="payload", row=key)
-    payload = {"sealed": b64encode(sealed).decode()}
+    ciphertext = cipher.encrypt(content, table="queue_messages", column="payload", row=key)
+    payload = {"sealed": b64encode(ciphertext).decode()}
     return Task(queue=Queue.CRM_TASKS, kind=EMAIL_TASK, key=str(key), payload=payload)
 
 
 def email_of(claim: Claim, cipher: TenantCipher) -> Email:
-    sealed = b64decode(claim.payload["sealed"])
-    content = cipher.open(sealed, table="queue_messages", column="payload", row=UUID(claim.key))
+    ciphertext = b64decode(claim.payload["sealed"])
+    content = cipher.decrypt(
+        ciphertext, table="queue_messages", column="payload", row=UUID(claim.key)
+    )
     return Email(**orjson.loads(content))

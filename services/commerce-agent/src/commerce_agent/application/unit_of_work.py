@@ -85,7 +85,7 @@ class UnitOfWork(Protocol):
     vouchers: VoucherRepository
     payments: PaymentRepository
     payment_proofs: PaymentProofStore
-    evidence: PaymentAuditLog
+    payment_log: PaymentAuditLog
     reconciliations: ReconciliationStore
     customers: CustomerRepository
     conversations: ConversationRepository
@@ -103,12 +103,12 @@ class UnitOfWork(Protocol):
     ticket_boards: TicketBoardRepository
     ticket_templates: TicketTemplateRepository
     messages: MessageStore
-    early: OutOfOrderEventStore
+    out_of_order: OutOfOrderEventStore
     sends: SendStore
-    notices: NotificationTemplateStore
+    notification_templates: NotificationTemplateStore
     whatsapp_templates: WhatsAppTemplateRepository
     turns: TurnStore
-    scenes: TurnSnapshotReader
+    turn_snapshots: TurnSnapshotReader
     inbox: Inbox
     intake: Intake
     history: ChannelHistory

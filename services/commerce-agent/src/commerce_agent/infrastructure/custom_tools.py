@@ -36,8 +36,8 @@ class HttpToolEndpoints:
         if "_transport" in self.__dict__:
             await self._transport.aclose()
 
-    def refusal(self, url: str) -> str | None:
-        return AllowedHosts(self._allow_hosts).refusal(url)
+    def rejection_reason(self, url: str) -> str | None:
+        return AllowedHosts(self._allow_hosts).rejection_reason(url)
 
     async def post(
         self, url: str, headers: Mapping[str, str], body: bytes, *, timeout: timedelta

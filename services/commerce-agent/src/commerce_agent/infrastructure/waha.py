@@ -107,8 +107,8 @@ class StoredChannelFiles:
         async with self.servers.client(tenant, channel) as client:
             try:
                 return await _from_waha(client, wanted)
-            except WahaRefused as refusal:
-                raise FileGone from refusal
+            except WahaRefused as error:
+                raise FileGone from error
 
     async def _simulated(self, channel: Channel, wanted: FileReference) -> bytes:
         data = select(simulator_messages.c.content["data"].as_string()).where(
@@ -132,8 +132,8 @@ async def _from_waha(client: WahaClient, wanted: FileReference) -> bytes:
     if wanted.path is not None:
         try:
             return await client.media(wanted.path)
-        except WahaRefused as refusal:
-            if refusal.data.get("status") != 404:
+        except WahaRefused as error:
+            if error.data.get("status") != 404:
                 raise
     message = await client.message(
         wanted.chat, wanted.native_id, from_me=wanted.from_me, download_media=True

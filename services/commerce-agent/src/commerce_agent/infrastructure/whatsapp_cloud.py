@@ -62,11 +62,11 @@ class GraphCloudNumbers:
     async def connect(self, tenant: Tenant, channel: Channel) -> NumberCheck:
         app_secret = ChannelSecrets.of(tenant, self.clients.keys).webhook_secret(channel)
         async with self.clients.open(tenant, channel) as graph:
-            return await _or_refusal(_connect(graph, app_secret))
+            return await _or_failed_check(_connect(graph, app_secret))
 
     async def read_health(self, tenant: Tenant, channel: Channel) -> NumberCheck:
         async with self.clients.open(tenant, channel) as graph:
-            return await _or_refusal(_read_number(graph))
+            return await _or_failed_check(_read_number(graph))
 
     async def register(self, tenant: Tenant, channel: Channel, pin: str) -> None:
         async with self.clients.open(tenant, channel) as graph:
@@ -74,16 +74,16 @@ class GraphCloudNumbers:
             await graph.request("POST", f"{graph.account.phone_number_id}/register", json=body)
 
 
-async def _or_refusal(check: Awaitable[NumberCheck]) -> NumberCheck:
+async def _or_failed_check(check: Awaitable[NumberCheck]) -> NumberCheck:
     try:
         return await check
-    except MetaRefused as refusal:
-        return NumberCheck(problem=refusal.failure.reason, detail=refusal.detail)
+    except MetaRefused as error:
+        return NumberCheck(problem=error.failure.reason, detail=error.detail)
 
 
 async def _read_number(graph: GraphClient) -> NumberCheck:
-    reading = graph.request("GET", graph.account.phone_number_id, params=_NUMBER_FIELDS)
-    number = await _failing_as("wrong_number_id", reading)
+    request = graph.request("GET", graph.account.phone_number_id, params=_NUMBER_FIELDS)
+    number = await _failing_as("wrong_number_id", request)
     block = read_block(number.get("health_status"))
     found = NumberCheck(
         phone=name(number.get("display_phone_number")),
@@ -106,8 +106,8 @@ async def _connect(graph: GraphClient, app_secret: str) -> NumberCheck:
         return replace(found, problem="wrong_account_id", detail=None)
     # Meta verifies this proof, so a wrong secret shows now and not as rejected webhooks later.
     proof = hmac.new(app_secret.encode(), graph.account.access_token.encode(), "sha256").hexdigest()
-    proving = graph.request("GET", number_id, params={"appsecret_proof": proof})
-    await _failing_as("wrong_app_secret", proving)
+    proof_request = graph.request("GET", number_id, params={"appsecret_proof": proof})
+    await _failing_as("wrong_app_secret", proof_request)
     await _failing_as("permission_missing", graph.request("POST", f"{account_id}/subscribed_apps"))
     return found
 
@@ -116,11 +116,11 @@ async def _failing_as(problem: str, request: Awaitable[dict[str, Any]]) -> dict[
     """Name the setting that a request tests, if Meta refuses it as merely invalid."""
     try:
         return await request
-    except MetaRefused as refusal:
-        if refusal.failure.remedy is not Remedy.FAIL:
+    except MetaRefused as error:
+        if error.failure.remedy is not Remedy.FAIL:
             raise
-        failure = Failure(reason=problem, remedy=Remedy.FAIL, detail=refusal.detail)
-        raise MetaRefused(failure) from refusal
+        failure = Failure(reason=problem, remedy=Remedy.FAIL, detail=error.detail)
+        raise MetaRefused(failure) from error
 
 
 _MEDIA_ID: Final = re.compile(r"[0-9A-Za-z_-]{1,128}")
@@ -138,10 +138,10 @@ class CloudChannelFiles:
         async with self.clients.open(tenant, channel) as graph:
             try:
                 return await _download(graph, wanted.path)
-            except MetaRefused as refusal:
-                if refusal.failure.remedy is Remedy.HOLD:  # the shop may still renew its token
-                    raise MetaUnavailable(refusal.failure) from refusal
-                raise FileGone from refusal
+            except MetaRefused as error:
+                if error.failure.remedy is Remedy.HOLD:  # the shop may still renew its token
+                    raise MetaUnavailable(error.failure) from error
+                raise FileGone from error
 
 
 async def _download(graph: GraphClient, media_id: str) -> bytes:
@@ -205,14 +205,14 @@ class MetaTemplateCatalog:
             "components": _write_components(draft),
         }
         async with self.clients.open(tenant, channel) as graph:
-            answer = (
+            response = (
                 {"status": "PENDING"} | body | await graph.request("POST", _path(graph), json=body)
             )
         return replace(
             draft,
-            native_id=read_text(answer, "id") or None,
-            status=_status(answer),
-            category=_category(answer),
+            native_id=read_text(response, "id") or None,
+            status=_status(response),
+            category=_category(response),
         )
 
     async def delete(self, tenant: Tenant, channel: Channel, template: WhatsAppTemplate) -> None:

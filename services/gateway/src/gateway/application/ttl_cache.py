@@ -14,7 +14,7 @@ V = TypeVar("V")
 
 @dataclass(slots=True)
 class _Entry(Generic[V]):
-    reading: asyncio.Lock = field(default_factory=asyncio.Lock)
+    lock: asyncio.Lock = field(default_factory=asyncio.Lock)
     value: V | None = None
     read_at: float = float("-inf")
 
@@ -64,7 +64,7 @@ class TtlCache(Generic[K, V]):
     async def _not_older_than(self, seconds: float, key: K) -> V:
         entry = self._entry(key)
         if self._now() - entry.read_at >= seconds:
-            async with entry.reading:
+            async with entry.lock:
                 if self._now() - entry.read_at >= seconds:
                     entry.value = await self._read(key)
                     entry.read_at = self._now()

@@ -34,7 +34,7 @@ class QueueHealth:
         """Return whether the ``queues`` move and, if there is one, the ``broker`` answers."""
         async with self._lock:
             if monotonic() >= self._expires:
-                probes = {"queues": self._queues_move()}
+                probes = {"queues": self._are_queues_moving()}
                 if self._broker_url is not None:
                     probes["broker"] = _broker_answers(self._broker_url)
                 results = await asyncio.gather(*probes.values())
@@ -42,7 +42,7 @@ class QueueHealth:
                 self._expires = monotonic() + _CACHE_SECONDS
             return self._sample
 
-    async def _queues_move(self) -> bool:
+    async def _are_queues_moving(self) -> bool:
         try:
             async with asyncio.timeout(_TIMEOUT_SECONDS):
                 statuses = await queue_status(self._database)

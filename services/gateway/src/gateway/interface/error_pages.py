@@ -36,7 +36,7 @@ def install(app: FastAPI) -> None:
         if problem.status == 404 and (address := _without_trailing_slash(request)):
             return RedirectResponse(address)
         is_page = _wants_page(request)
-        if not is_page and not _is_read_by_a_person(request):
+        if not is_page and not _is_for_browser(request):
             return errors.response(problem, request.scope)
         # an unexpected error has already left the middleware that sets the language
         with use_language(request.scope["state"].get("language") or language_of(request)):
@@ -73,7 +73,7 @@ def _wants_page(request: Request) -> bool:
     )
 
 
-def _is_read_by_a_person(request: Request) -> bool:
+def _is_for_browser(request: Request) -> bool:
     """The simulator's API also serves programs, whose English problems stay as they are."""
     if request.url.path.startswith("/simulator/"):
         return language_of(request) is not Language.ENGLISH

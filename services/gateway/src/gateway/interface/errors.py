@@ -160,7 +160,7 @@ def error_response(error: HandledError, scope: Scope) -> Problem:
 def install(app: FastAPI) -> None:
     """Install exception handlers that respond with problems."""
 
-    async def refuse(request: Request, error: Exception) -> Response:
+    async def handle_error(request: Request, error: Exception) -> Response:
         assert isinstance(error, HandledError)
         return response(error_response(error, request.scope), request.scope)
 
@@ -168,7 +168,7 @@ def install(app: FastAPI) -> None:
         return response(internal_error(), request.scope)
 
     for kind in get_args(HandledError):
-        app.add_exception_handler(kind, refuse)
+        app.add_exception_handler(kind, handle_error)
     app.add_exception_handler(Exception, break_down)
 
 

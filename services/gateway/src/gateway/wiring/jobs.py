@@ -29,7 +29,7 @@ from shared.security.addresses import AllowedHosts
 def build_jobs(resources: Resources) -> JobServices:
     settings, database, cache = resources.settings, resources.database, resources.cache
     open_models = partial(SqlLLMUnitOfWork, database, resources.ciphers)
-    open_setups = partial(open_llm_settings_unit_of_work, database, resources.ciphers)
+    open_llm_settings = partial(open_llm_settings_unit_of_work, database, resources.ciphers)
     open_jobs = partial(
         SqlJobUnitOfWork,
         database,
@@ -52,8 +52,8 @@ def build_jobs(resources: Resources) -> JobServices:
         job_looks=status_reader,
         job_watch=JobWatcher(status_reader, cache, resources.stopping),
         open_models=open_models,
-        llm_configs=LLMConfigs(open_setups, open_models, cache),
-        prompt_templates=PromptTemplates(open_setups),
-        agent_configs=AgentConfigs(open_setups),
+        llm_configs=LLMConfigs(open_llm_settings, open_models, cache),
+        prompt_templates=PromptTemplates(open_llm_settings),
+        agent_configs=AgentConfigs(open_llm_settings),
         dead_letters=DeadLetterService(database, REDRIVE_HANDLERS),
     )

@@ -24,7 +24,7 @@ class Channel(Protocol):
         """Check that the number is connected. Raises `SessionNotReady`."""
         ...
 
-    async def seen(self, send: OutgoingMessage) -> None:
+    async def mark_read(self, send: OutgoingMessage) -> None:
         """Send read receipts for the customer's messages."""
         ...
 
@@ -80,7 +80,7 @@ class SendRepository(Protocol):
         """Reserve a slot in the channel's rate limit and return the time until it is due."""
         ...
 
-    async def keep_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
+    async def save_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
         """Commit the reserved id before it is used. Return the stored id, which may be older."""
         ...
 

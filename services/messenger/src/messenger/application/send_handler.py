@@ -142,7 +142,7 @@ class SendHandler:
             await self._report_state(send, "working")
         if not send.is_broadcast:
             with suppress(SendRefused, SendUnknown):
-                await channel.seen(send)
+                await channel.mark_read(send)
         if not send.is_broadcast or send.capabilities.ban_risk:
             await self._show_typing(send, channel)
         if send.capabilities.may_reorder:
@@ -150,7 +150,7 @@ class SendHandler:
         if send.reserved_id is not None:
             return send.reserved_id
         native_id = await channel.reserve_id(send)
-        return await self.sends.keep_reserved_id(send, native_id) if native_id else None
+        return await self.sends.save_reserved_id(send, native_id) if native_id else None
 
     async def _await_previous(self, send: OutgoingMessage) -> None:
         """Wait briefly for the previous message's receipt, so that this one cannot overtake it."""
@@ -183,7 +183,7 @@ class SendHandler:
             with SEND_SECONDS.labels(send.channel_kind).time(), span:
                 native_id = await channel.send(send, reserved_id)
         except SendRefused as error:
-            if error.code == MEDIA_NOT_SUPPORTED and send.has_text_of_its_own:
+            if error.code == MEDIA_NOT_SUPPORTED and send.needs_caption:
                 # refused before any call to the provider
                 await self._call(claim, replace(send, media=None), channel, number, None, error)
                 return

@@ -106,7 +106,7 @@ class ChannelDirectory:
         if row["api_key_ciphertext"] is None:
             return ""
         cipher = self.keys.tenant(row["tenant_id"], bytes(row["wrapped_key"]))
-        return cipher.open(
+        return cipher.decrypt(
             bytes(row["api_key_ciphertext"]),
             table="channels",
             column="api_key_ciphertext",

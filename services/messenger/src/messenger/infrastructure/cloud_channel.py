@@ -48,7 +48,7 @@ class CloudChannel:
     async def ready(self) -> None:
         """Do nothing: there is no session, and only a send shows whether the account works."""
 
-    async def seen(self, send: OutgoingMessage) -> None:
+    async def mark_read(self, send: OutgoingMessage) -> None:
         if send.unread:
             await self._sender.mark_read(send.unread[0])
 

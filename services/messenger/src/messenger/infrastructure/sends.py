@@ -89,7 +89,7 @@ class SqlSendRepository:
         [(wait,)] = await statement.commit(self.database, send.tenant_id, values)
         return max(wait or timedelta(0), timedelta(0))
 
-    async def keep_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
+    async def save_reserved_id(self, send: OutgoingMessage, native_id: str) -> str:
         values = {"send": send.id, "native_id": native_id}
         [(stored_id,)] = await _SAVE_NATIVE_ID.commit(self.database, send.tenant_id, values)
         return str(stored_id)
@@ -107,7 +107,7 @@ class SqlSendRepository:
             if result.outcome in (SendState.CANCELLED, SendState.FAILED) and result.number is None:
                 # claim_send enqueued a new AI turn for the messages that the cancelled reply
                 # covered
-                tx.will_wake(Queue.CRM_TASKS)
+                tx.wake_on_commit(Queue.CRM_TASKS)
                 now = await database_now(tx.connection)
                 tx.record(_event(send, SendState(result.outcome), now, result.error_code))
                 if result.outcome == SendState.FAILED:
@@ -176,7 +176,7 @@ class SqlSendRepository:
             await report_undelivered(tx, send.id, at=at)
             task = {"task": claim.id, "generation": claim.generation, "lease": claim.lease_id}
             await tx.connection.execute(sql.FINISH_TASK, task)
-            tx.will_wake(claim.queue)
+            tx.wake_on_commit(claim.queue)
             await tx.commit()
         return True
 

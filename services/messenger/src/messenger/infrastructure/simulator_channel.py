@@ -57,7 +57,7 @@ class SimulatorChannel:
     async def ready(self) -> None:
         return None
 
-    async def seen(self, send: OutgoingMessage) -> None:
+    async def mark_read(self, send: OutgoingMessage) -> None:
         async with Transaction(self._database, self._tenant_id) as tx:
             chat = {"address": send.chat, "conversation": send.conversation_id}
             await tx.connection.execute(_MARK_READ, self._channel_params() | chat)

@@ -62,8 +62,8 @@ class WahaChannel:
         if not session.working:
             raise SessionNotReady(f"the session is {session.status}", status=session.status)
 
-    async def seen(self, send: OutgoingMessage) -> None:
-        await self._sender.seen(send.chat, send.unread)
+    async def mark_read(self, send: OutgoingMessage) -> None:
+        await self._sender.mark_read(send.chat, send.unread)
 
     async def typing(self, send: OutgoingMessage, *, on: bool) -> None:
         if on:

@@ -82,7 +82,7 @@ class InSandbox:
     async def _become(self, reference: str, state: SandboxState, paid: Money | None = None) -> None:
         payment = await self.payments.find(self.keys.tenant_id, self.keys.account_id, reference)
         assert payment is not None
-        await self.payments.become(payment, state, paid=paid)
+        await self.payments.set_state(payment, state, paid=paid)
 
     async def pay(self, reference: str, amount: int | None = None) -> None:
         await self._become(reference, SandboxState.PAID, rupiah(amount or 125_000))

@@ -83,7 +83,7 @@ async def test_an_order_is_paid_and_refunded_and_both_books_say_the_same(
         else:
             page = await sandbox.find(payment_env.tenant_id, account.id, payment.reference)
             assert page is not None
-            await sandbox.become(page, SandboxState.PAID, paid=page.amount)
+            await sandbox.set_state(page, SandboxState.PAID, paid=page.amount)
             headers, body = {}, f'{{"order_id":"{payment.reference}"}}'.encode()
         async with InboxWriter(payment_env.database) as inbox:
             await inbox.accept(

@@ -70,12 +70,12 @@ def test_templates_are_checked_when_they_are_written(
 
 def test_quiet_hours_go_over_midnight() -> None:
     quiet = QuietHours(time(21), time(8))
-    assert quiet.over_at(at(20, 59)) is None
-    assert quiet.over_at(at(21)) == at(8, day=11)
-    assert quiet.over_at(at(3)) == at(8)
-    assert quiet.over_at(at(8)) is None
-    assert QuietHours(time(12), time(13)).over_at(at(12, 30)) == at(13)
-    assert QuietHours(time(8), time(8)).over_at(at(8)) is None
+    assert quiet.end_after(at(20, 59)) is None
+    assert quiet.end_after(at(21)) == at(8, day=11)
+    assert quiet.end_after(at(3)) == at(8)
+    assert quiet.end_after(at(8)) is None
+    assert QuietHours(time(12), time(13)).end_after(at(12, 30)) == at(13)
+    assert QuietHours(time(8), time(8)).end_after(at(8)) is None
 
 
 def test_vip_rule_needs_either_threshold() -> None:

@@ -46,8 +46,8 @@ def test_a_breach_that_nobody_looked_at_is_not_lost_by_stopping() -> None:
 
 def test_changing_the_target_counts_the_elapsed_time() -> None:
     clock = SlaClock.start(8 * HOUR, NINE, HOURS)
-    assert clock.aim(4 * HOUR, NINE + HOUR, HOURS).due_at == NINE + 4 * HOUR
-    assert clock.aim(HOUR, NINE + 3 * HOUR, HOURS).due_at == NINE + 3 * HOUR
+    assert clock.with_target(4 * HOUR, NINE + HOUR, HOURS).due_at == NINE + 4 * HOUR
+    assert clock.with_target(HOUR, NINE + 3 * HOUR, HOURS).due_at == NINE + 3 * HOUR
 
 
 pauses = st.lists(

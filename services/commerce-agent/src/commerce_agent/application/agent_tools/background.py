@@ -44,12 +44,12 @@ def describe_background(
         customer=(name,) if name else (), orders=tuple(map(order_results.order_fact, orders))
     )
     known |= _decisions(orders, returns)
-    lookups, room = [], _MAX_LOOKUPS_LENGTH
+    lookups, space = [], _MAX_LOOKUPS_LENGTH
     for each in background.lookups:
         known |= each.known
-        if each.shown and (length := len(as_result(each.shown))) <= room:
+        if each.shown and (length := len(as_result(each.shown))) <= space:
             lookups.append(each.shown)
-            room -= length
+            space -= length
     data = {
         "customer_name": name,
         "their_orders": [_order(context, each, returns) for each in orders],

@@ -60,13 +60,13 @@ class CatalogueTools:
         found = await self.search.search(
             context.tenant_id, query, category=category, limit=MAX_PRODUCTS
         )
-        rows = await at_their_prices(context, self.price_lists, found.products[:MAX_PRODUCTS])
+        rows = await with_customer_prices(context, self.price_lists, found.products[:MAX_PRODUCTS])
         interest = Interest.of(query, context.said)
         data: dict[str, Any] = {
             "products": [
-                _product_data(context, row, interest, in_focus=place < _MAX_IN_FOCUS)
+                _product_data(context, row, interest, in_focus=position < _MAX_IN_FOCUS)
                 | {"category": row.category, "description": _cut(row, _MAX_SUMMARY_LENGTH)}
-                for place, row in enumerate(rows)
+                for position, row in enumerate(rows)
             ],
             "total": found.total,
         }
@@ -82,7 +82,7 @@ class CatalogueTools:
             whole = for_sale(await self.products.get_many(context.tenant_id, [r.id for r in rows]))
             if sum(len(each.variants) for each in whole) > sum(len(r.variants) for r in rows):
                 data["left_out"] = "variants outside the budget; get_product_details has all"
-                rows = await at_their_prices(context, self.price_lists, whole)
+                rows = await with_customer_prices(context, self.price_lists, whole)
         return _outcome(context, data, rows)
 
     async def get_product_details(self, context: AgentContext, *, product: str) -> ToolOutcome:
@@ -121,8 +121,8 @@ class CatalogueTools:
         if self.stock_requests is not None:
 
             def recorded(will_notify: bool) -> ToolOutcome:
-                told = {"will_notify": True} if will_notify else _WILL_NOT_NOTIFY
-                return replace(outcome, result=as_result(data | {"recorded": True} | told))
+                notify_data = {"will_notify": True} if will_notify else _WILL_NOT_NOTIFY
+                return replace(outcome, result=as_result(data | {"recorded": True} | notify_data))
 
             with suppress(RecipientOptedOut):
                 await self.stock_requests.record(
@@ -152,12 +152,12 @@ class CatalogueTools:
     async def _row(self, context: AgentContext, product: str) -> ProductRow:
         handle = context.handles.get(product)
         rows = await self.products.get_many(context.tenant_id, [handle.product_id])
-        if not (offered := await at_their_prices(context, self.price_lists, for_sale(rows))):
+        if not (offered := await with_customer_prices(context, self.price_lists, for_sale(rows))):
             raise NotForSale
         return offered[0]
 
 
-async def at_their_prices(
+async def with_customer_prices(
     context: AgentContext, price_lists: PriceListService | None, rows: Sequence[ProductRow]
 ) -> Sequence[ProductRow]:
     """Return products at the prices of the conversation's customer."""
@@ -196,9 +196,9 @@ def _product_data(
     }
 
 
-def _cut(row: ProductRow, longest: int) -> str:
+def _cut(row: ProductRow, max_length: int) -> str:
     text = row.description
-    return text if len(text) <= longest else text[:longest].rsplit(" ", 1)[0] + " …"
+    return text if len(text) <= max_length else text[:max_length].rsplit(" ", 1)[0] + " …"
 
 
 def _terms(context: AgentContext, row: ProductRow) -> str:

@@ -121,22 +121,22 @@ def _may_answer(recap: PendingRecap, messages: Sequence[CustomerMessageStep]) ->
 
 
 def _is_open(
-    asked: PendingRecap, history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]
+    asked: PendingRecap, history: Sequence[HistoryMessage], incoming: Sequence[CustomerMessageStep]
 ) -> bool:
     """Check that the messages answer the recap, or a later question whether to order."""
-    return replies_to_recap(asked, heard) or (
-        shop_questions.asks_to_order(_last_reply(history, heard))
-        and _may_answer(asked, [replace(each, reply_to=None) for each in heard])
+    return replies_to_recap(asked, incoming) or (
+        shop_questions.asks_to_order(_last_reply(history, incoming))
+        and _may_answer(asked, [replace(each, reply_to=None) for each in incoming])
         and _from_recap(asked, history) is not None
     )
 
 
-def _last_reply(history: Sequence[HistoryMessage], heard: Sequence[CustomerMessageStep]) -> str:
+def _last_reply(history: Sequence[HistoryMessage], incoming: Sequence[CustomerMessageStep]) -> str:
     """Return the shop's last reply, if the messages were written after it and quote no other."""
     messages = [each for each in reversed(history) if each.by != "platform"]
     parts = list(takewhile(lambda each: each.by != "customer", messages))
     reply = "\n".join(each.text for each in reversed(parts) if _is_part(each, parts[0]))
-    for each in heard if parts else ():
+    for each in incoming if parts else ():
         quote = quoted_text(each.text).rsplit(" ", 1)[0]  # its last word may be cut off
         if each.at <= parts[0].at or (each.reply_to and not consent.is_quote(quote, reply)):
             return ""
@@ -200,14 +200,14 @@ class ProposedConsent:
             AnswersSomethingElse: it may be a yes, so the customer is to be asked again.
             NotAgreed: any other reason; the message tells the model what to do instead.
         """
-        text, heard, history = context.said, context.heard, context.history
+        text, incoming, history = context.said, context.heard, context.history
         _require_no_veto(context, asked, quote)
         terms = (asked.question.recap.code, asked.delivery, asked.address)
-        is_open = _is_open(asked, history, heard)
-        if not is_open and not (_may_answer(asked, heard) and _from_recap(asked, history)):
+        is_open = _is_open(asked, history, incoming)
+        if not is_open and not (_may_answer(asked, incoming) and _from_recap(asked, history)):
             raise AnswersSomethingElse
-        is_for_order = is_open or returns_to_recap(asked, history, heard)
-        is_elsewhere = shop_questions.changes_subject(_last_reply(history, heard))
+        is_for_order = is_open or returns_to_recap(asked, history, incoming)
+        is_elsewhere = shop_questions.changes_subject(_last_reply(history, incoming))
         if not is_open and is_elsewhere and agrees(text, *terms):
             raise AnswersSomethingElse
         recap, since = _from_recap(asked, history) or ("", "")
@@ -216,8 +216,8 @@ class ProposedConsent:
             raise NotAgreed(
                 "Not placed: this is not a yes to the recap as it stands. Answer what they said."
             )
-        readings = (text, without_method(text, asked.payment_method))  # "link" is a method too
-        is_known = any(consent.agrees_with_details(each, *terms) for each in readings)
+        candidates = (text, without_method(text, asked.payment_method))  # "link" is a method too
+        is_known = any(consent.agrees_with_details(each, *terms) for each in candidates)
         if verdict is Consent.YES or (is_known and is_for_order):
             return ", ".join(
                 each

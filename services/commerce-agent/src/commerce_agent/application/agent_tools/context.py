@@ -118,7 +118,7 @@ class ToolOutcome:
 class EffectFactory(Protocol):
     """Builds a tool call's `Effect` from a function that describes its outcome."""
 
-    def __call__(self, tell: Callable[[T], ToolOutcome], /) -> Effect[T]: ...
+    def __call__(self, describe: Callable[[T], ToolOutcome], /) -> Effect[T]: ...
 
 
 ToolExecutor: TypeAlias = Callable[..., Awaitable[ToolOutcome | None]]

@@ -82,7 +82,7 @@ def service_question(
 ) -> ToolOutcome:
     """Build the result that asks for a courier. It is an error only if ``requested`` fits none."""
     text, rates = texts.offer_text(offer, context.language, asks=True), _rates(context, offer)
-    outcome = _refusal(context, error.code, text, order, is_question=not requested, rates=rates)
+    outcome = _failure(context, error.code, text, order, is_question=not requested, rates=rates)
     withdrawn = Block(name=SHIPPING_BLOCK, text="")  # an estimate made earlier in this turn
     return replace(outcome, blocks=(*outcome.blocks, withdrawn), known=outcome.known | _fees(offer))
 
@@ -103,17 +103,17 @@ def problem(context: AgentContext, error: DomainError, order: Order | None) -> T
         text = texts.outside_text(named, language, has_pick_up=context.shipping.pick_up)
     else:
         return ToolOutcome(result=error_result(error.code, error.message))
-    return _refusal(context, error.code, text, order, is_question=isinstance(error, PlaceUnclear))
+    return _failure(context, error.code, text, order, is_question=isinstance(error, PlaceUnclear))
 
 
 def time_unclear(context: AgentContext, order: Order) -> ToolOutcome:
     text = texts.time_question("time_unclear", None, context.language)
-    return _refusal(context, "time_unclear", text, order)
+    return _failure(context, "time_unclear", text, order)
 
 
 def staff_asked(context: AgentContext, error: DomainError, order: Order | None) -> ToolOutcome:
     text = texts.staff_asked_text(context.language)
-    return _refusal(context, error.code, text, order, advice=_STAFF_ASKED)
+    return _failure(context, error.code, text, order, advice=_STAFF_ASKED)
 
 
 def tracked(context: AgentContext, lookup: ToolOutcome, tracking: Tracking | None) -> ToolOutcome:
@@ -135,7 +135,7 @@ def not_sent(context: AgentContext, order: Order, lookup: ToolOutcome) -> ToolOu
     return replace(lookup, result=as_result(result), blocks=(block,))
 
 
-def _refusal(
+def _failure(
     context: AgentContext,
     code: str,
     text: str,

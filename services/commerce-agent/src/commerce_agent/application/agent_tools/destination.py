@@ -81,13 +81,13 @@ class DeliveryResolver:
         is_pick_up = before is not None and before.method is DeliveryMethod.PICK_UP
         if method is None and address is None and is_pick_up:
             return before
-        place = await self.places.latest(context.tenant_id, context.conversation_id)
-        if method is None and address is None and before is None and place is None:
+        shared = await self.places.latest(context.tenant_id, context.conversation_id)
+        if method is None and address is None and before is None and shared is None:
             return None
         text = validate_free_text(context, address) if address else old
         if address and context.delivery.needs_place:
             text = complete_address(old, text)
-        point = await self._point(place)
+        point = await self._point(shared)
         if (
             point is not None
             and before
@@ -97,15 +97,15 @@ class DeliveryResolver:
             point = None  # the pin belongs to the previous address
         elif point is None and before and text == old:
             point = before.location  # it may come from an earlier order
-        text = text or await self._profile_address(context) or _pin_label(context, place)
+        text = text or await self._profile_address(context) or _pin_label(context, shared)
         if not text:
             raise OrderIncomplete(
                 "the customer has not given a delivery address", missing="address"
             )
         return Delivery(method=DeliveryMethod.SHIPPING, address=text, location=point)
 
-    async def _point(self, place: SharedLocation | None) -> Location | None:
-        point = place.location if place else None
+    async def _point(self, shared: SharedLocation | None) -> Location | None:
+        point = shared.location if shared else None
         return await self.map_links.follow(point) if isinstance(point, ShortLink) else point
 
     async def _profile_address(self, context: AgentContext) -> str:
@@ -113,12 +113,12 @@ class DeliveryResolver:
         return customer.address or ""
 
 
-def _pin_label(context: AgentContext, place: SharedLocation | None) -> str:
+def _pin_label(context: AgentContext, shared: SharedLocation | None) -> str:
     """Return the label for a pin that has no address."""
-    if place is None or isinstance(place.location, ShortLink):
+    if shared is None or isinstance(shared.location, ShortLink):
         return ""
-    harmless = is_harmless(place.name, context.written, currency=context.currency)
-    return place.name if place.name and harmless else point_text(context.language)
+    harmless = is_harmless(shared.name, context.written, currency=context.currency)
+    return shared.name if shared.name and harmless else point_text(context.language)
 
 
 def _is_same_address(new: str, old: str) -> bool:

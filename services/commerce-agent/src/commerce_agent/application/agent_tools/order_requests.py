@@ -162,8 +162,8 @@ class OrderRequestTools:
         returns: Sequence[Return],
         photos: Sequence[MessageId],
     ) -> None:
-        with_room = (e for e in returns if e.status.is_open and len(e.photo_ids) < MAX_PHOTOS)
-        latest = {e.order_id: e.id for e in sorted(with_room, key=lambda e: e.created_at)}
+        with_space = (e for e in returns if e.status.is_open and len(e.photo_ids) < MAX_PHOTOS)
+        latest = {e.order_id: e.id for e in sorted(with_space, key=lambda e: e.created_at)}
         if not (latest and photos):
             raise NothingToReturn
         target = await self._order(context, number, lambda each: each.id in latest)
@@ -186,24 +186,24 @@ class OrderRequestTools:
             context.handles.show_order(each.id, str(each.number))
         if number is not None:
             return await self.customer_orders.find(context, number)
-        fitting = [each for each in placed if fits(each)]
-        if len(fitting) > 1:
-            raise OrderUnclear(orders=[each.number for each in fitting])
-        if not fitting:
+        matching = [each for each in placed if fits(each)]
+        if len(matching) > 1:
+            raise OrderUnclear(orders=[each.number for each in matching])
+        if not matching:
             raise NoOrder("None of their latest orders fits. See get_order_status, or hand over.")
-        return fitting[0]
+        return matching[0]
 
     async def _with_address(
         self, context: AgentContext, order: Order, request: CorrectionRequest, address: str
     ) -> CorrectionRequest:
         """Set the address. An earlier pin of the chat is left out: it may be another parcel's."""
-        place = await self.destinations.find(context, order.delivery, method=None, address=address)
-        assert place is not None
+        found = await self.destinations.find(context, order.delivery, method=None, address=address)
+        assert found is not None
         has_new_pin = any(e.content_type == "location" for e in context.heard)
-        is_own_pin = order.delivery is not None and place.location == order.delivery.location
+        is_own_pin = order.delivery is not None and found.location == order.delivery.location
         keeps_pin = is_own_pin or has_new_pin or find_map_link(context.said) is not None
         return replace(
-            request, address=place.address, location=place.location if keeps_pin else None
+            request, address=found.address, location=found.location if keeps_pin else None
         )
 
     async def _change(self, context: AgentContext, order: Order, item: WantedChange) -> ItemChange:

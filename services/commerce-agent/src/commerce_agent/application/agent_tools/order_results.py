@@ -184,13 +184,13 @@ def _payment_data(shown: OrderPreview) -> dict[str, Any]:
     return {"payment_refused": ": ".join(refused)} if refused else {}
 
 
-def recap_after_refusal(
+def recap_after_error(
     context: AgentContext, error: DomainError, shown: OrderPreview
 ) -> ToolOutcome:
     """Build the result of a rejected confirmation, with a recap that asks again."""
     outcome = recap(context, shown)
-    refusal = error_result(error.code, error.detail, block=outcome.blocks[0].mark)
-    return replace(outcome, result=refusal)
+    rejection = error_result(error.code, error.detail, block=outcome.blocks[0].mark)
+    return replace(outcome, result=rejection)
 
 
 def placed(context: AgentContext, order: Order) -> ToolOutcome:
@@ -311,11 +311,11 @@ def _outcome(
 
 def _fact(context: AgentContext, order: Order) -> OrderFact:
     """Describe an order for the reply check, with what its basket lacks for free shipping."""
-    fact, lacking = order_fact(order), _until_free_shipping(context, order)
-    if lacking is None:
+    fact, shortfall = order_fact(order), _until_free_shipping(context, order)
+    if shortfall is None:
         return fact
-    role = AmountRole.OTHER if lacking.amount else AmountRole.SHIPPING
-    return replace(fact, amounts=(*fact.amounts, AmountFact(role, lacking.amount)))
+    role = AmountRole.OTHER if shortfall.amount else AmountRole.SHIPPING
+    return replace(fact, amounts=(*fact.amounts, AmountFact(role, shortfall.amount)))
 
 
 def _until_free_shipping(context: AgentContext, order: Order) -> Money | None:
@@ -361,22 +361,22 @@ def order_data(context: AgentContext, order: Order) -> dict[str, Any]:
         ]
     if order.shown is not None:
         card["total"] = format_money(order.total, context.language)
-        if notice := voucher_notice(order, "en"):
-            card["voucher_not_applied"] = notice
+        if note := voucher_notice(order, "en"):
+            card["voucher_not_applied"] = note
     if voucher := order.adjustments.voucher:
         card["voucher"] = voucher.code
-    if (lacking := _until_free_shipping(context, order)) is not None:
+    if (shortfall := _until_free_shipping(context, order)) is not None:
         card["until_free_shipping"] = (
-            format_money(lacking, context.language) if lacking.amount else 0
+            format_money(shortfall, context.language) if shortfall.amount else 0
         )
-    if (place := order.delivery) is not None:
-        card["delivery"] = {"method": place.method.value, "address": place.address}
-        if place.recipient_name:
-            card["delivery"]["recipient"] = place.recipient_name
-        if place.sender_name:
-            card["delivery"]["sender"] = place.sender_name
-        if place.scheduled_for is not None:
-            card["delivery"]["time"] = time_text(place.scheduled_for, context.language)
+    if (delivery := order.delivery) is not None:
+        card["delivery"] = {"method": delivery.method.value, "address": delivery.address}
+        if delivery.recipient_name:
+            card["delivery"]["recipient"] = delivery.recipient_name
+        if delivery.sender_name:
+            card["delivery"]["sender"] = delivery.sender_name
+        if delivery.scheduled_for is not None:
+            card["delivery"]["time"] = time_text(delivery.scheduled_for, context.language)
     if order.note:
         card["note"] = order.note
     return card

@@ -200,8 +200,8 @@ class OrderTools:
                 context.tenant_id, draft.id, destination, note=note, fence=context.effect()
             )
         if voucher:
-            if refusal := await self._vouchers.set_code(context, draft, voucher):
-                return refusal
+            if error := await self._vouchers.set_code(context, draft, voucher):
+                return error
             if destination is None:  # show the discount now; the recap needs the delivery
                 return order_results.basket(context, await self._draft(context))
         if details.is_time_unclear:
@@ -228,11 +228,11 @@ class OrderTools:
         if not order.is_open:
             raise OrderNotOpen(status=order.status.value)
         try:
-            wish = details = ""
+            customer_note = details = ""
             if context.agreed is None:
-                wish = _wish(context, note or "")
+                customer_note = _customer_note(context, note or "")
                 details = await self.consent.verify(context, asked, order, consent)
-            time = time_in(context, order, details) or time_in(context, order, wish)
+            time = time_in(context, order, details) or time_in(context, order, customer_note)
             if time and not fits_recap(context, order, time):
                 return await self.quote_total(context, time=time.isoformat())
             is_requoted = _was_only_quoted_again(context, asked, order)
@@ -242,7 +242,7 @@ class OrderTools:
                 order.recap if is_requoted else asked.question.recap,
                 in_chat=True,
                 asked_in=asked.reply_id if is_requoted else None,
-                note=wish or details,
+                note=customer_note or details,
                 effect=context.change(partial(order_results.placed, context)),
                 scheduled_for=time,
             )
@@ -252,7 +252,7 @@ class OrderTools:
             if line := plain_yes_line(context, asked, order):
                 result = error_result(error.code, error.detail, block=line.mark)
                 return ToolOutcome(result=result, blocks=(line,))
-            ask_again = partial(order_results.recap_after_refusal, context, error)
+            ask_again = partial(order_results.recap_after_error, context, error)
             return await self._show(context, order.id, to_outcome=ask_again)
         except (RecapOutdated, VoucherRefused, BelowMinimum):
             return await self._show(context, order.id)
@@ -334,7 +334,7 @@ def _require_customer_may_cancel(order: Order) -> None:
         raise OnlyStaffCancel
 
 
-def _wish(context: AgentContext, note: str) -> str:
+def _customer_note(context: AgentContext, note: str) -> str:
     """Return a note that came with a yes, unless it is the yes itself. Raises `UnsafeFreeText`."""
     is_yes = not unknown_words(note) or is_quote(context.said, note)
     return "" if is_yes else validate_free_text(context, note)

@@ -22,7 +22,7 @@ from commerce_agent.application.services.payments.payment_service import (
     NoPaymentAccount,
     PaymentService,
 )
-from commerce_agent.application.services.payments.proof_filing import take_claim
+from commerce_agent.application.services.payments.proof_filing import file_claimed
 from commerce_agent.application.services.payments.status_sync import PaymentConflict
 from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.payment import Payment
@@ -109,7 +109,7 @@ class PaymentTools:
         if (instructions := _instructions(context, target)) is not None:
             amount = format_money(target.due_now, context.language)
             data: dict[str, object] = {"payment": target.payment_method, "amount": amount}
-            return _with_way(context, target, data, instructions)
+            return _with_instructions(context, target, data, instructions)
         try:
             payment = await self.payments.start(
                 context.tenant_id, target.id, effect=context.effect()
@@ -118,7 +118,7 @@ class PaymentTools:
             await self.payments.ask_staff_to_collect(
                 context.tenant_id, target.id, context.conversation_id, effect=context.effect()
             )
-            outcome = _without_way(context, target, {}, staff_will_help_line(context.language))
+            outcome = _cannot_pay(context, target, {}, staff_will_help_line(context.language))
             result = error_result(error.code, _NO_LINK_NOTE, block=_mark(target))
             return replace(outcome, result=result, facts=(STAFF_NOTIFIED,))
         except (ProviderUnavailable, PaymentConflict, ProviderRefused, AccountRefused) as error:
@@ -190,17 +190,17 @@ class PaymentTools:
         offer = PaymentOffer(settings=settings, alternatives=tuple(methods))
         text = fallback_text(order, offer, context.language, is_outage=is_outage)
         data: dict[str, object] = {"payment": error.code, "note": _FALLBACK_NOTE}
-        outcome = _without_way(context, order, data, text)
+        outcome = _cannot_pay(context, order, data, text)
         return outcome if methods else replace(outcome, facts=(STAFF_NOTIFIED,))
 
     async def _file_claim(self, context: AgentContext) -> list[Order] | None:
-        """Hand staff the file that came with the customer's words. Returns as `take_claim`."""
+        """Hand staff the file that came with the customer's words. Returns as `file_claimed`."""
         previous = [each.text for each in context.history if each.by == "customer"][-1:]
         if not any(map(describes_file, (*previous, *(each.text for each in context.heard)))):
             return None
-        said_in = [each.message_id for each in context.heard]
+        sources = [each.message_id for each in context.heard]
         async with self.payments.uow(context.tenant_id, context.effect()) as uow:
-            ids = await take_claim(uow, context.customer_id, context.conversation_id, said_in)
+            ids = await file_claimed(uow, context.customer_id, context.conversation_id, sources)
             orders = None if ids is None else [await uow.orders.get(each) for each in ids]
             await uow.commit()
         return orders
@@ -226,28 +226,28 @@ def _confirmation(context: AgentContext, order: Order, steps: str = "") -> str:
     return placed_text(order, language, timezone=zone, now=context.now, steps=steps)
 
 
-def _with_way(
+def _with_instructions(
     context: AgentContext,
     order: Order,
     data: dict[str, object],
-    way: PaymentInstructions,
+    instructions: PaymentInstructions,
     *,
-    notice: str = "",
+    note: str = "",
     url: str = "",
 ) -> ToolOutcome:
     """Say how to pay: within the order's confirmation if that is still to be sent."""
     if unsent := unsent_confirmation(context, order):
-        text = _confirmation(context, order, f"{notice}\n{way.steps}".strip())
+        text = _confirmation(context, order, f"{note}\n{instructions.steps}".strip())
         block, data = replace(unsent, text=text), data | {"note": _PLACED_NOTE}
     else:  # a file that is being checked comes first, so that nobody who has paid pays again
         checking = proof_text([order], context.language) if order.proof_at else ""
-        text = "\n\n".join(filter(None, (checking, notice, way.text)))
+        text = "\n\n".join(filter(None, (checking, note, instructions.text)))
         block = Block(name=f"payment {order.number}", text=text)
     outcome = _outcome(context, order, data, block, state=ConversationState.PAYMENT, url=url)
-    return replace(outcome, images=(way.image,) if way.image else ())
+    return replace(outcome, images=(instructions.image,) if instructions.image else ())
 
 
-def _without_way(
+def _cannot_pay(
     context: AgentContext, order: Order, data: dict[str, object], text: str
 ) -> ToolOutcome:
     """Say why the order cannot be paid now: after its confirmation if that is still to be sent."""
@@ -261,12 +261,12 @@ def _link(context: AgentContext, order: Order, payment: Payment) -> ToolOutcome:
     closes_at = clock_text(payment.closes_at, timezone=context.timezone, now=context.now)
     method = order.payment_method
     has_no_code = method and method.has_provider_code and payment.code_method is None
-    return _with_way(
+    return _with_instructions(
         context,
         order,
         {"amount": format_money(payment.amount, context.language), "closes_at": closes_at},
         _how_to_pay(context, order, payment),
-        notice=unavailable_line(method, context.language) if has_no_code else "",
+        note=unavailable_line(method, context.language) if has_no_code else "",
         url=payment.url,
     )
 

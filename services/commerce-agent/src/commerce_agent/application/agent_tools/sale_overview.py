@@ -10,9 +10,9 @@ from typing import Final
 from commerce_agent.application.agent_tools import order_results
 from commerce_agent.application.agent_tools.background import describe_background
 from commerce_agent.application.agent_tools.catalogue import (
-    at_their_prices,
     by_interest,
     describe_products,
+    with_customer_prices,
 )
 from commerce_agent.application.agent_tools.context import AgentContext, ToolOutcome, as_result
 from commerce_agent.application.agent_tools.customer_orders import CustomerOrders, NoOrder
@@ -85,5 +85,5 @@ class SaleOverview:
         )
         kept = {row.id for row in by_interest(rows, interest)[:MAX_EARLIER_PRODUCTS]}
         rows = [row for row in rows if row.id in kept]
-        offered = await at_their_prices(context, self.price_lists, rows)
+        offered = await with_customer_prices(context, self.price_lists, rows)
         return describe_products(context, offered, interest)

@@ -8,7 +8,7 @@ from typing import Any, Final
 from commerce_agent.application.agent_tools.context import AgentContext
 from commerce_agent.application.agent_tools.prices import MAX_PRICES, price_data
 from commerce_agent.application.queries.product_queries import ProductRow, VariantRow
-from commerce_agent.domain.services.search.query_terms import pieces_of
+from commerce_agent.domain.services.search.query_terms import segments_of
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.ids import VariantId
 
@@ -18,7 +18,7 @@ _MAX_CODES: Final = 60
 _NO_COUNT: Final = {"id": "selalu ada", "en": "plenty"}
 """The stock of what is made to order, in words that a reply can quote."""
 
-_Places = Mapping[VariantId, tuple[str, ...]]
+_Coords = Mapping[VariantId, tuple[str, ...]]
 """Each variant's value on every axis."""
 
 
@@ -63,7 +63,7 @@ def variants_data(
     if interest is None or len(ids) <= MAX_ROWS:
         _, codes = context.handles.show(row.id, ids)
         return {"variants": [_row(context, codes[each.id], each) for each in row.variants]}
-    names, places = _axes(row)
+    names, coords = _axes(row)
     listed = interest.among(row.variants)
     with_codes = len(names) == 1 or (with_codes and len(ids) <= _MAX_CODES)
     if not with_codes:  # a conversation keeps few codes, and they follow the catalogue's order
@@ -71,17 +71,17 @@ def variants_data(
     _, codes = context.handles.show(row.id, ids)
     data: dict[str, Any] = {}
     if len(names) > 1:
-        columns = zip(names, zip(*places.values(), strict=True), strict=True)
+        columns = zip(names, zip(*coords.values(), strict=True), strict=True)
         data["axes"] = {name: list(dict.fromkeys(values)) for name, values in columns}
-    data |= _prices(context, row.variants, places)
-    data["sold_out"] = _named([each for each in row.variants if not each.in_stock], places)
+    data |= _prices(context, row.variants, coords)
+    data["sold_out"] = _named([each for each in row.variants if not each.in_stock], coords)
     data["variants"] = [_row(context, codes[each.id], each) for each in listed]
     if with_codes:
         groups = defaultdict(list)
-        for key, (first, *rest) in places.items():
+        for key, (first, *rest) in coords.items():
             groups[first].append(f"{' '.join(rest)}={codes[key]}".lstrip("="))
         data["codes"] = {first: ", ".join(each) for first, each in groups.items()}
-    data["more"] = f"{len(listed)} of {len(places)} variants in rows; get_product_details has all"
+    data["more"] = f"{len(listed)} of {len(coords)} variants in rows; get_product_details has all"
     return data
 
 
@@ -102,7 +102,7 @@ def _row(context: AgentContext, code: str, variant: VariantRow) -> dict[str, Any
     }
 
 
-def _axes(row: ProductRow) -> tuple[Sequence[str], _Places]:
+def _axes(row: ProductRow) -> tuple[Sequence[str], _Coords]:
     """Find the axes that tell all variants apart: the owner's, or attributes, or parts of names."""
     variants = row.variants
     names = [axis.name for axis in row.axes] or [
@@ -110,18 +110,18 @@ def _axes(row: ProductRow) -> tuple[Sequence[str], _Places]:
         for name in variants[0].attributes
         if len({each.attributes.get(name) for each in variants}) > 1
     ]
-    places = {v.id: tuple(v.attributes.get(name, "") for name in names) for v in variants}
+    coords = {v.id: tuple(v.attributes.get(name, "") for name in names) for v in variants}
     if not names:
-        places = {v.id: tuple(v.name.split(" / ")) for v in variants}
-        names = [f"choice {number + 1}" for number in range(len(places[variants[0].id]))]
-    complete = {each for each in places.values() if len(each) == len(names) and all(each)}
+        coords = {v.id: tuple(v.name.split(" / ")) for v in variants}
+        names = [f"choice {number + 1}" for number in range(len(coords[variants[0].id]))]
+    complete = {each for each in coords.values() if len(each) == len(names) and all(each)}
     if len(names) > 1 and len(complete) == len(variants):
-        return names, places
-    return ["variant"], {v.id: (v.name or " ".join(places[v.id]) or v.sku,) for v in variants}
+        return names, coords
+    return ["variant"], {v.id: (v.name or " ".join(coords[v.id]) or v.sku,) for v in variants}
 
 
 def _prices(
-    context: AgentContext, variants: Sequence[VariantRow], places: _Places
+    context: AgentContext, variants: Sequence[VariantRow], coords: _Coords
 ) -> dict[str, Any]:
     """State the one price, or the range and, if there are few prices, whose each is."""
     groups = defaultdict(list)
@@ -135,22 +135,22 @@ def _prices(
     data: dict[str, Any] = {"price": " - ".join(ends)}
     if len(groups) <= MAX_PRICES:
         data["prices"] = [
-            *({"for": _named(each, places), **price_data(context, each[0])} for each in others),
+            *({"for": _named(each, coords), **price_data(context, each[0])} for each in others),
             {"for": "the rest", **price_data(context, usual[0])},
         ]
     return data
 
 
-def _named(variants: Sequence[VariantRow], places: _Places) -> list[str]:
+def _named(variants: Sequence[VariantRow], coords: _Coords) -> list[str]:
     """Name some variants. An axis value stands for its variants if all of them are meant."""
     meant = {each.id for each in variants}
-    others = {each for key, place in places.items() if key not in meant for each in place}
+    others = {each for key, values in coords.items() if key not in meant for each in values}
     names = (
-        next((value for value in places[v.id] if value not in others), " / ".join(places[v.id]))
+        next((value for value in coords[v.id] if value not in others), " / ".join(coords[v.id]))
         for v in variants
     )
     return list(dict.fromkeys(names))
 
 
 def _words(text: str) -> frozenset[str]:
-    return frozenset(pieces_of(text.casefold()))
+    return frozenset(segments_of(text.casefold()))

@@ -66,7 +66,7 @@ class VoucherTools:
         try:
             await self.adjustments.apply_customer_code(tenant_id, draft.id, code, fence=fence)
         except (VoucherNotFound, VoucherRefused, TooManyWrongCodes) as error:
-            return _refusal(context, code, error)
+            return _failure(context, code, error)
         return None
 
 
@@ -141,7 +141,7 @@ def _code_facts(code: str) -> tuple[Fact, ...]:
     return Fact(FactKind.ORDER_NUMBER, code.lower()), Fact(FactKind.PRODUCT_CODE, code.lower())
 
 
-def _refusal(context: AgentContext, code: str, error: DomainError) -> ToolOutcome:
+def _failure(context: AgentContext, code: str, error: DomainError) -> ToolOutcome:
     amounts = error.data if isinstance(error, BelowMinimumSpend) else {}
     shown = {name: money_text(context, value) for name, value in amounts.items()}
     return ToolOutcome(

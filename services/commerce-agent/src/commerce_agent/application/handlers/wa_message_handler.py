@@ -25,7 +25,7 @@ from commerce_agent.application.services.inbound.customer_messages import Custom
 from commerce_agent.application.services.inbound.message_changes import MessageChanges
 from commerce_agent.application.services.inbound.number_state import (
     apply_account_event,
-    follow_delivery,
+    clear_problem_if_sent,
     follow_messaging_limit,
 )
 from commerce_agent.application.services.inbound.outgoing_echoes import OutgoingMessageIngestor
@@ -244,7 +244,7 @@ class WAMessageHandler:
         if is_real_chat and await uow.alert_phones.includes(addresses):
             return ignored("alert_phone")
         if isinstance(event, StatusEvent):
-            await follow_delivery(uow, channel, event)
+            await clear_problem_if_sent(uow, channel, event)
         match event:
             case MessageEvent():
                 return await self.own.take(uow, channel, arrival, event, addresses)
@@ -314,7 +314,7 @@ def _accepted_secrets(secrets: ChannelSecrets, channel: Channel) -> set[str]:
     accepted = {secrets.webhook_secret(channel)}
     if channel.previous_webhook_secret_ciphertext is not None:
         accepted.add(
-            secrets.cipher.open(
+            secrets.cipher.decrypt(
                 channel.previous_webhook_secret_ciphertext,
                 table="channels",
                 column=PREVIOUS_WEBHOOK_SECRET,

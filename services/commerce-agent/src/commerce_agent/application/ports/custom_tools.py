@@ -31,7 +31,7 @@ class ToolResponse:
 
 
 class ToolEndpoints(Protocol):
-    def refusal(self, url: str) -> str | None:
+    def rejection_reason(self, url: str) -> str | None:
         """Explain why a URL will never be called, where that is clear without resolving it."""
         ...
 

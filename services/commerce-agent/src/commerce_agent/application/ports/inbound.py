@@ -117,11 +117,11 @@ class OutOfOrderEvent:
 class OutOfOrderEventStore(Protocol):
     """Events of one tenant that wait for their message."""
 
-    async def alone(self, channel_id: ChannelId, native_id: str) -> None:
+    async def lock(self, channel_id: ChannelId, native_id: str) -> None:
         """Lock this message id until the transaction ends, so that no concurrent `take` runs."""
         ...
 
-    async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
+    async def add(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
         """Store an event until its message arrives.
 
         The last one per kind and chat wins; of acks, the highest.
@@ -129,7 +129,7 @@ class OutOfOrderEventStore(Protocol):
         ...
 
     async def take(self, channel_id: ChannelId, native_id: str) -> list[OutOfOrderEvent]:
-        """Remove and return a message's waiting events, excluding concurrent `alone` calls."""
+        """Remove and return a message's waiting events, excluding concurrent `lock` calls."""
         ...
 
     async def forget(self, channel_id: ChannelId, *, older_than: timedelta) -> None:

@@ -169,7 +169,7 @@ class MessageRow:
     reply_to: str | None
     """WhatsApp id of the message quoted or reacted to."""
     reply_id: ReplyId | None
-    """For an AI message, the id to pass to `why`; for a customer's, the reply that answered it."""
+    """For an AI message, the id for `get_turn`; for a customer's, the reply that answered it."""
     author: str | None
     error_code: str | None
     recovered: bool
@@ -327,7 +327,7 @@ class ConversationQueries(Protocol):
         """Return a member's draft reply, if any. Raises `ConversationNotFound`."""
         ...
 
-    async def why(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
+    async def get_turn(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
         """Return the turn that produced a reply, with its journal. Raises `ReplyNotFound`."""
         ...
 

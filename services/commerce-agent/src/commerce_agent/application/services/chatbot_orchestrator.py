@@ -121,8 +121,8 @@ class ChatbotOrchestrator:
             DatabaseUnavailable: the database is unreachable.
             Fenced: the worker has lost the conversation's lease.
         """
-        setup = await settings_with_model(self._llm_settings, turn.tenant_id, turn.llm_config_name)
-        return await self._runner.run(turn, journal, setup)
+        llm = await settings_with_model(self._llm_settings, turn.tenant_id, turn.llm_config_name)
+        return await self._runner.run(turn, journal, llm)
 
     def _register_tool_executors(self) -> Mapping[str, ToolExecutor]:
         """Map each tool name to its executor. Register new tools here."""

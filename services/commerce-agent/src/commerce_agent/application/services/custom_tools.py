@@ -66,8 +66,8 @@ class CustomToolService:
             tool = CustomTool(
                 id=tool_id,
                 definition=definition,
-                secret_ciphertext=self._seal_secret(tenant, tool_id, secret),
-                auth_ciphertext=self._seal_auth(tenant, tool_id, definition, auth_value),
+                secret_ciphertext=self._encrypt_secret(tenant, tool_id, secret),
+                auth_ciphertext=self._encrypt_auth(tenant, tool_id, definition, auth_value),
             )
             tenant.save_tool(tool, at=await uow.now())
             await uow.commit()
@@ -93,7 +93,7 @@ class CustomToolService:
             auth = tool.auth_ciphertext
             is_same_host = urlsplit(definition.url)[:2] == urlsplit(tool.definition.url)[:2]
             if auth_value or not (auth and definition.auth_header and is_same_host):
-                auth = self._seal_auth(tenant, tool_id, definition, auth_value)
+                auth = self._encrypt_auth(tenant, tool_id, definition, auth_value)
             tool = replace(tool, definition=definition, auth_ciphertext=auth)
             tenant.save_tool(tool, at=await uow.now())
             await uow.commit()
@@ -107,7 +107,7 @@ class CustomToolService:
             tool = tenant.get_tool(tool_id)
             tool = replace(
                 tool,
-                secret_ciphertext=self._seal_secret(tenant, tool_id, secret),
+                secret_ciphertext=self._encrypt_secret(tenant, tool_id, secret),
                 previous_secret_ciphertext=tool.secret_ciphertext,
                 previous_valid_until=now + ROTATION_OVERLAP,
             )
@@ -123,14 +123,14 @@ class CustomToolService:
     def _check_url(self, url: str) -> None:
         if not is_plain_url(url):
             raise BadToolUrl
-        if reason := self.endpoints.refusal(url):
+        if reason := self.endpoints.rejection_reason(url):
             raise BadToolUrl(reason)
 
-    def _seal_secret(self, tenant: Tenant, tool_id: UUID, secret: str) -> bytes:
+    def _encrypt_secret(self, tenant: Tenant, tool_id: UUID, secret: str) -> bytes:
         cipher = self.keys.tenant(tenant.id, tenant.wrapped_key)
-        return cipher.seal(secret, row=tool_id, **SECRET_COLUMN)
+        return cipher.encrypt(secret, row=tool_id, **SECRET_COLUMN)
 
-    def _seal_auth(
+    def _encrypt_auth(
         self, tenant: Tenant, tool_id: UUID, definition: ToolDefinition, value: str | None
     ) -> bytes | None:
         if definition.auth_header is None:
@@ -142,7 +142,7 @@ class CustomToolService:
         if not _HEADER_VALUE.fullmatch(value):
             raise BadToolAuth("the header's value must be one line of ASCII text")
         cipher = self.keys.tenant(tenant.id, tenant.wrapped_key)
-        return cipher.seal(value, row=tool_id, **AUTH_COLUMN)
+        return cipher.encrypt(value, row=tool_id, **AUTH_COLUMN)
 
 
 def call_id_of(key: EffectKey) -> UUID:
@@ -217,7 +217,8 @@ class CustomToolCaller:
     ) -> dict[str, str]:
         cipher, timestamp = self.keys.tenant(tenant.id, tenant.wrapped_key), int(at.timestamp())
         secrets = [
-            cipher.open(each, row=tool.id, **SECRET_COLUMN) for each in tool.signing_ciphertexts(at)
+            cipher.decrypt(each, row=tool.id, **SECRET_COLUMN)
+            for each in tool.signing_ciphertexts(at)
         ]
         headers = {
             "content-type": "application/json",
@@ -230,5 +231,5 @@ class CustomToolCaller:
             ),
         }
         if (name := tool.definition.auth_header) and tool.auth_ciphertext:
-            headers[name] = cipher.open(tool.auth_ciphertext, row=tool.id, **AUTH_COLUMN)
+            headers[name] = cipher.decrypt(tool.auth_ciphertext, row=tool.id, **AUTH_COLUMN)
         return headers

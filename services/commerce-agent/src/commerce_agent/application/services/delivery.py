@@ -127,7 +127,7 @@ class DeliverySettings:
                 raise BadCourierAccount("a Biteship key starts with biteship_live or biteship_test")
             cipher = self.keys.tenant(tenant.id, tenant.wrapped_key)
             account = replace(
-                account, key_ciphertext=cipher.seal(key, row=tenant.id, **_KEY_COLUMN)
+                account, key_ciphertext=cipher.encrypt(key, row=tenant.id, **_KEY_COLUMN)
             )
         gateway = self.gateways.open(provider, key)
         await gateway.check_key()
@@ -163,7 +163,7 @@ class DeliverySettings:
         if account is None or not account.key_ciphertext:
             return ""
         cipher = self.keys.tenant(tenant.id, tenant.wrapped_key)
-        return cipher.open(account.key_ciphertext, row=tenant.id, **_KEY_COLUMN)
+        return cipher.decrypt(account.key_ciphertext, row=tenant.id, **_KEY_COLUMN)
 
     async def _tenant(self, tenant_id: TenantId) -> Tenant:
         async with self.uow(tenant_id) as uow:
@@ -429,13 +429,13 @@ class DeliveryService:
             log.warning("courier_rates_failed", tenant=str(tenant.id), cause=error.detail)
             problem = CouriersUnavailable(error.detail)
             if isinstance(error, CourierKeyRefused) or "reason" in error.data:
-                await self._report_refusal(tenant.id, error.detail)
+                await self._report_rejection(tenant.id, error.detail)
         zone = find_fallback(address, tenant.delivery)
         if zone is None:
             raise problem
         return [Rate(name=zone.name, fee=zone.fee_for(parcel.grams))]
 
-    async def _report_refusal(self, tenant_id: TenantId, detail: str) -> None:
+    async def _report_rejection(self, tenant_id: TenantId, detail: str) -> None:
         """Open one ticket a day: a wrong key or an empty balance does not pass by itself."""
         async with self.uow(tenant_id) as uow:
             draft = TicketDraft.of_system(

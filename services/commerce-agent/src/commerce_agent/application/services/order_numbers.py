@@ -7,7 +7,7 @@ from commerce_agent.domain.entities.order import Order
 from commerce_agent.domain.entities.tenant import Tenant
 
 
-async def take_number(uow: UnitOfWork, tenant: Tenant, order: Order, *, at: datetime) -> str:
+async def allocate_number(uow: UnitOfWork, tenant: Tenant, order: Order, *, at: datetime) -> str:
     """Allocate the order's number. Test orders have a sequence of their own."""
     if order.is_test:
         # No real order is of this month, so the number is unique whatever the shop's prefix.

@@ -88,7 +88,7 @@ class QuickReplyService:
             await uow.quick_replies.remove(await uow.quick_replies.get(reply_id))
             await uow.commit()
 
-    async def behind(self, tenant_id: TenantId, shortcut: str) -> QuickReply:
+    async def get_by_shortcut(self, tenant_id: TenantId, shortcut: str) -> QuickReply:
         """Get the quick reply with this shortcut. Raises `BadShortcut`, `QuickReplyNotFound`."""
         async with self.uow(tenant_id) as uow:
             found = await uow.quick_replies.find_by_shortcut(normalize_shortcut(shortcut))

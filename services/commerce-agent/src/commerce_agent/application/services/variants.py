@@ -69,8 +69,8 @@ class VariantService:
         """
         skus = [change.sku for change in changes]
         if len(set(skus)) < len(skus):
-            twice = next(sku for sku in skus if skus.count(sku) > 1)
-            raise BadProduct(Detail("%(name)s appears twice", name=twice))
+            duplicate = next(sku for sku in skus if skus.count(sku) > 1)
+            raise BadProduct(Detail("%(name)s appears twice", name=duplicate))
         async with self.uow(tenant_id) as uow:
             products = await uow.products.find_listed(skus=skus, names=(), lock=True)
             changed = _apply(changes, products, self.now())

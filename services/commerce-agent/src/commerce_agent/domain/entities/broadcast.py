@@ -111,10 +111,10 @@ class BroadcastDraft:
         Raises:
             BadText, InvalidTemplate, UnknownPlaceholder, BadBroadcastMessage: it is invalid.
         """
-        has_picture = self.poster or self.photo_product_id
-        max_length = limits.BROADCAST_CAPTION if has_picture else limits.BROADCAST_TEXT
+        has_image = self.poster or self.photo_product_id
+        max_length = limits.BROADCAST_CAPTION if has_image else limits.BROADCAST_TEXT
         text = paragraph(self.text, field="text", longest=max_length)
-        if bool(text) == bool(self.template_id) or (has_picture and not text):
+        if bool(text) == bool(self.template_id) or (has_image and not text):
             raise BadBroadcastMessage
         validate_text(text)
         values = {

@@ -362,8 +362,8 @@ class Order(Aggregate):
     @property
     def due_now(self) -> Money:
         """The next payment: the unpaid part of the deposit, or else all that is outstanding."""
-        is_begun = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
-        is_deposit_next = not (is_begun or self.collect_later or self.rest_asked_at)
+        is_started = self.fulfilment_status is not FulfilmentStatus.UNFULFILLED
+        is_deposit_next = not (is_started or self.collect_later or self.rest_asked_at)
         if is_deposit_next and 0 < self.deposit - self.paid < self.outstanding.amount:
             return Money(self.deposit - self.paid, self.currency)
         return self.outstanding
@@ -461,7 +461,7 @@ class Order(Aggregate):
         """Set the delivery method and address. Raises `OrderNotOpen`."""
         self._require_open()
         if delivery != self.delivery:
-            if self.delivery is not None and _place(delivery) != _place(self.delivery):
+            if self.delivery is not None and _destination(delivery) != _destination(self.delivery):
                 self.adjustments = replace(self.adjustments, shipping_fee=None)
             self.delivery = delivery
             self._clear_recap()
@@ -1010,8 +1010,8 @@ class Order(Aggregate):
         """Check whether the goods would leave the shop unpaid. Ready for pick-up is not gone."""
         if self.is_paid_at_hand_over or self.collect_later:
             return False
-        gone = FulfilmentStatus.DELIVERED if self.is_pick_up else FulfilmentStatus.SHIPPED
-        return target is gone
+        dispatched = FulfilmentStatus.DELIVERED if self.is_pick_up else FulfilmentStatus.SHIPPED
+        return target is dispatched
 
     def _add_agreed_time(self, time: datetime) -> None:
         """Add the time that came with the yes. Raises `RecapOutdated` if the recap has another."""
@@ -1126,7 +1126,7 @@ class _EventFields(TypedDict):
     customer_id: CustomerId
 
 
-def _place(delivery: Delivery) -> tuple[object, ...]:
+def _destination(delivery: Delivery) -> tuple[object, ...]:
     """Return what a shipping fee from staff was set for."""
     return delivery.method, delivery.address, delivery.location
 

@@ -28,7 +28,7 @@ from commerce_agent.domain.events.product_events import (
     VariantDeleted,
     VariantUpdated,
 )
-from commerce_agent.domain.value_objects.axes import Axis, fit_axes, place_on, validate_axes
+from commerce_agent.domain.value_objects.axes import Axis, axis_positions, fit_axes, validate_axes
 from commerce_agent.domain.value_objects.deposits import DepositRule
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from commerce_agent.domain.value_objects.options import OptionGroup, validate_option_groups
@@ -225,7 +225,7 @@ class Product(Aggregate):
     def sort_variants(self) -> None:
         """Put the variants in the order of the axes. Those without a value come last."""
         self.variants = tuple(
-            sorted(self.variants, key=lambda each: place_on(self.axes, each.attributes))
+            sorted(self.variants, key=lambda each: axis_positions(self.axes, each.attributes))
         )
 
     def set_price(self, variant_id: VariantId, price: Money, *, at: datetime) -> None:

@@ -178,7 +178,7 @@ class Shipment(Aggregate):
     def is_named_by(self, order: Order) -> bool:
         return bool(self.waybill) and self.waybill in order.tracking
 
-    def strands(self, order: Order) -> bool:
+    def has_failed_for(self, order: Order) -> bool:
         """Check that it ended with a problem, and that its order has not gone another way."""
         has_failed = self.problem is not None and not self.status.is_live
         has_other_number = bool(order.tracking) and not self.is_named_by(order)
@@ -187,7 +187,7 @@ class Shipment(Aggregate):
 
     def lacks_courier(self, order: Order) -> bool:
         """Check for an order that is marked shipped while its parcel is still in the shop."""
-        return self.problem is ShipmentProblem.NOT_SENT and self.strands(order)
+        return self.problem is ShipmentProblem.NOT_SENT and self.has_failed_for(order)
 
     def fits(self, order: Order) -> bool:
         """Check that the order should still go out as it was booked."""
@@ -196,8 +196,8 @@ class Shipment(Aggregate):
         if not order.fulfilment_status.is_dispatched:
             return self.units == units_to_send(order)
         has_other_number = bool(order.tracking) and not self.is_named_by(order)
-        went_another_way = has_other_number or order.fulfilment_status is FulfilmentStatus.DELIVERED
-        return not (went_another_way and self.can_cancel)
+        is_superseded = has_other_number or order.fulfilment_status is FulfilmentStatus.DELIVERED
+        return not (is_superseded and self.can_cancel)
 
     def move(self, status: ShipmentStatus, *, at: datetime) -> None:
         """Advance to a later status, which ends any problem. Any other status is ignored."""

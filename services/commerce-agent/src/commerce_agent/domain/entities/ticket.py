@@ -339,7 +339,7 @@ class Ticket(Aggregate):
             wanted = None if target is None else getattr(target, name)
             if wanted is not None:
                 clock = clock or SlaClock(target=wanted, left=wanted)
-                clock = clock.aim(wanted, at, sla.hours)
+                clock = clock.with_target(wanted, at, sla.hours)
             setattr(self, name, clock if wanted is not None else None)
 
     def _update_timers(self, sla: Sla, at: datetime) -> None:

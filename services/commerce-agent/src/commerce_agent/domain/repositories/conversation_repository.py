@@ -80,7 +80,7 @@ class ConversationRepository(Protocol):
         """
         ...
 
-    async def ids_with_ai_at_work(self) -> list[ConversationId]:
+    async def ids_with_pending_reply(self) -> list[ConversationId]:
         """List the conversations in which the AI is about to reply or its reply is still queued."""
         ...
 

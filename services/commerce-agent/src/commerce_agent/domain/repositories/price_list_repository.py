@@ -41,7 +41,7 @@ class PriceListRepository(Protocol):
         """The commit raises `PriceListNameTaken`."""
         ...
 
-    async def remove(self, gone: PriceList, /) -> None:
+    async def remove(self, price_list: PriceList, /) -> None:
         """Delete a list with its prices. Its customers have no list afterwards."""
         ...
 

@@ -20,7 +20,7 @@ class ShipmentRepository(Protocol):
 
     async def find_by_provider_id(self, provider_id: str) -> Shipment | None: ...
 
-    async def live_of(self, order_id: OrderId) -> Shipment | None:
+    async def find_live(self, order_id: OrderId) -> Shipment | None:
         """Return the order's shipment that is being booked, booked, on its way or delivered."""
         ...
 

@@ -40,7 +40,7 @@ class MemberRepository(Protocol):
         """Raises `MemberNotFound`."""
         ...
 
-    async def working(self, user_id: UserId) -> Member:
+    async def get_active(self, user_id: UserId) -> Member:
         """Return an active member. Raises `MemberNotFound`, also for an inactive one."""
         ...
 
@@ -55,7 +55,7 @@ class MemberRepository(Protocol):
         """Count the active owners, blocking other member changes until the transaction ends."""
         ...
 
-    async def next_in_turn(self, team: str | None = None) -> Member | None:
+    async def next_round_robin(self, team: str | None = None) -> Member | None:
         """Pick the next online, available member by round robin, and record the assignment time.
 
         A ``team`` of ``None`` means any team.

@@ -68,8 +68,8 @@ def parse_schema(schema: Mapping[str, Any]) -> str:
     try:
         _validator(text)
     except jsonschema_rs.ValidationError as error:
-        place = _path(("schema", *error.instance_path))
-        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=place)) from error
+        location = _path(("schema", *error.instance_path))
+        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=location)) from error
     return text
 
 
@@ -97,38 +97,38 @@ def _validator(schema: str) -> jsonschema_rs.Draft202012Validator:
 def _check_subset(
     node: object, path: tuple[str, ...], keywords: frozenset[str], *, depth: int
 ) -> None:
-    place = _path(path)
+    location = _path(path)
     if depth > _MAX_SCHEMA_DEPTH:
-        raise BadToolSchema(Detail("%(place)s is nested too deeply", place=place))
+        raise BadToolSchema(Detail("%(place)s is nested too deeply", place=location))
     if not isinstance(node, dict):
-        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=place))
+        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=location))
     if unknown := sorted(node.keys() - keywords):
         raise BadToolSchema(
             Detail(
                 "%(place)s uses %(name)s, which is not supported there",
-                place=place,
+                place=location,
                 name=unknown[0][:40],
             )
         )
     if not node.keys() & {"type", "anyOf"}:
-        raise BadToolSchema(Detail('%(place)s needs "type"', place=place))
+        raise BadToolSchema(Detail('%(place)s needs "type"', place=location))
     kinds = node.get("type")
     if "array" in (kinds if isinstance(kinds, list) else [kinds]) and "items" not in node:
-        raise BadToolSchema(Detail('%(place)s needs "items"', place=place))
+        raise BadToolSchema(Detail('%(place)s needs "items"', place=location))
     properties, options = node.get("properties", {}), node.get("anyOf", [])
     required, others = node.get("required", []), node.get("additionalProperties", False)
     shapes = ((properties, dict), (options, list), (required, list), (others, bool))
     if not all(isinstance(value, shape) for value, shape in shapes):
-        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=place))
+        raise BadToolSchema(Detail("%(place)s is not valid JSON Schema", place=location))
     if not all(_PROPERTY_NAME.fullmatch(name) for name in properties):
         raise BadToolSchema(
             Detail(
-                "%(place)s has a property name with other than letters, digits or _", place=place
+                "%(place)s has a property name with other than letters, digits or _", place=location
             )
         )
     if not all(isinstance(name, str) and name in properties for name in required):
         raise BadToolSchema(
-            Detail("%(place)s requires a property that it does not define", place=place)
+            Detail("%(place)s requires a property that it does not define", place=location)
         )
     children = [
         *properties.items(),

@@ -74,7 +74,7 @@ def require_cod_allowed(order: Order, after: Order, settings: PaymentSettings) -
         old, new = choices(order).obstacle(cod), choices(after).obstacle(cod)
         is_further_over = new is Obstacle.OVER_LIMIT and after.total.amount > order.total.amount
         if new not in (None, old) or is_further_over:
-            raise choices(after).refusal(cod)
+            raise choices(after).unavailable_error(cod)
 
 
 def lapsed_discount(order: Order, after: Order) -> Money:
@@ -150,9 +150,9 @@ def agreed_lines(
     reduced = [each for each in order.lines if units[each.id] < left[each.id]]
     units.update({each.id: each.quantity - left[each.id] for each in order.lines})
     lines: dict[LineId, OrderLine] = {}
-    for place, line in wanted:
-        if place is not None and units[place]:
-            lines[place] = old[place]
+    for position, line in wanted:
+        if position is not None and units[position]:
+            lines[position] = old[position]
         if line.id not in old and units[line.id]:
             lines.setdefault(line.id, _as_swap(line, reduced, list_prices))
     if len(lines) > MAX_LINES:

@@ -45,13 +45,13 @@ def ready_day(
     In a change, what the ``original`` order already had keeps the day that was promised for it.
     """
     today = at.astimezone(hours.zone).date()
-    promised = original.ready if original and not has_lapsed(original) else None
+    agreed_day = original.ready if original and not has_lapsed(original) else None
     ordered = {each.id: each.quantity for each in original.lines} if original else {}
     days = []
     for line in order.lines:
         if lead_days := products[line.product_id].lead_days:
             day = today + timedelta(days=lead_days)
-            if promised and line.quantity <= ordered.get(line.id, 0):
-                day = min(day, max(promised.day, today))
+            if agreed_day and line.quantity <= ordered.get(line.id, 0):
+                day = min(day, max(agreed_day.day, today))
             days.append(day)
     return ReadyDay.first_from(max(days), hours) if days else None

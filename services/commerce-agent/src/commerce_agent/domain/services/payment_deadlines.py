@@ -20,9 +20,9 @@ def next_daytime(tenant: Tenant, at: datetime) -> datetime:
     hours = tenant.business_hours
     first = moment = hours.next_opening(at)
     while moment - first <= _WEEK:
-        awake = after_quiet_hours(tenant, moment).astimezone(UTC)
-        moment = hours.next_opening(awake)
-        if moment == awake:
+        daytime = after_quiet_hours(tenant, moment).astimezone(UTC)
+        moment = hours.next_opening(daytime)
+        if moment == daytime:
             return moment
     return first
 

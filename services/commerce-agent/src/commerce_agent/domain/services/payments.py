@@ -55,10 +55,10 @@ class PaymentChoices:
         has_other = any(not (each.needs_provider or found) for each, found in obstacles.items())
         if has_other and not has_provider:  # without another, staff are asked to collect
             obstacles |= {each: Obstacle.NO_PROVIDER for each in obstacles if each.needs_provider}
-        fitting = [each for each, found in obstacles.items() if found is None]
-        if needs_deposit and not all(each.is_paid_at_hand_over for each in fitting):
+        matching = [each for each, found in obstacles.items() if found is None]
+        if needs_deposit and not all(each.is_paid_at_hand_over for each in matching):
             obstacles |= {
-                each: Obstacle.NEEDS_DEPOSIT for each in fitting if each.is_paid_at_hand_over
+                each: Obstacle.NEEDS_DEPOSIT for each in matching if each.is_paid_at_hand_over
             }
         return cls(obstacles)
 
@@ -76,10 +76,10 @@ class PaymentChoices:
             PaymentMethodUnavailable: none fits.
         """
         if not self.available:
-            raise self.refusal(next(iter(self.obstacles)))
+            raise self.unavailable_error(next(iter(self.obstacles)))
         return wanted if wanted in self.available else self.available[0]
 
-    def refusal(self, method: PaymentMethod) -> PaymentMethodUnavailable:
+    def unavailable_error(self, method: PaymentMethod) -> PaymentMethodUnavailable:
         obstacle = str(self.obstacle(method))
         return PaymentMethodUnavailable(
             Detail(

@@ -10,14 +10,14 @@ _LOWEST_USUAL_ELSEWHERE = 10
 _LARGE_FACTOR = 2
 
 
-class PriceDoubt(StrEnum):
+class PriceWarning(StrEnum):
     ZERO = "zero"
     TINY = "tiny"
     LARGE_CHANGE = "large_change"
     """To less than half of the old price, or to more than double."""
 
 
-def doubt_price(price: Money, old: Money | None = None) -> PriceDoubt | None:
+def price_warning(price: Money, old: Money | None = None) -> PriceWarning | None:
     """Return why a person should check a new price.
 
     A price that stays as it is raises no doubt, and neither does the correction of a tiny one.
@@ -25,13 +25,13 @@ def doubt_price(price: Money, old: Money | None = None) -> PriceDoubt | None:
     if price == old:
         return None
     if price.amount == 0:
-        return PriceDoubt.ZERO
+        return PriceWarning.ZERO
     if _is_tiny(price):
-        return PriceDoubt.TINY
+        return PriceWarning.TINY
     if old is None or _is_tiny(old):
         return None
     lower, higher = sorted((price.amount, old.amount))
-    return PriceDoubt.LARGE_CHANGE if higher > lower * _LARGE_FACTOR else None
+    return PriceWarning.LARGE_CHANGE if higher > lower * _LARGE_FACTOR else None
 
 
 def _is_tiny(price: Money) -> bool:

@@ -212,7 +212,7 @@ def price_again(
     currency = agreed.subtotal.currency
     subtotal = sum((each.amount for each in lines), Money(0, currency))
     was_off = [each for each in agreed.charges if each.kind is ChargeKind.DISCOUNT]
-    off = _at_most(discounts(lines, adjustments), agreed.charges)
+    off = _capped(discounts(lines, adjustments), agreed.charges)
     was_taxed = agreed.included or tuple(filter(_is_rated, agreed.charges))
     goods, was_goods = total(subtotal, off), total(agreed.subtotal, was_off)
     is_included = bool(agreed.included) if was_taxed else terms.tax.included
@@ -224,7 +224,7 @@ def price_again(
     found = [
         *off,
         shipping,
-        *_at_most(_shipping_discount(shipping.amount, lines, adjustments), agreed.charges),
+        *_capped(_shipping_discount(shipping.amount, lines, adjustments), agreed.charges),
         *(each for each in kept if each.kind is ChargeKind.SERVICE),
         *(() if is_included else taxes),
         *(each for each in kept if each.kind is not ChargeKind.SERVICE),
@@ -298,10 +298,10 @@ def _rounding(amount: int, step: int) -> int:
     return rounded - amount if rounded else 0
 
 
-def _at_most(off: Iterable[Charge], agreed: Sequence[Charge]) -> list[Charge]:
+def _capped(off: Iterable[Charge], agreed: Sequence[Charge]) -> list[Charge]:
     """Limit each discount to what it took off the agreed bill."""
-    most = {(each.kind, each.label): each.amount.amount for each in agreed}
-    amounts = ((e, max(e.amount.amount, most.get((e.kind, e.label), 0))) for e in off)
+    caps = {(each.kind, each.label): each.amount.amount for each in agreed}
+    amounts = ((e, max(e.amount.amount, caps.get((e.kind, e.label), 0))) for e in off)
     return [replace(each, amount=replace(each.amount, amount=amount)) for each, amount in amounts]
 
 

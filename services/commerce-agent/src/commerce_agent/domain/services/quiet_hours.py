@@ -12,7 +12,7 @@ _GRACE: Final = timedelta(minutes=5)
 
 def after_quiet_hours(tenant: Tenant, at: datetime) -> datetime:
     """Return ``at``, or the end of the shop's quiet hours if it falls within them."""
-    return tenant.selling.quiet_hours.over_at(_local(tenant, at)) or at
+    return tenant.selling.quiet_hours.end_after(_local(tenant, at)) or at
 
 
 def quiet_from(tenant: Tenant, queued_at: datetime) -> datetime | None:

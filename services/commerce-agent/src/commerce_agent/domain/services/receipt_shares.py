@@ -65,7 +65,7 @@ def share_receipt(
         text = Detail("%(due)s is due. Set allow_partial to record a part of it.", due=due_text)
         raise AmountTooLow(text, **data)
     if missing >= parts[-1]:
-        raise _nothing_for(claims[-1][0])
+        raise _amount_too_low(claims[-1][0])
     if missing < 0 and not allow_overpayment:
         text = Detail(
             "%(due)s is due. Record that amount if you gave change, or set allow_overpayment to"
@@ -94,7 +94,7 @@ def require_currency(order: Order, *amounts: Money | None) -> None:
 def require_within_due(order: Order, amount: int) -> None:
     """Check a sum that staff name for one order. Raises `AmountTooLow`, `AmountTooHigh`."""
     if amount <= 0:
-        raise _nothing_for(order)
+        raise _amount_too_low(order)
     if amount > order.outstanding.amount:
         text = Detail(
             "Only %(due)s is due on order %(number)s.",
@@ -104,6 +104,6 @@ def require_within_due(order: Order, amount: int) -> None:
         raise AmountTooHigh(text, total=order.total.amount, due=order.outstanding.amount)
 
 
-def _nothing_for(order: Order) -> AmountTooLow:
+def _amount_too_low(order: Order) -> AmountTooLow:
     text = Detail("The amount leaves nothing for order %(number)s.", number=order.number)
     return AmountTooLow(text, total=order.total.amount, due=order.outstanding.amount)

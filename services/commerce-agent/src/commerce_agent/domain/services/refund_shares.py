@@ -149,9 +149,9 @@ def refit_refunds(order: Order) -> None:
         order.refunds = Refunds(done=(*order.refunds.done, replace(refund, shares=tuple(shares))))
 
 
-def _within(share: Share, most: Share) -> Share:
+def _within(share: Share, maximum: Share) -> Share:
     parts = ("net", "service", "tax", "discount")
-    return replace(share, **{e: min(getattr(share, e), max(getattr(most, e), 0)) for e in parts})
+    return replace(share, **{e: min(getattr(share, e), max(getattr(maximum, e), 0)) for e in parts})
 
 
 def _note(order: Order, shares: Sequence[Share], restock: bool | None) -> None:

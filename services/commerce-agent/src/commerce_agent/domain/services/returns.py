@@ -46,20 +46,20 @@ _REASON = "Exchange"
 
 def returnable(order: Order, returns: Collection[Return]) -> dict[LineId, int]:
     """Return the units of each line that the customer has, and that no refund or return covers."""
-    is_on_its_way = order.fulfilment_status is FulfilmentStatus.SHIPPED and not order.is_pick_up
-    has_left = is_on_its_way or order.fulfilment_status is FulfilmentStatus.DELIVERED
+    is_in_transit = order.fulfilment_status is FulfilmentStatus.SHIPPED and not order.is_pick_up
+    has_left = is_in_transit or order.fulfilment_status is FulfilmentStatus.DELIVERED
     if not has_left or order.status is OrderStatus.REFUNDED or order.delivery is None:
         return {}
     refunded = _refunded(order) + _units(order, order.refunds.owed)
     # A completed return is among the refunds, unless its provider has refused that refund.
-    gone = (refunded | _completed(returns)) + _open(returns)
-    return dict(Counter({each.id: each.quantity for each in order.lines}) - gone)
+    used_up = (refunded | _completed(returns)) + _open(returns)
+    return dict(Counter({each.id: each.quantity for each in order.lines}) - used_up)
 
 
 def require_outside_returns(order: Order, returns: Collection[Return]) -> None:
     """Raise `ReturnUnderWay` if the requested refund would pay or restock a return's units."""
-    gone = _refunded(order) | _completed(returns if order.refunds.restock else ())
-    taken = gone + _open(returns) + _units(order, order.refunds.owed)
+    used_up = _refunded(order) | _completed(returns if order.refunds.restock else ())
+    taken = used_up + _open(returns) + _units(order, order.refunds.owed)
     if returns and any(taken[each.id] > each.quantity for each in order.lines):
         raise ReturnUnderWay
 

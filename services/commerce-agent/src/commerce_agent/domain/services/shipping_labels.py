@@ -69,7 +69,7 @@ def shipping_label(
         raise NoLabel
     named, _ = split_tracking(order.tracking)
     courier, service, routing_code = COURIERS.get(named, ""), "", ""
-    if shipment is not None and shipment.strands(order):
+    if shipment is not None and shipment.has_failed_for(order):
         raise NoLabel("The booking has failed or ended. Book again, or enter a tracking number.")
     if shipment is not None and shipment.status.is_live:
         if shipment.status in UNCONFIRMED_STATUSES:

@@ -52,7 +52,7 @@ class SlaClock:
             return clock
         return replace(clock, due_at=None, left=max(hours.between(at, clock.due_at), _ZERO))
 
-    def aim(self, target: timedelta, at: datetime, hours: BusinessHours) -> "SlaClock":
+    def with_target(self, target: timedelta, at: datetime, hours: BusinessHours) -> "SlaClock":
         """Change the target, keeping the elapsed time."""
         paused = self.stop(at, hours)
         assert paused.left is not None

@@ -60,7 +60,7 @@ def image_of(axes: Sequence[Axis], attributes: Mapping[str, str]) -> str | None:
     return next(filter(None, found), None)
 
 
-def place_on(axes: Sequence[Axis], attributes: Mapping[str, str]) -> list[int]:
+def axis_positions(axes: Sequence[Axis], attributes: Mapping[str, str]) -> list[int]:
     """Return the position of a variant's value on each axis, or the end if it has none."""
     return [(*axis.values, "").index(attributes.get(axis.name, "")) for axis in axes]
 

@@ -22,7 +22,7 @@ class QuietHours:
     begins: time = time(21)
     ends: time = time(8)
 
-    def over_at(self, at: datetime) -> datetime | None:
+    def end_after(self, at: datetime) -> datetime | None:
         """Return the end of the quiet hours around local time ``at``, or ``None`` outside them."""
         now = at.time()
         if self.begins < self.ends:
@@ -53,7 +53,7 @@ class VipRule:
     spent: int | None = None
 
     def __post_init__(self) -> None:
-        if any(least is not None and least < 1 for least in (self.orders, self.spent)):
+        if any(minimum is not None and minimum < 1 for minimum in (self.orders, self.spent)):
             raise BadVipRule
 
     def includes(self, *, orders: int, spent: int) -> bool:

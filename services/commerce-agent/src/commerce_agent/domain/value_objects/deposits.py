@@ -24,8 +24,8 @@ class DepositRule:
     """Per order in a shop's rule, and per unit in a product's."""
 
     def __post_init__(self) -> None:
-        value, most = (self.percent, 100) if self.amount is None else (self.amount, MAX_DEPOSIT)
-        if None not in (self.percent, self.amount) or not 1 <= (value or 0) <= most:
+        value, maximum = (self.percent, 100) if self.amount is None else (self.amount, MAX_DEPOSIT)
+        if None not in (self.percent, self.amount) or not 1 <= (value or 0) <= maximum:
             raise BadDeposit
 
     def of(self, amount: int, *, units: int = 1) -> int:

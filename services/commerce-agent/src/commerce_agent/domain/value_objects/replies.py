@@ -98,7 +98,7 @@ class ProductFact:
 
     def price_for(self, quantity: int) -> int:
         """Return the unit price that a quantity reaches."""
-        reached = (price for least, price in self.quantity_prices if quantity >= least)
+        reached = (price for minimum, price in self.quantity_prices if quantity >= minimum)
         return min((self.price, *reached))
 
 

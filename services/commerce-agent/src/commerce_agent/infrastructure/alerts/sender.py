@@ -148,10 +148,10 @@ class AlertSender:
         if row is None:
             return None
         cipher = await cipher_of(tx.connection, tx.tenant_id, self.keys)
-        auth = cipher.open(row.auth_ciphertext, **AUTH_SECRET, row=row.member_id)
+        auth = cipher.decrypt(row.auth_ciphertext, **AUTH_SECRET, row=row.member_id)
         return (
             PushSubscription(endpoint=row.endpoint, p256dh=row.p256dh, auth=auth),
-            cipher.open(row.vapid_key_ciphertext, **VAPID_KEY, row=tx.tenant_id),
+            cipher.decrypt(row.vapid_key_ciphertext, **VAPID_KEY, row=tx.tenant_id),
         )
 
     async def _record(self, claim: Claim, device_id: UUID | None, result: CallbackResult) -> None:

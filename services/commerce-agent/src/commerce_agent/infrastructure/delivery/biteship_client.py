@@ -164,8 +164,8 @@ class BiteshipClient:
         if body.get("success") is not False:
             raise BookingOutcomeUnknown
         if body.get("code") in _MAY_BE_BOOKED:
-            raise _explained(BookingOutcomeUnknown, body)
-        raise _explained(BookingRefused, body)
+            raise _error_with_message(BookingOutcomeUnknown, body)
+        raise _error_with_message(BookingRefused, body)
 
     async def booking(self, provider_id: str) -> Booking:
         path = f"/v1/orders/{quote(provider_id, safe='')}"
@@ -188,7 +188,7 @@ class BiteshipClient:
             return
         # Biteship has one error code for "already cancelled" and "already picked up".
         if (await self.booking(provider_id)).status is not BookingStatus.CANCELLED:
-            raise _explained(BookingRefused, body)
+            raise _error_with_message(BookingRefused, body)
 
     async def _ask(
         self, method: str, path: str, json: object = None, *, expected: Sequence[str] = ()
@@ -200,7 +200,7 @@ class BiteshipClient:
             raise CouriersUnavailable from error
         if body.get("success") is True or body.get("code") in expected:
             return body
-        raise _explained(CouriersUnavailable, body)
+        raise _error_with_message(CouriersUnavailable, body)
 
     async def _send(
         self, method: str, path: str, json: object, time_limit: timedelta | None = None
@@ -222,7 +222,7 @@ class BiteshipClient:
         return response.body
 
 
-def _explained(kind: type[DomainError], body: dict[str, Any]) -> DomainError:
+def _error_with_message(kind: type[DomainError], body: dict[str, Any]) -> DomainError:
     # An empty balance has no code, so the message is the only explanation.
     reason = tidy_line(str(body.get("error")))
     return kind(Detail("Biteship says: %(reason)s", reason=reason), reason=reason)

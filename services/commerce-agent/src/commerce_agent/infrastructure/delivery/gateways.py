@@ -120,8 +120,8 @@ class SandboxCouriers:
 
     async def cancel(self, provider_id: str) -> None:
         if (await self.booking(provider_id)).status is not BookingStatus.WAITING:
-            refusal = Detail("the courier has already picked the parcel up")
-            raise BookingRefused(refusal, reason=refusal)
+            error = Detail("the courier has already picked the parcel up")
+            raise BookingRefused(error, reason=error)
 
     def _journey(self, waybill: str) -> tuple[BookingStatus, tuple[TrackingEvent, ...]] | None:
         if not (match := _WAYBILL.fullmatch(waybill)):

@@ -8,12 +8,12 @@ from selectolax.lexbor import LexborHTMLParser, LexborNode, SelectolaxError
 
 from commerce_agent.application.ports.documents import Document
 from commerce_agent.domain.entities.knowledge import ReadWarning
-from commerce_agent.domain.services.knowledge.plain_text import raised, with_tables
+from commerce_agent.domain.services.knowledge.plain_text import spaced_superscript, with_tables
 from commerce_agent.domain.services.knowledge.tables import (
     cell_text,
     has_amount,
     is_amount,
-    only_lays_out,
+    is_layout_table,
     table_text,
 )
 from commerce_agent.domain.value_objects.knowledge import ReadFailure, UnreadableDocument
@@ -25,7 +25,7 @@ _BLOCKS: Final = re.compile(
     "|figure|figcaption|legend|center|hr|ul|ol|li|dl|dd|option|caption|td|th|text"
 )
 _NOT_SHOWN: Final = frozenset({"script", "style", "noscript", "template", "title", "desc"})
-_PICTURES: Final = frozenset({"img", "iframe", "embed", "object", "canvas"})
+_MEDIA_TAGS: Final = frozenset({"img", "iframe", "embed", "object", "canvas"})
 _STRUCK: Final = "s, del, strike"
 _LINE_THROUGH: Final = re.compile(r"text-decoration(?:-line)?\s*:[^;]*line-through", re.IGNORECASE)
 _STRUCK_CLASS: Final = re.compile(
@@ -113,7 +113,7 @@ class _Reader:
         if self._is_struck(node):
             return " "
         attributes = node.attributes
-        if tag in _PICTURES:
+        if tag in _MEDIA_TAGS:
             if min(_number(node, side, default=100) for side in ("width", "height")) >= 100:
                 self._warnings.add(ReadWarning.PICTURES)
             return f" {attributes.get('alt') or ''} " if is_in_cell else " "
@@ -128,7 +128,7 @@ class _Reader:
         if tag == "a" and (text.strip(f" \n{_EDGE}") or "wa.me" in (attributes.get("href") or "")):
             text = with_address(text, attributes.get("href") or "", base=self._url)
         if tag == "sup":
-            text = raised(_spaced(text))
+            text = spaced_superscript(_spaced(text))
         if tag in _HEADINGS:
             line = " ".join(_spaced(text).split())
             return f"\n{'# ' if line and not is_amount(line) else ''}{line}\n"
@@ -151,7 +151,7 @@ class _Reader:
         for part in parts:
             if part.tag in ("thead", "tbody", "tfoot") and not self._is_struck(part):
                 grid += self._rows(part, cells)
-        if only_lays_out(grid, cells):
+        if is_layout_table(grid, cells):
             return "\n".join([caption, *cells, ""])
         rows = [[cell_text(_spaced(cell)) for cell in row] for row in grid]
         return f"\n{caption.strip()}{table_text(rows)}"

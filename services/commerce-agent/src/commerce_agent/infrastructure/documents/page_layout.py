@@ -24,14 +24,14 @@ _HEADING_SIZE: Final = 1.2
 _MARGIN_LINES: Final = 3
 
 
-class Piece(NamedTuple):
+class Segment(NamedTuple):
     """Words that stand together on a line."""
 
     x0: float
     x1: float
     text: str
 
-    def overlaps(self, other: "Piece") -> bool:
+    def overlaps(self, other: "Segment") -> bool:
         return self.x0 < other.x1 and other.x0 < self.x1
 
 
@@ -41,12 +41,12 @@ class Line:
 
     y: float
     size: float
-    pieces: list[Piece]
+    segments: list[Segment]
     rows: _Grid = field(default_factory=list)
 
     @property
     def cells(self) -> list[str]:
-        return [each.text for each in self.pieces]
+        return [each.text for each in self.segments]
 
     @property
     def text(self) -> str:
@@ -60,13 +60,13 @@ def text_of_pages(pages: list[list[Line]], warnings: set[ReadWarning]) -> str:
     parts: list[str | _Grid] = [*margins, ""]
     table: _Grid = []
     """The last table, while only a few notes and page breaks have followed it."""
-    columns: list[Piece] = []
+    columns: list[Segment] = []
     for page in pages:
         is_at_top = True
         for block in _blocks(_in_reading_order(page), size):
             first = block[0]
             is_aligned = is_at_top and bool(table) and _fits(block, columns)
-            if not first.rows and len(block) == 1 and not (is_aligned and len(first.pieces) > 1):
+            if not first.rows and len(block) == 1 and not (is_aligned and len(first.segments) > 1):
                 is_heading = first.size > _HEADING_SIZE * size and not is_amount(first.text)
                 parts.append(f"# {first.text}" if is_heading else first.text)
                 if is_heading or not any(each is table for each in parts[-2 * _MARGIN_LINES :]):
@@ -74,11 +74,11 @@ def text_of_pages(pages: list[list[Line]], warnings: set[ReadWarning]) -> str:
                 continue
             columns = columns if is_aligned else _columns(block)
             rows = first.rows or _rows(block, columns, warnings)
-            goes_on = is_at_top and bool(table) and _lacks_header(rows, table)
-            if goes_on and (is_aligned or first.rows) and len(rows[0]) == len(table[0]):
+            continues_table = is_at_top and bool(table) and _lacks_header(rows, table)
+            if continues_table and (is_aligned or first.rows) and len(rows[0]) == len(table[0]):
                 table += rows
             else:
-                warnings.update([ReadWarning.UNCLEAR_LAYOUT] if goes_on else [])
+                warnings.update([ReadWarning.UNCLEAR_LAYOUT] if continues_table else [])
                 parts.append(table := rows)
             is_at_top = False
         if parts[-1] is not table:
@@ -111,12 +111,12 @@ def _without_margins(pages: list[list[Line]]) -> tuple[list[list[Line]], list[st
 
 def _starts_with_table(lines: list[Line]) -> bool:
     gaps = [b.y - a.y for a, b in pairwise(lines[:3])]
-    return len(lines[0].pieces) >= len(lines[1].pieces) > 1 and gaps[0] < 1.5 * gaps[-1]
+    return len(lines[0].segments) >= len(lines[1].segments) > 1 and gaps[0] < 1.5 * gaps[-1]
 
 
 def _in_reading_order(lines: list[Line]) -> list[Line]:
     """Put columns of running text after each other."""
-    starts = Counter(round(piece.x0) for line in lines for piece in line.pieces)
+    starts = Counter(round(segment.x0) for line in lines for segment in line.segments)
     for x in sorted(x - 2 for x, count in starts.items() if count > 2):
         at = 0
         for is_open, group in groupby(lines, lambda line: _has_gap(line, x)):  # noqa: B023
@@ -130,15 +130,15 @@ def _in_reading_order(lines: list[Line]) -> list[Line]:
 
 
 def _has_gap(line: Line, x: float) -> bool:
-    return not any(piece.x0 < x < piece.x1 for piece in line.pieces)
+    return not any(segment.x0 < x < segment.x1 for segment in line.segments)
 
 
 def _side(lines: list[Line], x0: float, x1: float) -> list[Line]:
     cut = (
-        Line(line.y, line.size, [each for each in line.pieces if x0 <= each.x0 < x1], line.rows)
+        Line(line.y, line.size, [each for each in line.segments if x0 <= each.x0 < x1], line.rows)
         for line in lines
     )
-    return [line for line in cut if line.pieces]
+    return [line for line in cut if line.segments]
 
 
 def _is_prose(lines: list[Line]) -> bool:
@@ -172,7 +172,7 @@ def _blocks(lines: list[Line], size: float) -> Iterator[list[Line]]:
     pending: list[Line] = []
     """Lines with one piece, which belong to the table if more rows follow."""
     for line, below in pairwise([*lines, Line(0, 0, [])]):
-        if len(line.pieces) < 2:
+        if len(line.segments) < 2:
             pending.append(line)
             continue
         if table and _ends_before(table, pending, line, below, size):
@@ -192,13 +192,13 @@ def _ends_before(
     is_apart = bool(between) or gaps[0] > 1.5 * usual
     has_numbers = any(has_digit(each.text) for each in table)
     if is_apart and is_header(line.cells, below.cells) and (has_numbers or len(table) == 1):
-        return has_numbers or len(line.pieces) > len(table[0].pieces) or max(gaps) > 1.5 * usual
+        return has_numbers or len(line.segments) > len(table[0].segments) or max(gaps) > 1.5 * usual
     if is_apart and has_numbers and not has_digit(line.text, below.text) and max(gaps) > 2 * usual:
         return True
     return min(gaps) < 0 or any(
         each.rows
         or (each.size > _HEADING_SIZE * size and not _fits([line], _columns(table)))
-        or (len(each.text) > 60 and sum(map(each.pieces[0].overlaps, line.pieces)) > 1)
+        or (len(each.text) > 60 and sum(map(each.segments[0].overlaps, line.segments)) > 1)
         for each in between
     )
 
@@ -215,22 +215,22 @@ def _closed(table: list[Line], following: list[Line]) -> Iterator[list[Line]]:
     yield from ([each] for each in following)
 
 
-def _fits(lines: list[Line], columns: list[Piece]) -> bool:
+def _fits(lines: list[Line], columns: list[Segment]) -> bool:
     """Tell whether each piece stands in exactly one of the columns."""
-    pieces = (piece for line in lines for piece in line.pieces)
-    return all(sum(map(piece.overlaps, columns)) == 1 for piece in pieces)
+    segments = (segment for line in lines for segment in line.segments)
+    return all(sum(map(segment.overlaps, columns)) == 1 for segment in segments)
 
 
-def _columns(lines: list[Line]) -> list[Piece]:
+def _columns(lines: list[Line]) -> list[Segment]:
     """Find the columns, starting with the fullest rows."""
-    columns: list[Piece] = []
-    for line in sorted(lines, key=lambda each: -len(each.pieces)):
-        for piece in line.pieces:
-            touched = [each for each in columns if piece.overlaps(each)]
+    columns: list[Segment] = []
+    for line in sorted(lines, key=lambda each: -len(each.segments)):
+        for segment in line.segments:
+            touched = [each for each in columns if segment.overlaps(each)]
             if len(touched) < 2:  # else it is merged across columns
                 columns = [each for each in columns if each not in touched]
-                columns.append(_spanning([piece, *touched]))
-    joined: list[Piece] = []
+                columns.append(_spanning([segment, *touched]))
+    joined: list[Segment] = []
     for column in sorted(columns):
         first = _users(column, lines)[0]
         # a header at the left edge of its column, above numbers at the right edge
@@ -241,33 +241,33 @@ def _columns(lines: list[Line]) -> list[Piece]:
     return joined
 
 
-def _spanning(pieces: Sequence[Piece]) -> Piece:
-    return Piece(min(each.x0 for each in pieces), max(each.x1 for each in pieces), "")
+def _spanning(segments: Sequence[Segment]) -> Segment:
+    return Segment(min(each.x0 for each in segments), max(each.x1 for each in segments), "")
 
 
-def _users(column: Piece, lines: list[Line]) -> list[int]:
-    return [at for at, line in enumerate(lines) if any(map(column.overlaps, line.pieces))]
+def _users(column: Segment, lines: list[Line]) -> list[int]:
+    return [at for at, line in enumerate(lines) if any(map(column.overlaps, line.segments))]
 
 
-def _rows(lines: list[Line], columns: list[Piece], warnings: set[ReadWarning]) -> _Grid:
+def _rows(lines: list[Line], columns: list[Segment], warnings: set[ReadWarning]) -> _Grid:
     """Put each piece into its columns, and join the lines of a row whose cells wrap."""
     gaps = [b.y - a.y for a, b in pairwise(lines)]
     row_gap = sorted(gaps)[len(gaps) * 4 // 5] if gaps else 0
     rows: _Grid = []
     for line, (gap, gap_below) in zip(lines, pairwise([row_gap, *gaps, 1e9]), strict=True):
         row = [""] * len(columns)
-        for piece in line.pieces:
-            places = [at for at, column in enumerate(columns) if piece.overlaps(column)]
-            if len(places) > 1 and len(line.pieces) > 1 and has_amount(line.text):
+        for segment in line.segments:
+            positions = [at for at, column in enumerate(columns) if segment.overlaps(column)]
+            if len(positions) > 1 and len(line.segments) > 1 and has_amount(line.text):
                 warnings.add(ReadWarning.UNCLEAR_LAYOUT)
-            for at in places[:1] if len(line.pieces) == 1 and rows else places:
-                if is_amount(row[at]) and is_amount(piece.text):
+            for at in positions[:1] if len(line.segments) == 1 and rows else positions:
+                if is_amount(row[at]) and is_amount(segment.text):
                     warnings.add(ReadWarning.UNCLEAR_LAYOUT)
-                row[at] = f"{row[at]} {piece.text}".strip()
+                row[at] = f"{row[at]} {segment.text}".strip()
         pairs = list(zip(rows[-1], row, strict=True)) if rows else []
         is_tight = gap < min(0.85 * row_gap, 1.5 * line.size)
         is_near = gap < min(1.5 * line.size, 1.1 * gap_below)
-        runs_on = len(line.pieces) == 1 and line.text[0].islower() and is_near
+        runs_on = len(line.segments) == 1 and line.text[0].islower() and is_near
         is_below_header = len(rows) == 1 and has_amount(*row) and all(a for a, b in pairs if b)
         if (
             pairs

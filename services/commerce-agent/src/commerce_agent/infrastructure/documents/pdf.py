@@ -16,7 +16,7 @@ from pdfplumber.utils.exceptions import PdfminerException
 from pdfplumber.utils.text import extract_words
 
 from commerce_agent.domain.entities.knowledge import ReadWarning
-from commerce_agent.domain.services.knowledge.plain_text import raised
+from commerce_agent.domain.services.knowledge.plain_text import spaced_superscript
 from commerce_agent.domain.services.knowledge.tables import is_amount
 from commerce_agent.domain.value_objects.knowledge import (
     MAX_PDF_PAGES,
@@ -24,7 +24,7 @@ from commerce_agent.domain.value_objects.knowledge import (
     UnreadableDocument,
 )
 from commerce_agent.infrastructure.documents.links import with_address
-from commerce_agent.infrastructure.documents.page_layout import Line, Piece, text_of_pages
+from commerce_agent.infrastructure.documents.page_layout import Line, Segment, text_of_pages
 from shared.kernel import limits
 
 _Box: TypeAlias = dict[str, Any]
@@ -33,7 +33,7 @@ _Box: TypeAlias = dict[str, Any]
 _MIN_CHARACTERS_PER_PAGE: Final = 24
 """Scans often carry a little real text, such as the scanner app's name."""
 _MAX_RULE_WIDTH: Final = 3
-_MIN_PICTURE_SIZE: Final = 72
+_MIN_IMAGE_SIZE: Final = 72
 _STRUCK: Final = "\ufffc"
 """Stands in for a struck character, so that the words around it stay in their column."""
 _CURRENCY: Final = re.compile(r"rp\.?|idr|rm|[$€£]", re.IGNORECASE)
@@ -58,7 +58,7 @@ def read_pdf(content: bytes, warnings: set[ReadWarning]) -> str:
         sizes = [min(each["width"], each["height"]) for each in page.images]
         if lengths[-1] < _MIN_CHARACTERS_PER_PAGE and (sizes or len(page.curves) > 20):
             warnings.add(ReadWarning.SCANNED_PAGES)
-        elif max(sizes, default=0) >= _MIN_PICTURE_SIZE:
+        elif max(sizes, default=0) >= _MIN_IMAGE_SIZE:
             warnings.add(ReadWarning.PICTURES)
         pages.append(_page_lines(page, warnings))
         page.close()
@@ -70,10 +70,10 @@ def read_pdf(content: bytes, warnings: set[ReadWarning]) -> str:
 def _page_lines(page: Any, warnings: set[ReadWarning]) -> list[Line]:
     # some programs make text bold by drawing it twice
     chars = list({(c["text"], round(c["x0"]), round(c["top"])): c for c in page.chars}.values())
-    level, turned = list[_Box](), list[_Box]()
+    level, rotated = list[_Box](), list[_Box]()
     for char in chars:
         char["text"] = "\ufffd" if char["text"].startswith("(cid:") else char["text"]
-        (turned if abs(char["matrix"][1]) > 0.2 * abs(char["matrix"][0]) else level).append(char)
+        (rotated if abs(char["matrix"][1]) > 0.2 * abs(char["matrix"][0]) else level).append(char)
     _mark_struck(page, level, warnings)
     _lower_superscripts(level)
     words = extract_words(level, x_tolerance_ratio=0.15)
@@ -81,11 +81,11 @@ def _page_lines(page: Any, warnings: set[ReadWarning]) -> list[Line]:
     lines = []
     for area, rows in _ruled_tables(page, words):
         words = [each for each in words if not _is_inside(each, area)]
-        lines.append(Line(area[1], 0, [Piece(area[0], area[2], "")], rows))
+        lines.append(Line(area[1], 0, [Segment(area[0], area[2], "")], rows))
     lines = sorted([*lines, *_lines(words)], key=lambda line: line.y)
-    if text := "".join(each["text"] for each in turned).strip():
+    if text := "".join(each["text"] for each in rotated).strip():
         warnings.add(ReadWarning.UNCLEAR_LAYOUT)
-        lines.append(Line(page.bbox[3], 0, [Piece(0, page.width, text)]))
+        lines.append(Line(page.bbox[3], 0, [Segment(0, page.width, text)]))
     return lines
 
 
@@ -128,7 +128,7 @@ def _lower_superscripts(chars: list[_Box]) -> None:
             and abs(first["x0"] - base["x1"]) < 0.15 * size
             and 0.2 * size < base["bottom"] - first["bottom"] < 0.8 * size
         ):
-            if raised("".join(char["text"] for char in run)).startswith("^"):
+            if spaced_superscript("".join(char["text"] for char in run)).startswith("^"):
                 first["text"] = f"^{first['text']}"
             for char in run:
                 char.update(top=base["top"], bottom=base["bottom"])
@@ -204,29 +204,29 @@ def _lines(words: list[_Box]) -> list[Line]:
     tolerance = 0.3 * median(each["height"] for each in words)
     groups = cluster_objects(words, lambda each: each["bottom"] - each["height"] * 0.3, tolerance)
     lines = (_line(sorted(group, key=lambda each: each["x0"])) for group in groups)
-    return [line for line in lines if line.pieces]
+    return [line for line in lines if line.segments]
 
 
 def _line(words: list[_Box]) -> Line:
     """Join the words of a line into pieces, which wide gaps separate."""
     size = median(each["height"] for each in words)
-    pieces: list[Piece] = []
+    segments: list[Segment] = []
     for word in words:
-        piece = Piece(word["x0"], word["x1"], word["text"])
-        if pieces and _belongs_to(pieces[-1], piece, size):
-            last = pieces.pop()
-            piece = Piece(last.x0, piece.x1, f"{last.text} {piece.text}")
-        pieces.append(piece)
-    pieces = [each._replace(text=each.text.replace(_STRUCK, "").strip()) for each in pieces]
-    return Line(median(each["bottom"] for each in words), size, [p for p in pieces if p.text])
+        segment = Segment(word["x0"], word["x1"], word["text"])
+        if segments and _belongs_to(segments[-1], segment, size):
+            last = segments.pop()
+            segment = Segment(last.x0, segment.x1, f"{last.text} {segment.text}")
+        segments.append(segment)
+    segments = [each._replace(text=each.text.replace(_STRUCK, "").strip()) for each in segments]
+    return Line(median(each["bottom"] for each in words), size, [p for p in segments if p.text])
 
 
-def _belongs_to(piece: Piece, word: Piece, size: float) -> bool:
-    gap = (word.x0 - piece.x1) / (size or 1)
-    if _CURRENCY.fullmatch(piece.text):  # an accounting format puts it at the cell's left edge
+def _belongs_to(segment: Segment, word: Segment, size: float) -> bool:
+    gap = (word.x0 - segment.x1) / (size or 1)
+    if _CURRENCY.fullmatch(segment.text):  # an accounting format puts it at the cell's left edge
         return word.text[0] in "-(0123456789" or gap < 0.9
-    if _BULLET.fullmatch(piece.text) and word.text[0].isalpha():
+    if _BULLET.fullmatch(segment.text) and word.text[0].isalpha():
         return gap < 3
-    if is_amount(piece.text) and (is_amount(word.text) or _CURRENCY.fullmatch(word.text)):
+    if is_amount(segment.text) and (is_amount(word.text) or _CURRENCY.fullmatch(word.text)):
         return gap < 0.4 and not _CURRENCY.fullmatch(word.text)
     return gap < 0.9

@@ -9,11 +9,11 @@ from xml.etree.ElementTree import Element
 from zipfile import ZipFile
 
 from commerce_agent.domain.entities.knowledge import ReadWarning
-from commerce_agent.domain.services.knowledge.plain_text import raised, with_tables
+from commerce_agent.domain.services.knowledge.plain_text import spaced_superscript, with_tables
 from commerce_agent.domain.services.knowledge.tables import (
     cell_text,
     is_amount,
-    only_lays_out,
+    is_layout_table,
     table_text,
 )
 from commerce_agent.infrastructure.documents.links import with_address
@@ -76,7 +76,7 @@ class _Part:
                     self._warnings.add(ReadWarning.STRUCK_TEXT)
                 return re.sub(r"[^\t\n]+", " ", self._children(element, paragraph))
             case "r" if element.find("rPr/vertAlign[@val='superscript']") is not None:
-                return raised(self._children(element, paragraph))
+                return spaced_superscript(self._children(element, paragraph))
             case "del" | "moveFrom":
                 self._warnings.add(ReadWarning.STRUCK_TEXT)
                 return ""
@@ -133,7 +133,7 @@ class _Part:
                 rows.append(line)
             else:
                 self._warnings.add(ReadWarning.STRUCK_TEXT)
-        return "".join(cells) if only_lays_out(rows, cells) else table_text(rows)
+        return "".join(cells) if is_layout_table(rows, cells) else table_text(rows)
 
     def _formats(self, element: Element | None, kind: str) -> Iterator[Element]:
         """Yield a run or paragraph (``kind`` r or p), its style, and that style's bases."""

@@ -46,7 +46,7 @@ unsure: anything else, such as a question, an exclamation, or an answer to somet
 Answer with JSON only: {"consent": "unsure"}, {"consent": "no"} or {"consent": "yes"}."""
 
 
-def answer_under(key: str, text: str) -> object:
+def json_value_at(key: str, text: str) -> object:
     """Return the value of ``key`` in the JSON objects of a text; ``None`` unless they agree."""
     found = []
     for start in (at for at, character in enumerate(text) if character == "{"):
@@ -60,7 +60,7 @@ def answer_under(key: str, text: str) -> object:
 
 
 def _read_consent(text: str) -> Consent | None:
-    answer = str(answer_under("consent", text)).strip().lower()
+    answer = str(json_value_at("consent", text)).strip().lower()
     return next((each for each in Consent if each == answer), None)
 
 
@@ -68,9 +68,9 @@ class CheckingModel:
     """The checking model of one turn."""
 
     def __init__(
-        self, turn: Turn, journal: Journal, setup: TenantLLMSettings, caller: ModelCaller
+        self, turn: Turn, journal: Journal, llm: TenantLLMSettings, caller: ModelCaller
     ) -> None:
-        self._turn, self._journal, self._setup, self._caller = turn, journal, setup, caller
+        self._turn, self._journal, self._llm, self._caller = turn, journal, llm, caller
 
     def is_on(self, author: str = "") -> bool:
         """Check whether the shop has a checking model for a text by the configuration ``author``.
@@ -78,7 +78,7 @@ class CheckingModel:
         The chat model, which also stands in for a deactivated choice, is not asked about what the
         offline model writes.
         """
-        name, models = self._turn.shop.checking_model, self._setup.models
+        name, models = self._turn.shop.checking_model, self._llm.models
         if name is None:
             return False
         if name != self._turn.llm_config_name and name in models and models[name].active:
@@ -115,19 +115,19 @@ class CheckingModel:
                 model, or every model's breaker was open. The resumed turn asks again.
         """
         steps = self._journal.steps
-        heard = [(str(each.message_id), each.text) for each in view.customer_messages(steps)]
-        digest = sha256(ascii((subject, heard)).encode()).hexdigest()[:16]
+        incoming = [(str(each.message_id), each.text) for each in view.customer_messages(steps)]
+        digest = sha256(ascii((subject, incoming)).encode()).hexdigest()[:16]
         for step in steps:
             if isinstance(step, ModelResponseStep) and step.subject == digest:
                 return read(step.text)
         step = await self._ask(messages, read, left * (1 - _RESERVE))
-        if may_defer and read(step.text) is None and (cause := self._passing_cause(step, left)):
-            await self._journal.spoken(step)
+        if may_defer and read(step.text) is None and (cause := self._transient_cause(step, left)):
+            await self._journal.record_response(step)
             raise AgentUnavailable(cause=cause)
-        await self._journal.spoken(replace(step, subject=digest))
+        await self._journal.record_response(replace(step, subject=digest))
         return read(step.text)
 
-    def _passing_cause(self, step: ModelResponseStep, left: timedelta) -> str | None:
+    def _transient_cause(self, step: ModelResponseStep, left: timedelta) -> str | None:
         """Return the cause of a missing verdict if a resumed turn can expect to get one."""
         # A recovering model admits one call at a time, which may be another chat's.
         if step.failures and all(each.endswith(CircuitOpenError.code) for each in step.failures):
@@ -170,12 +170,12 @@ class CheckingModel:
         """Return the checking model and the chat model with their fallbacks, and any errors."""
         found: dict[str, LLMConfig] = {}
         failures = []
-        chat, models = self._turn.llm_config_name, self._setup.models
+        chat, models = self._turn.llm_config_name, self._llm.models
         for name in dict.fromkeys((self._turn.shop.checking_model or chat, chat)):
             try:
                 if name != chat and name in models and not models[name].active:
                     raise LLMConfigNotFound  # the selector would pick a model that nobody chose
-                found |= {each.name: each for each in self._setup.chain(name, prompt_tokens=size)}
+                found |= {each.name: each for each in self._llm.chain(name, prompt_tokens=size)}
             except DomainError as error:
                 failures.append(f"{name}: {error.code}")
         real = (each for each in found.values() if each.provider is not ProviderType.OFFLINE)

@@ -94,23 +94,23 @@ def _history(history: Iterable[HistoryMessage]) -> Iterator[BaseMessage]:
 
 
 def _turn(
-    steps: Sequence[JournalStep], pictures: ImageDataUrls, data: HumanMessage
+    steps: Sequence[JournalStep], images: ImageDataUrls, data: HumanMessage
 ) -> Iterator[BaseMessage]:
-    yield from (_customer_message(step, pictures) for step in opening_messages(steps))
+    yield from (_customer_message(step, images) for step in opening_messages(steps))
     unsent = [data]  # follows all messages that came before the first tool call
     for number, exchange in enumerate(exchanges(steps)):
-        if not exchange.is_overtaken:
+        if not exchange.is_superseded:
             yield from unsent
             yield from _exchange(exchange, number)
             unsent = []
-        yield from (_customer_message(step, pictures) for step in exchange.heard)
+        yield from (_customer_message(step, images) for step in exchange.heard)
     yield from unsent
 
 
-def _customer_message(step: CustomerMessageStep, pictures: ImageDataUrls) -> HumanMessage:
-    text, image_url = wrap_customer_text(step.text), pictures.get(step.picture or "")
+def _customer_message(step: CustomerMessageStep, images: ImageDataUrls) -> HumanMessage:
+    text, image_url = wrap_customer_text(step.text), images.get(step.picture or "")
     if image_url is None:
-        return HumanMessage(f"{text}\n{VOICE_NOTE}" if step.is_unheard else text)
+        return HumanMessage(f"{text}\n{VOICE_NOTE}" if step.is_untranscribed else text)
     image_block = {"type": "image_url", "image_url": {"url": image_url}}
     return HumanMessage([{"type": "text", "text": f"{text}\n{IMAGE_NOTE}"}, image_block])
 

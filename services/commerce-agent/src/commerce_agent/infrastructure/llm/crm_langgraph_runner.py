@@ -185,7 +185,7 @@ class _AgentRun:
         self,
         turn: Turn,
         journal: Journal,
-        setup: TenantLLMSettings,
+        llm: TenantLLMSettings,
         caller: ModelCaller,
         tools: ToolRegistry,
         monotonic: Monotonic,
@@ -193,16 +193,16 @@ class _AgentRun:
     ) -> None:
         self._files = None if media is None else ShopMedia(media, turn.tenant_id)
         self._image_urls: dict[str, str | None] = {}
-        self._turn, self._journal, self._llm_settings = turn, journal, setup
+        self._turn, self._journal, self._llm_settings = turn, journal, llm
         self._caller = caller
         self._monotonic = monotonic
         self._started_at = monotonic()
         self._language = _language(turn, journal)
-        consent = partial(CheckingModel(turn, journal, setup, caller).consent, left=self._time_left)
+        consent = partial(CheckingModel(turn, journal, llm, caller).consent, left=self._time_left)
         self._calls = ToolCalls(turn, journal, tools, self._language, consent)
         self._overview = ToolOutcome(result="")
         read_orders = partial(self._calls.read, CURRENT_ORDERS)
-        self._check = DraftCheck(turn, journal, setup, caller, read_orders)
+        self._check = DraftCheck(turn, journal, llm, caller, read_orders)
 
     async def read_overview(self) -> None:
         """Read the basket and the earlier products, which the prompt shows and replies may cite."""
@@ -220,7 +220,7 @@ class _AgentRun:
     async def call_model(self) -> Draft | None:
         """Call the model and journal its completion. Return a fallback draft if there is none."""
         try:
-            await self._journal.spoken(await self._complete())
+            await self._journal.record_response(await self._complete())
         except _NoCompletion as error:
             return self._fallback_draft(error.fault)
         return None
@@ -229,7 +229,7 @@ class _AgentRun:
         """Run the tool calls that the model or code requests, one at a time."""
         while (last := self._last_exchange()) is None or not self._calls.ended_by(last):
             if (step := self._step_by_code(last)) is not None:
-                await self._journal.spoken(step)
+                await self._journal.record_response(step)
             elif last is not None and (pending := last.pending()):
                 await self._run_tool(last.spoken, *pending[0])
             else:
@@ -266,7 +266,7 @@ class _AgentRun:
 
     def _reply_by_code(self, last: view.Exchange | None) -> Draft | None:
         """Return the reply of a turn that needs no model call, or may make no more."""
-        if last is None and self._has_only_unheard_messages():
+        if last is None and self._has_only_untranscribed():
             return Draft(text=please_type_line(self._language), prompt_version=PROMPT_VERSION)
         if last is not None and is_answered_by_block(self._journal.steps):
             blocks, images = self._blocks(), view.images(self._journal.steps)
@@ -305,9 +305,9 @@ class _AgentRun:
         # nobody would take a yes to a recap, and the hand-over itself confirms a placed order
         return insert_blocks(to_whatsapp(text), [each for each in blocks if not each.is_owed])
 
-    def _has_only_unheard_messages(self) -> bool:
+    def _has_only_untranscribed(self) -> bool:
         messages = view.customer_messages(self._journal.steps)
-        return bool(messages) and all(each.is_unheard for each in messages)
+        return bool(messages) and all(each.is_untranscribed for each in messages)
 
     def _is_over_limit(self) -> bool:
         """Check whether the turn has used up its model or tool calls."""
@@ -335,7 +335,7 @@ class _AgentRun:
         )
         if is_last or NO_VERDICT in problems:  # a repaired draft could not be checked either
             return await self._replace_draft(draft, problems)
-        await self._journal.checked(DraftRejectedStep(problems=tuple(map(str, problems))))
+        await self._journal.record_rejection(DraftRejectedStep(problems=tuple(map(str, problems))))
         return None
 
     async def _replace_draft(
@@ -353,7 +353,7 @@ class _AgentRun:
             return fallback  # the hand-over has failed
         reasons = _NOT_CHECKED if is_unchecked else _NO_SAFE_ANSWER
         reason = reasons.get(self._turn.shop.language, reasons["id"])
-        await self._journal.spoken(hand_over_step(self._journal.steps, reason))
+        await self._journal.record_response(hand_over_step(self._journal.steps, reason))
         return None
 
     def _time_left(self) -> timedelta:
@@ -403,7 +403,7 @@ class _AgentRun:
                 config_name=last.config_name,
                 milliseconds=sum(attempt.milliseconds for attempt in attempts),
             )
-            await self._journal.spoken(with_usage(attempts, empty_step))
+            await self._journal.record_response(with_usage(attempts, empty_step))
         return _NoCompletion(fault)
 
     async def _call_with_retry(self, attempts: list[Attempt]) -> ModelReply:
@@ -426,8 +426,8 @@ class _AgentRun:
         messages = build()
         size = estimated_tokens(message.text for message in messages)
         chain = self._llm_settings.chain(turn.llm_config_name, prompt_tokens=size)
-        if any(config.sees_images for config in chain) and (pictures := await self._load_images()):
-            messages = build(pictures=pictures)
+        if any(config.sees_images for config in chain) and (images := await self._load_images()):
+            messages = build(pictures=images)
         return await self._caller.call_recorded(
             chain,
             messages,
@@ -503,7 +503,9 @@ def _response_step(reply: ModelReply, attempts: Sequence[Attempt]) -> ModelRespo
 
 
 def _language(turn: Turn, journal: Journal) -> str:
-    current = [each.words for each in view.customer_messages(journal.steps) if not each.is_unheard]
+    current = [
+        each.words for each in view.customer_messages(journal.steps) if not each.is_untranscribed
+    ]
     earlier = [text.text for text in turn.history if text.by == "customer"]
     recent = reversed([*earlier, *current])
     return choose_language(turn.customer.language, recent, turn.shop.language)

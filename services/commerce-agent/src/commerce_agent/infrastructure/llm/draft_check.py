@@ -28,7 +28,7 @@ from commerce_agent.domain.value_objects.replies import (
     TurnFacts,
 )
 from commerce_agent.infrastructure.llm import journal_view as view
-from commerce_agent.infrastructure.llm.checking_model import CheckingModel, answer_under
+from commerce_agent.infrastructure.llm.checking_model import CheckingModel, json_value_at
 from commerce_agent.infrastructure.llm.draft_prompt import turn_messages
 from llm_worker.application.ports.llm_settings import TenantLLMSettings
 from llm_worker.infrastructure.llm.model_call import ModelCaller
@@ -46,7 +46,7 @@ _REASON: Final = (
 
 def read_verdict(text: str) -> Sequence[Problem] | None:
     """Parse the checking model's response; ``None`` if it is not a verdict."""
-    claims = answer_under("unsupported", text)
+    claims = json_value_at("unsupported", text)
     if not isinstance(claims, list):
         return None
     return [

@@ -94,7 +94,7 @@ def turn_messages(
     results = [
         each for each in tool_result_steps(steps) if not each.request.name.startswith(PREFIX)
     ]
-    told = ["staff are told of this chat"] if STAFF_NOTIFIED in facts.values else []
+    notes = ["staff are told of this chat"] if STAFF_NOTIFIED in facts.values else []
     earlier = [each for each in overview.get("looked_up_earlier", ()) if "passage" not in each]
     basket = {} if any(each.known.orders for each in results) else overview.get("basket", {})
     more = {
@@ -105,7 +105,7 @@ def turn_messages(
         "looked_up_earlier": earlier,
         "basket_details": _without(basket, _IN_ORDER_FACTS),
         "now": f"{turn.now.astimezone(ZoneInfo(turn.shop.timezone)):%a %Y-%m-%d %H:%M %Z}",
-        "done": [*_tool_lines(results, sent), *told] or "nothing",
+        "done": [*_tool_lines(results, sent), *notes] or "nothing",
         "sent_with_draft": sent,
     }
     match = Interest.of(" ".join((draft, *facts.customer[-1:]))).in_name
@@ -157,9 +157,9 @@ def _products(facts: Sequence[ProductFact], texts: Sequence[str], currency: str)
 
 def _product(variants: Sequence[ProductFact], text: str, currency: str) -> dict[str, Any]:
     """Describe a product by its axes, if every combination of them exists."""
-    places = {tuple(each.variant.split(" / ")): each for each in variants if each.variant}
-    axes = [list(dict.fromkeys(values)) for values in zip(*places, strict=False)]
-    is_grid = len(axes) > 1 and all(each in places for each in product(*axes))
+    cells = {tuple(each.variant.split(" / ")): each for each in variants if each.variant}
+    axes = [list(dict.fromkeys(values)) for values in zip(*cells, strict=False)]
+    is_grid = len(axes) > 1 and all(each in cells for each in product(*axes))
     prices = defaultdict(list)
     for each in variants:
         prices[_amount(each.price, currency)].append(each.variant)
@@ -167,7 +167,7 @@ def _product(variants: Sequence[ProductFact], text: str, currency: str) -> dict[
     first = variants[0]
     data = {
         "about": first.description[:_MAX_TEXT_LENGTH],
-        "variants": " x ".join(map("|".join, axes)) if is_grid else "|".join(map(" ".join, places)),
+        "variants": " x ".join(map("|".join, axes)) if is_grid else "|".join(map(" ".join, cells)),
         "sold_out": [each.variant or "all" for each in variants if each.in_stock is False],
         "stock": "made to order" if first.is_made_to_order else _stock(variants, text),
         "price": usual,

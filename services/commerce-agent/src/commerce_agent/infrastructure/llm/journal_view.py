@@ -41,14 +41,14 @@ class Exchange:
         return not self.spoken.tool_calls
 
     @property
-    def is_overtaken(self) -> bool:
+    def is_superseded(self) -> bool:
         """True for a draft that was not sent because the customer wrote again first."""
         return self.is_draft and self.checked is None and (self.discarded or bool(self.heard))
 
     @property
     def is_waiting_draft(self) -> bool:
         """True for a draft that has not been validated yet."""
-        return self.is_draft and self.checked is None and not self.is_overtaken
+        return self.is_draft and self.checked is None and not self.is_superseded
 
     def pending(self) -> list[tuple[int, ToolRequest]]:
         """Return the tool requests that have no result, with their index in the completion."""

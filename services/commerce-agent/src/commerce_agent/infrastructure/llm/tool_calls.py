@@ -48,7 +48,7 @@ from commerce_agent.infrastructure.llm.tools.custom_tools import (
     schemas_with,
 )
 from commerce_agent.infrastructure.llm.tools.hand_over_tools import HAND_OVER
-from commerce_agent.infrastructure.llm.tools.offer import ShopShape
+from commerce_agent.infrastructure.llm.tools.offer import ToolSettings
 from commerce_agent.infrastructure.llm.tools.order_tools import CONFIRM, REPLY
 from commerce_agent.infrastructure.llm.tools.payment_tools import CHECK_PAYMENT
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
@@ -121,7 +121,7 @@ class ToolCalls:
         """The schemas of the tools on offer. They are the same in every call of a turn."""
         shop = self._turn.shop
         return schemas_with(
-            self._tools, shop.custom_tools, ShopShape.of(shop, self._turn.background)
+            self._tools, shop.custom_tools, ToolSettings.of(shop, self._turn.background)
         )
 
     async def read_overview(self) -> ToolOutcome:
@@ -140,8 +140,8 @@ class ToolCalls:
     @property
     def agreed(self) -> Question | None:
         """The recap that the customer's pending messages confirm, if any."""
-        heard = list(view.customer_messages(self._journal.steps))
-        return confirmed_recap(self._turn.asked, heard, self._turn.history)
+        incoming = list(view.customer_messages(self._journal.steps))
+        return confirmed_recap(self._turn.asked, incoming, self._turn.history)
 
     async def execute_call(self, call: int, request: ToolRequest, parting_words: str = "") -> None:
         """Execute a tool call and journal its result. ``parting_words`` go with a hand-over.
@@ -174,12 +174,12 @@ class ToolCalls:
         elif outcome.committed:
             await self._journal.adopt(_result_step(request, outcome), call=call)
         else:
-            await self._journal.tool_done(_result_step(request, outcome), call=call)
+            await self._journal.record_result(_result_step(request, outcome), call=call)
 
     async def refuse(self, call: int, request: ToolRequest) -> None:
         """Journal an error result for a call over the limit, without executing it."""
         result = error_result("too_many_calls", "This reply has used up its tool calls.")
-        await self._journal.tool_done(ToolResultStep(request=request, result=result), call=call)
+        await self._journal.record_result(ToolResultStep(request=request, result=result), call=call)
 
     def ended_by(self, exchange: view.Exchange) -> bool:
         """Check whether the conversation was handed over in this exchange."""
@@ -201,7 +201,7 @@ class ToolCalls:
         tool = self._tools.find(request.name, state, has_orders)
         if tool is None:
             error = WrongState if request.name in self._tools else UnknownTool
-            raise error(self._tools.why_not(request.name, state, has_orders))
+            raise error(self._tools.explain_missing(request.name, state, has_orders))
         _check_readable(request)
         arguments = _parse_arguments(tool, request)
         assert isinstance(tool, StructuredTool)
@@ -227,8 +227,8 @@ class ToolCalls:
 
     def _context(self, change: "_EffectRecorder") -> AgentContext:
         turn = self._turn
-        heard = tuple(view.customer_messages(self._journal.steps))
-        text = unquoted_customer_text(heard)
+        incoming = tuple(view.customer_messages(self._journal.steps))
+        text = unquoted_customer_text(incoming)
         before = (each.text for each in turn.history if each.by == "customer")
         steps = view.tool_result_steps(self._journal.steps)
         passages = (text for done in steps for text in done.known.knowledge)
@@ -249,7 +249,7 @@ class ToolCalls:
             effect=change.key,
             change=change,
             asked=turn.asked,
-            heard=heard,
+            heard=incoming,
             history=turn.history,
             background=turn.background,
             shop_texts=(turn.shop.about, *turn.shop.policies, *passages),
@@ -275,9 +275,9 @@ class _EffectRecorder:
     def key(self) -> EffectKey:
         return self._journal.effect(self._request, call=self._call)
 
-    def __call__(self, tell: Callable[[T], ToolOutcome], /) -> Effect[T]:
+    def __call__(self, describe: Callable[[T], ToolOutcome], /) -> Effect[T]:
         def journaled(outcome: T) -> ToolResultStep:
-            self.step = _result_step(self._request, tell(outcome))
+            self.step = _result_step(self._request, describe(outcome))
             return self.step
 
         return Effect(self.key(), journaled)

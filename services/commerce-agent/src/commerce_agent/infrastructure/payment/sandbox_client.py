@@ -120,7 +120,7 @@ class SandboxClient:
         payment = await self._payments.find(self._tenant_id, self._account_id, reference)
         if payment is not None and payment.state.can_be_paid:
             with suppress(SandboxPaymentEnded):  # paid concurrently; the status will show it
-                await self._payments.become(payment, state)
+                await self._payments.set_state(payment, state)
         return await self.check_transaction_status(reference)
 
 

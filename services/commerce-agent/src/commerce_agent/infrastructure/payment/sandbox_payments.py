@@ -80,7 +80,7 @@ class SqlSandboxPayments:
             raise NoSandboxPayment
         return found
 
-    async def become(
+    async def set_state(
         self, payment: SandboxPayment, state: SandboxState, *, paid: Money | None = None
     ) -> SandboxPayment:
         async with Transaction(self._database, payment.tenant_id) as tx:

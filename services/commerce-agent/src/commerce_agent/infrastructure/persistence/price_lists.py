@@ -164,15 +164,15 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
             await self._connection.execute(_overwrite(list_prices, "price"), rows)
 
     async def of_customer(self, customer_id: CustomerId) -> PriceList | None:
-        theirs = select(list_customers.c.price_list_id).where(
+        list_id = select(list_customers.c.price_list_id).where(
             *self._own(list_customers, customer_id=customer_id)
         )
-        return await self._first(price_lists.c.id == theirs.scalar_subquery())
+        return await self._first(price_lists.c.id == list_id.scalar_subquery())
 
     async def assign(self, customer_id: CustomerId, list_id: PriceListId | None) -> None:
         if list_id is None:
-            theirs = self._own(list_customers, customer_id=customer_id)
-            await self._connection.execute(delete(list_customers).where(*theirs))
+            assignment = self._own(list_customers, customer_id=customer_id)
+            await self._connection.execute(delete(list_customers).where(*assignment))
             return
         row = {"tenant_id": self._tenant_id, "customer_id": customer_id, "price_list_id": list_id}
         await self._connection.execute(_overwrite(list_customers, "price_list_id"), row)
@@ -180,19 +180,19 @@ class SqlPriceListRepository(OneRowRepository[PriceList]):
     async def prices_for(
         self, customer_id: CustomerId, variant_ids: Collection[VariantId]
     ) -> CustomerPrices:
-        if (theirs := await self.of_customer(customer_id)) is None:
+        if (price_list := await self.of_customer(customer_id)) is None:
             return CustomerPrices()
         query = select(list_prices.c.variant_id, list_prices.c.price).where(
-            *self._own(list_prices, price_list_id=theirs.id),
+            *self._own(list_prices, price_list_id=price_list.id),
             list_prices.c.variant_id == func.any(list(variant_ids)),
         )
         rows = await self._connection.execute(query)
-        return CustomerPrices(theirs.percent_off, {row.variant_id: row.price for row in rows})
+        return CustomerPrices(price_list.percent_off, {row.variant_id: row.price for row in rows})
 
     async def follow_customer(self, *, source: CustomerId, target: CustomerId) -> None:
-        theirs = await self.of_customer(source)
-        if theirs is not None and await self.of_customer(target) is None:
-            await self.assign(target, theirs.id)
+        price_list = await self.of_customer(source)
+        if price_list is not None and await self.of_customer(target) is None:
+            await self.assign(target, price_list.id)
 
     def _own(self, table: Table, **values: Any) -> list[Any]:
         wanted = {"tenant_id": self._tenant_id} | values

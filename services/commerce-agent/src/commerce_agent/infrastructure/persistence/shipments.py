@@ -109,7 +109,7 @@ class SqlShipmentRepository(OneRowRepository[Shipment]):
     async def find_by_provider_id(self, provider_id: str) -> Shipment | None:
         return await self._first(shipments.c.provider_id == provider_id)
 
-    async def live_of(self, order_id: OrderId) -> Shipment | None:
+    async def find_live(self, order_id: OrderId) -> Shipment | None:
         latest = (await self.latest_of([order_id])).get(order_id)
         return latest if latest and latest.status.is_live else None
 

@@ -315,7 +315,7 @@ turn_steps = Table(
 
 
 def _search_vector(config: str, source: str, weight: str) -> str:
-    """Index a text as its runs of letters and of digits, like `query_terms.pieces_of`.
+    """Index a text as its runs of letters and of digits, like `query_terms.segments_of`.
 
     Signs are replaced first: PostgreSQL would parse "Hot/Ice" as one word, a path.
     """

@@ -182,7 +182,7 @@ class SqlUnitOfWork:
     stock: LazyStore[Stock] = tenant_store(SqlStock)
     import_changes: LazyStore[ImportChanges] = tenant_store(SqlImportChanges)
     payment_proofs: LazyStore[PaymentProofStore] = tenant_store(SqlPaymentProofStore)
-    evidence: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
+    payment_log: LazyStore[PaymentAuditLog] = tenant_store(SqlPaymentAuditLog)
     reconciliations: LazyStore[ReconciliationStore] = tenant_store(SqlReconciliations)
     participants: LazyStore[Participants] = tenant_store(SqlParticipants)
     broadcast_recipients: LazyStore[BroadcastRecipients] = LazyStore(
@@ -190,11 +190,13 @@ class SqlUnitOfWork:
     )
     questions: LazyStore[UnansweredQuestions] = tenant_store(SqlUnansweredQuestions)
     messages: LazyStore[MessageStore] = tenant_store(SqlMessageStore)
-    early: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
+    out_of_order: LazyStore[OutOfOrderEventStore] = tenant_store(SqlOutOfOrderEventStore)
     sends: LazyStore[SendStore] = LazyStore(lambda unit: SqlSendStore(unit.tx))
-    notices: LazyStore[NotificationTemplateStore] = tenant_store(SqlNotificationTemplateStore)
+    notification_templates: LazyStore[NotificationTemplateStore] = tenant_store(
+        SqlNotificationTemplateStore
+    )
     turns: LazyStore[TurnStore] = tenant_store(SqlTurnStore)
-    scenes: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
+    turn_snapshots: LazyStore[TurnSnapshotReader] = tenant_store(SqlTurnSnapshotReader)
     inbox: LazyStore[Inbox] = LazyStore(lambda unit: SqlInbox(unit.tx))
     intake: LazyStore[Intake] = LazyStore(_intake)
     history: LazyStore[ChannelHistory] = tenant_store(SqlChannelHistory)

@@ -136,13 +136,13 @@ class SqlVoucherRepository(OneRowRepository[Voucher]):
         return Uses(*(await self._connection.execute(query)).one())
 
     async def count_misses(self, customer_id: CustomerId, *, since: datetime) -> int:
-        theirs = (
+        of_customer = (
             voucher_misses.c.tenant_id == self._tenant_id,
             voucher_misses.c.customer_id == customer_id,
         )
         old = voucher_misses.c.tried_at < since
-        await self._connection.execute(delete(voucher_misses).where(*theirs, old))
-        return await self._connection.scalar(select(func.count()).where(*theirs)) or 0
+        await self._connection.execute(delete(voucher_misses).where(*of_customer, old))
+        return await self._connection.scalar(select(func.count()).where(*of_customer)) or 0
 
     async def record_miss(self, customer_id: CustomerId, code: str, *, at: datetime) -> None:
         miss = upsert(voucher_misses).values(

@@ -71,10 +71,10 @@ class SqlWhatsAppTemplateRepository(OneRowRepository[WhatsAppTemplate]):
         super().__init__(connection, tenant_id, _TEMPLATES)
 
     async def list(self, channel_id: ChannelId | None = None) -> Sequence[WhatsAppTemplate]:
-        which = [whatsapp_templates.c.status != TemplateStatus.DELETED.value]
+        where = [whatsapp_templates.c.status != TemplateStatus.DELETED.value]
         if channel_id is not None:
-            which.append(whatsapp_templates.c.channel_id == channel_id)
-        return sorted(await self._all(*which), key=lambda each: (each.name, each.language))
+            where.append(whatsapp_templates.c.channel_id == channel_id)
+        return sorted(await self._all(*where), key=lambda each: (each.name, each.language))
 
 
 def _to_row(template: WhatsAppTemplate) -> Row:

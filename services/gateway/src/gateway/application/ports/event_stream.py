@@ -52,7 +52,7 @@ class EventStream(Protocol):
         """Return the next batch of events after ``place``, in order."""
         ...
 
-    async def is_seen(
+    async def is_visible(
         self, tenant_id: TenantId, conversation_id: ConversationId, viewer: Viewer | None
     ) -> bool:
         """Check whether the viewer may see this conversation."""

@@ -73,7 +73,7 @@ class SetupProgress:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class StandIns:
+class DemoParts:
     """The parts of a shop that would serve a real customer with a stand-in."""
 
     demo_model: bool = False
@@ -84,7 +84,7 @@ class StandIns:
 
 
 class SetupQueries(Protocol):
-    async def stand_ins(self, tenant_id: TenantId) -> StandIns: ...
+    async def demo_parts(self, tenant_id: TenantId) -> DemoParts: ...
 
     async def is_backup_overdue(self, tenant_id: TenantId) -> bool: ...
 

@@ -85,7 +85,7 @@ class ReplyState:
     @property
     def complete(self) -> bool:
         """True once the message has an outcome and no reply part is still being sent."""
-        return self.state != "waiting" and all(bubble.is_terminal for bubble in self.bubbles)
+        return self.state != "waiting" and all(part.is_terminal for part in self.bubbles)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -140,7 +140,7 @@ class SimulatedPhones(Protocol):
         """Delete a message that could not be delivered."""
         ...
 
-    async def see(self, shop: SimulatedShop, address: str) -> Sequence[str]:
+    async def mark_read(self, shop: SimulatedShop, address: str) -> Sequence[str]:
         """Mark the shop's messages as read and return the native ids of the newly read ones."""
         ...
 

@@ -32,7 +32,7 @@ class DefaultChannel:
     server: str
     api_key: SecretStr | None
 
-    thing = "default_channel"
+    kind = "default_channel"
 
     async def ensure(self) -> None:
         """Create the channel if the tenant has none on this server, or update its API key.
@@ -104,7 +104,7 @@ class DefaultPaymentAccount:
     secret_key: str = field(repr=False)
     webhook_secret: str | None = field(default=None, repr=False)
 
-    thing = "default_payment_account"
+    kind = "default_payment_account"
 
     @property
     def name(self) -> str:

@@ -132,7 +132,7 @@ class JobSubmissions:
 
     async def _check(self, tenant_id: TenantId, dto: JobDTO) -> None:
         hosts = self._callback_hosts
-        if dto.callback_url and hosts and (reason := hosts.refusal(dto.callback_url)):
+        if dto.callback_url and hosts and (reason := hosts.rejection_reason(dto.callback_url)):
             raise InvalidJob(reason, field="callback_url")
         await self._names.check(tenant_id, dto)
 

@@ -45,7 +45,7 @@ class JobCache:
     async def publish(self, job: JobStatusDTO) -> None:
         self._pending.append(job)
 
-    async def tell(self) -> None:
+    async def publish_changes(self) -> None:
         """Send the buffered status changes. Call it after the commit."""
         pending, self._pending = self._pending, []
         for job in pending:

@@ -69,7 +69,7 @@ class SqlEventStream:
             from_row(StreamEvent, row._mapping, place=StreamCursor(row.tx, row.id)) for row in rows
         ]
 
-    async def is_seen(
+    async def is_visible(
         self, tenant_id: TenantId, conversation_id: ConversationId, viewer: Viewer | None
     ) -> bool:
         visibility = VisibilityFilter.by(viewer)

@@ -121,7 +121,7 @@ class SqlIdempotencyStore:
             {"headers": dict(answer.headers), "body": base64.b64encode(answer.body).decode()}
         )
         if cipher := await self._cipher(attempt):
-            document = cipher.seal(
+            document = cipher.encrypt(
                 document.decode(), table="idempotency_keys", column="body", row=_row_id(attempt)
             )
         await self._ends.submit(attempt.holder, _Finished(attempt, answer.status, document))
@@ -165,7 +165,7 @@ class SqlIdempotencyStore:
         document = earlier.body
         is_plain = document.startswith(b"{")  # as the first release stored an operator's
         if not is_plain and (cipher := await self._cipher(attempt)):
-            document = cipher.open(
+            document = cipher.decrypt(
                 document, table="idempotency_keys", column="body", row=_row_id(attempt)
             )
         stored = orjson.loads(document)

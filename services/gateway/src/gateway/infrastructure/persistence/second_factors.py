@@ -56,7 +56,7 @@ class SqlSecondFactors:
         return SecondFactor(
             tenant_id=tenant_id,
             member_id=member_id,
-            secret=cipher.open(row.secret_ciphertext, row=member_id, **_COLUMN),
+            secret=cipher.decrypt(row.secret_ciphertext, row=member_id, **_COLUMN),
             is_confirmed=row.confirmed_at is not None,
             recovery_codes_left=len(row.recovery_digests),
             created_at=row.created_at,
@@ -64,13 +64,13 @@ class SqlSecondFactors:
         )
 
     async def start(self, tenant_id: TenantId, member_id: UserId, secret: str) -> bool:
-        sealed = (await self._ciphers.of(tenant_id)).seal(secret, row=member_id, **_COLUMN)
+        ciphertext = (await self._ciphers.of(tenant_id)).encrypt(secret, row=member_id, **_COLUMN)
         statement = (
             insert(factors)
-            .values(tenant_id=tenant_id, member_id=member_id, secret_ciphertext=sealed)
+            .values(tenant_id=tenant_id, member_id=member_id, secret_ciphertext=ciphertext)
             .on_conflict_do_update(
                 index_elements=["tenant_id", "member_id"],
-                set_={"secret_ciphertext": sealed, "created_at": func.platform_now()},
+                set_={"secret_ciphertext": ciphertext, "created_at": func.platform_now()},
                 where=factors.c.confirmed_at.is_(None),
             )
             .returning(factors.c.member_id)

@@ -14,7 +14,7 @@ from commerce_agent.domain.value_objects.order_status import EVER_PAID_STATUSES
 from commerce_agent.infrastructure.persistence.delivery import to_delivery_rules
 from commerce_agent.infrastructure.persistence.tenants.repository import insert_tenant, to_selling
 from commerce_agent.infrastructure.persistence.unit_of_work import SqlUnitOfWork
-from gateway.application.ports.setup import SetupProgress, StandIns
+from gateway.application.ports.setup import DemoParts, SetupProgress
 from shared.alerts import BACKUP_OVERDUE_SQL
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database, SystemRole, system_transaction
@@ -44,7 +44,7 @@ _PLAY_MONEY = f"""
               SELECT FROM channels n
               WHERE n.tenant_id = t.id AND n.is_test AND n.session <> '{PLAYGROUND_SESSION}'))))
 """  # noqa: S608 - constants
-_STAND_INS = text(
+_DEMO_PARTS = text(
     f"""
     SELECT coalesce({_MODEL_PROVIDER} = 'offline', false) AS demo_model,
            {_PLAY_MONEY} AS play_money, t.selling, t.delivery
@@ -123,10 +123,10 @@ class SqlSetup:
         async with Transaction(self._database, tenant_id) as tx:
             return bool(await tx.connection.scalar(text(f"SELECT {BACKUP_OVERDUE_SQL}")))
 
-    async def stand_ins(self, tenant_id: TenantId) -> StandIns:
+    async def demo_parts(self, tenant_id: TenantId) -> DemoParts:
         async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(_STAND_INS, {"tenant": tenant_id})).mappings().one()
-        return StandIns(**_flags(row), free_delivery=not _has_chosen_shipping(row))
+            row = (await tx.connection.execute(_DEMO_PARTS, {"tenant": tenant_id})).mappings().one()
+        return DemoParts(**_flags(row), free_delivery=not _has_chosen_shipping(row))
 
     async def progress(self, tenant_id: TenantId) -> SetupProgress:
         async with Transaction(self._database, tenant_id) as tx:

@@ -230,7 +230,7 @@ class SqlSimulatedPhones:
         async with self._connection(shop) as connection:
             await connection.execute(DELETE_MESSAGE, _parameters(shop, native_id=native_id))
 
-    async def see(self, shop: SimulatedShop, address: str) -> Sequence[str]:
+    async def mark_read(self, shop: SimulatedShop, address: str) -> Sequence[str]:
         async with self._connection(shop) as connection:
             rows = (await connection.execute(MARK_READ, _parameters(shop, address=address))).all()
         return [row.native_id for row in sorted(rows, key=lambda row: row.created_at)]

@@ -72,7 +72,7 @@ class SqlJobUnitOfWork:
     async def commit(self) -> None:
         """Commit, then notify the jobs' watchers."""
         await self._tx.commit()
-        await self._cache.tell()
+        await self._cache.publish_changes()
 
 
 def _service(

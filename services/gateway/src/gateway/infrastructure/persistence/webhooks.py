@@ -63,7 +63,9 @@ def _secrets(
         if ciphertext is None:
             continue
         try:
-            secrets.append(cipher.open(ciphertext, table="channels", column=column, row=channel_id))
+            secrets.append(
+                cipher.decrypt(ciphertext, table="channels", column=column, row=channel_id)
+            )
         except DecryptionFailed:  # skip only this secret; other channels still work
             log.error("webhook_secret_undecipherable", channel_id=str(channel_id), column=column)
     return tuple(secrets)

@@ -67,7 +67,7 @@ async def create_customer(view: CurrentView, form: Annotated[CustomerForm, Form(
     if not form.name and not form.phone:
         raise FieldError("name", _("Enter a name or a phone number."))
     with errors_on("phone", BadPhone):
-        await _refuse_known_number(view, form.phone)
+        await _reject_known_number(view, form.phone)
         customer = await service.create(
             view.tenant_id, **form.model_dump(exclude_defaults=True, exclude={"version"})
         )
@@ -144,7 +144,7 @@ def _writer(view: View) -> CustomerService:
     return view.customers
 
 
-async def _refuse_known_number(view: View, text: str) -> None:
+async def _reject_known_number(view: View, text: str) -> None:
     """Keep a second tap, or a forgotten customer, from becoming a duplicate."""
     if not text:
         return

@@ -26,10 +26,10 @@ async def guide_page(view: CurrentView, name: str) -> Response:
 
 
 @router.get("/gambar/{name}")
-async def guide_picture(name: str) -> Response:
-    pictures = {path.name: path for path in FOLDER.glob("gambar/*.webp")}
-    if name not in pictures:
+async def guide_image(name: str) -> Response:
+    images = {path.name: path for path in FOLDER.glob("gambar/*.webp")}
+    if name not in images:
         raise NotFound
     return FileResponse(
-        pictures[name], media_type="image/webp", headers={"cache-control": "private, max-age=3600"}
+        images[name], media_type="image/webp", headers={"cache-control": "private, max-age=3600"}
     )

@@ -72,7 +72,7 @@ async def _attention(view: View) -> Attention:
         payments=len(payments.data) if view.caller.has_right(Right.REFUND) else 0,
         overdue=(await view.receivables.list(tenant, overdue_only=True, limit=1)).count,
         returns=await returns_waiting(view),
-        tickets=await view.ticket_queries.to_do(tenant),
+        tickets=await view.ticket_queries.unsolved(tenant),
     )
 
 

@@ -16,7 +16,7 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.fields import money_in
 from gateway.interface.console.catalogue.price_changes import (
     NewPrice,
-    doubts_about,
+    price_warnings,
     require_agreement,
 )
 from gateway.interface.console.forms import FieldError, FormModel, Search, done, errors_on
@@ -147,7 +147,7 @@ async def set_single_prices(
         new.append(
             NewPrice(variant.name or product.name, price, old.get(variant.id, variant.price))
         )
-    await require_agreement(view, doubts_about(new))
+    await require_agreement(view, price_warnings(new))
     await price_lists.change(view.tenant_id, list_id, prices=prices)
     return done(_("Saved"))
 

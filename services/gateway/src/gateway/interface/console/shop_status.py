@@ -6,7 +6,7 @@ from typing import Final
 
 from commerce_agent.application.queries.channel_queries import ChannelRow
 from commerce_agent.domain.entities.channel import ChannelState
-from gateway.application.ports.setup import StandIns
+from gateway.application.ports.setup import DemoParts
 from gateway.domain.entities.api_key import Caller, Right, Scope
 from gateway.wiring.container import Container
 from shared.kernel.ids import TenantId
@@ -19,7 +19,7 @@ class ShopStatus:
     counts: Mapping[str, int]
     """What waits for a person, by section."""
     disconnected: Sequence[ChannelRow]
-    stand_ins: StandIns = field(default_factory=StandIns)
+    demo_parts: DemoParts = field(default_factory=DemoParts)
     """What real customers get. Nothing, while no number is connected."""
     backup_overdue: bool = False
 
@@ -28,16 +28,16 @@ async def load_status(container: Container, caller: Caller, tenant_id: TenantId)
     """Load the status with the member's visibility."""
     helpdesk = container.desk_for(caller.viewer)
     needs_person = await helpdesk.inbox_queries.needs_person(tenant_id)
-    counts = {"inbox": needs_person, "tickets": await helpdesk.ticket_queries.to_do(tenant_id)}
+    counts = {"inbox": needs_person, "tickets": await helpdesk.ticket_queries.unsolved(tenant_id)}
     if caller.may_collect(Right.CHECK_PROOFS):
-        counts["orders"] = await container.payment_checks.to_check(tenant_id)
+        counts["orders"] = await container.payment_checks.count_to_check(tenant_id)
     channels = await container.channel_queries.list(tenant_id)
     is_live = any(
         each.active and not each.capabilities.simulated and each.state in _NOT_DOWN
         for each in channels.data
     )
     return ShopStatus(
-        stand_ins=await container.setup.queries.stand_ins(tenant_id) if is_live else StandIns(),
+        demo_parts=await container.setup.queries.demo_parts(tenant_id) if is_live else DemoParts(),
         counts=counts,
         backup_overdue=caller.may(Scope.TENANT_WRITE)
         and await container.setup.queries.is_backup_overdue(tenant_id),

@@ -13,7 +13,7 @@ from commerce_agent.application.services.stock import ReceivedGoods, StockServic
 from commerce_agent.domain.value_objects.ids import ProductId, VariantId
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
-from gateway.interface.console.catalogue.price_changes import doubts_about_cost, require_agreement
+from gateway.interface.console.catalogue.price_changes import cost_warnings, require_agreement
 from gateway.interface.console.forms import FormModel, done, parse_count, parse_money
 from gateway.interface.console.routing import console_router
 from gateway.interface.console.view import CurrentView
@@ -125,6 +125,6 @@ async def receive_goods(
         field = f"units-{variant.id}"
         if units := parse_count(field, str(typed.get(field) or "0")):
             goods.append(ReceivedGoods(variant.sku, units, cost))
-    await require_agreement(view, doubts_about_cost(cost))
+    await require_agreement(view, cost_warnings(cost))
     await stock.receive(view.tenant_id, form.receipt_id, goods, form.note)
     return done(_("Added to the stock: %(count)s", count=sum(each.quantity for each in goods)))

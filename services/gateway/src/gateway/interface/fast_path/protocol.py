@@ -60,15 +60,15 @@ class _Request:
     def read(self, data: bytes) -> bool:
         """Parse ``data`` and check that it is exactly one request. If not, discard this object."""
         self.headers.clear()
-        self.body, self._begun, self._ended = b"", 0, 0
+        self.body, self._started, self._ended = b"", 0, 0
         try:
             self._parser.feed_data(data)
         except (httptools.HttpParserError, httptools.HttpParserUpgrade):
             return False
-        return self._begun == self._ended == 1
+        return self._started == self._ended == 1
 
     def on_message_begin(self) -> None:
-        self._begun += 1
+        self._started += 1
 
     def on_url(self, target: bytes) -> None:
         self.target = target

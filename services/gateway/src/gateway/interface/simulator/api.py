@@ -154,7 +154,7 @@ async def mark_messages_read(
     shop: Shop, address: Address, simulator: Simulator, deliver: Delivery
 ) -> MarkedReadResponse:
     """Mark the shop's messages in a simulated chat as read, and send read receipts."""
-    return MarkedReadResponse(seen=await simulator.see(shop, address, deliver))
+    return MarkedReadResponse(seen=await simulator.mark_read(shop, address, deliver))
 
 
 @router.get(

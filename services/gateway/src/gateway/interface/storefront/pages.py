@@ -105,20 +105,20 @@ async def add_to_basket(
     codes = {
         str(code) for name, code in form.multi_items() if name.startswith("option") and code != ""
     }
-    refuse = partial(_product_page, request, shop, product, chosen=values, codes=codes)
+    error_page = partial(_product_page, request, shop, product, chosen=values, codes=codes)
     variant = picker.variants.get(values)
     if variant is None or not variant.in_stock:
-        return refuse(problem=_("This choice is not available. Please choose another."))
-    basket, most = _basket(request), shop.max_units(product)
+        return error_page(problem=_("This choice is not available. Please choose another."))
+    basket, maximum = _basket(request), shop.max_units(product)
     pick = Pick(product.id, variant.id, tuple(sorted(codes)))
     basket[pick] = basket.get(pick, 0) + quantity
-    if basket[pick] > most:
-        return refuse(problem=_("You can order at most %(most)s of one item.", most=most))
+    if basket[pick] > maximum:
+        return error_page(problem=_("You can order at most %(most)s of one item.", most=maximum))
     try:
         options_of(product, codes)
-        return _keep(_to_basket(shop), request, shop, basket)
+        return _save(_to_basket(shop), request, shop, basket)
     except Invalid as error:
-        return refuse(problem=error_message(error))
+        return error_page(problem=error_message(error))
 
 
 @router.get("/basket")
@@ -144,7 +144,7 @@ async def basket_page(request: Request, shop: Shop, catalogue: Catalogue) -> Res
         order_url=_chat_url(shop, message),
     )
     response.headers["cache-control"] = "private, no-store"
-    return _keep(response, request, shop, {line.pick: line.quantity for line in lines})
+    return _save(response, request, shop, {line.pick: line.quantity for line in lines})
 
 
 @router.post("/basket")
@@ -160,7 +160,7 @@ async def change_basket(
     changed = await catalogue.products(shop, (pick.product_id for pick in held if pick.key == line))
     quantity = min(quantity, max(map(shop.max_units, changed), default=0))
     basket = {pick: quantity if pick.key == line else units for pick, units in held.items()}
-    return _keep(_to_basket(shop), request, shop, basket)
+    return _save(_to_basket(shop), request, shop, basket)
 
 
 @router.get("/images/{size}/{path:path}")
@@ -184,11 +184,11 @@ def _gone_page(request: Request, shop: Storefront) -> Response:
 
 
 def _product_page(
-    request: Request, shop: Storefront, product: ProductRow, **refused: Any
+    request: Request, shop: Storefront, product: ProductRow, **rejected_form: Any
 ) -> Response:
-    form = {"problem": "", "chosen": (), "codes": ()} | refused
+    form = {"problem": "", "chosen": (), "codes": ()} | rejected_form
     response = _page(request, shop, "product", product=product, picker=Picker.of(product), **form)
-    response.status_code = 422 if refused else 200
+    response.status_code = 422 if rejected_form else 200
     return response
 
 
@@ -230,7 +230,7 @@ def _to_basket(shop: Storefront) -> Response:
     return RedirectResponse(f"{storefront_path(shop.tenant.slug)}/basket", status_code=303)
 
 
-def _keep(response: Response, request: Request, shop: Storefront, basket: Basket) -> Response:
+def _save(response: Response, request: Request, shop: Storefront, basket: Basket) -> Response:
     """Store the basket in the browser. Raises `BasketFull`."""
     cookie = write_cookie(basket)
     response.set_cookie(

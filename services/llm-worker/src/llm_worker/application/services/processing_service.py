@@ -84,7 +84,7 @@ class ProcessingService:
     """
 
     def __init__(self, setups: LLMSettingsSource, llm_runner: LLMRunner) -> None:
-        self._setups = setups
+        self._settings = setups
         self._llm_runner = llm_runner
 
     async def process(
@@ -97,7 +97,7 @@ class ProcessingService:
         """Run the prompt through a single agent, using the request's template."""
         record = RunRecord() if record is None else record
         settings = await settings_with_model(
-            self._setups, request.tenant_id, request.config_name, request.template_name
+            self._settings, request.tenant_id, request.config_name, request.template_name
         )
         template = settings.template(request.template_name)
         record.template_name, record.template_version = template.name, template.version
@@ -125,7 +125,7 @@ class ProcessingService:
     ) -> ProcessingResult:
         """Run moderation, the router and the selected agent, each with its own template."""
         record = RunRecord() if record is None else record
-        settings = await settings_with_model(self._setups, request.tenant_id, request.config_name)
+        settings = await settings_with_model(self._settings, request.tenant_id, request.config_name)
         configs = settings.agents_for(request.config_name)
         agents = {
             kind: _agent(settings, agent, request, context) for kind, agent in configs.items()
@@ -161,7 +161,7 @@ def _agent(
     )
     return Agent(
         system_prompt=system_prompt,
-        models=[agent.tuned(model) for model in models],
+        models=[agent.apply_to(model) for model in models],
         max_retries=agent.max_retries,
     )
 

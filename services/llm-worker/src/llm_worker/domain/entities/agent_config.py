@@ -65,7 +65,7 @@ class AgentConfig:
         if self.max_retries is not None and not 0 <= self.max_retries <= _MAX_RETRIES:
             raise InvalidAgentConfig(f"max_retries must be between 0 and {_MAX_RETRIES}")
 
-    def tuned(self, model: LLMConfig) -> LLMConfig:
+    def apply_to(self, model: LLMConfig) -> LLMConfig:
         """Return the model with this agent's temperature and ``max_tokens`` applied."""
         return replace(
             model,

@@ -39,7 +39,7 @@ class BreakerStatusPublisher:
         self.worker = f"{service}@{socket.gethostname()}:{os.getpid()}"
 
     @asynccontextmanager
-    async def kept(self) -> AsyncIterator[None]:
+    async def running(self) -> AsyncIterator[None]:
         """Publish states and handle reset requests while the block runs."""
         async with self._cache.subscribe(RESETS) as requests:
             tasks = [

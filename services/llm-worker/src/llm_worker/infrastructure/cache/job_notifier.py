@@ -29,8 +29,8 @@ class CacheJobNotifier:
     ) -> None:
         if ended is not None and len(ended["result"]) > _MAX_RESULT_LENGTH:
             ended = None
-        has_begun = status == "PROCESSING"
-        job_topic = (progress_topic if has_begun else topic)(tenant_id, job_id)
+        has_started = status == "PROCESSING"
+        job_topic = (progress_topic if has_started else topic)(tenant_id, job_id)
         await self.cache.publish(
-            job_topic, status_notification(status, run, ended), may_wait=has_begun
+            job_topic, status_notification(status, run, ended), may_wait=has_started
         )

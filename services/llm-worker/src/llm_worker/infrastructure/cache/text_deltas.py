@@ -39,7 +39,7 @@ class TextDeltas:
             self._text += text[: MAX_COMPLETION_CHARACTERS - len(self._text)]
             self._changed.set()
 
-    async def tell(self) -> None:
+    async def publish_forever(self) -> None:
         """Publish new text at most ten times a second, until cancelled."""
         attempt, published = 0, ""
         while True:
@@ -63,7 +63,7 @@ def text_deltas(cache: Cache, job: RunningJob) -> AbstractAsyncContextManager[Te
 @asynccontextmanager
 async def _publishing(cache: Cache, job: RunningJob) -> AsyncIterator[TextDeltas]:
     deltas = TextDeltas(cache, job)
-    publisher = asyncio.create_task(deltas.tell())
+    publisher = asyncio.create_task(deltas.publish_forever())
     try:
         yield deltas
     finally:

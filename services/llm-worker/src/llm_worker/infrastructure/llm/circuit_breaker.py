@@ -113,7 +113,7 @@ class CircuitBreaker:
         self._open_until = 0.0
         self._probing = False
         self._cause: str | None = None
-        self._refusal: ModelKeyInvalid | None = None
+        self._key_error: ModelKeyInvalid | None = None
         # incremented on each state change, so that calls started before it are ignored
         self._generation = 0
         self._counts = dict.fromkeys(("calls", "failures", "refused", "opened"), 0)
@@ -172,7 +172,7 @@ class CircuitBreaker:
         if state is CircuitState.OPEN:
             remaining = timedelta(seconds=self._open_until - self._monotonic())
             raise CircuitOpenError(
-                self.name, retry_after=remaining, cause=self._cause, refusal=self._refusal
+                self.name, retry_after=remaining, cause=self._cause, refusal=self._key_error
             )
         if state is CircuitState.HALF_OPEN:
             if self._state is CircuitState.OPEN:
@@ -208,7 +208,7 @@ class CircuitBreaker:
         self._open_until = self._monotonic() + wait
         self._cause = error.code
         # a copy: the error's traceback holds the request, with its key and prompt
-        self._refusal = type(error)(error.detail) if isinstance(error, ModelKeyInvalid) else None
+        self._key_error = type(error)(error.detail) if isinstance(error, ModelKeyInvalid) else None
         self._counts["opened"] += 1
         self._transition(CircuitState.OPEN)
 

@@ -334,7 +334,7 @@ def _classify(response: ErrorResponse) -> DomainError:
     if status in (402, 429):
         return _over_limit(response)
     if status not in _RETRYABLE_STATUS and status < 500:
-        return _refusal(response) or _invalid_request(response)
+        return _permanent_error(response) or _invalid_request(response)
     if _CONTEXT.search(response.text):  # several servers say "exceeds context" as a 500
         return ContextTooLong()
     if _UNSUPPORTED.search(response.text):
@@ -365,14 +365,14 @@ def _without_status(response: ErrorResponse) -> DomainError:
         return _no_credit(response)
     if _RATE_LIMIT.search(text) or _BUSY.search(text):
         return ModelUnavailable("The model's provider is busy", retry_after=response.retry_after)
-    if (refusal := _refusal(response)) is not None:
-        return refusal
+    if (error := _permanent_error(response)) is not None:
+        return error
     if "invalid_request_error" in text:
         return _invalid_request(response)
     return ModelUnavailable("The model's provider sent no readable answer")
 
 
-def _refusal(response: ErrorResponse) -> DomainError | None:
+def _permanent_error(response: ErrorResponse) -> DomainError | None:
     """Return the permanent refusal that the status or the text names, if any."""
     status, text = response.status, response.text
     if status == 401 or _BAD_KEY.search(text):  # not quoted: such a message repeats the key
@@ -387,10 +387,10 @@ def _refusal(response: ErrorResponse) -> DomainError | None:
         return _no_credit(response)
     if status in (404, 410) or _NO_SUCH_MODEL.search(text):
         advice = "The provider does not offer this model. Check the model's name and base URL."
-        return ModelNotFound(_quoting(response, advice))
+        return ModelNotFound(_with_provider_text(response, advice))
     if status == 403:
         advice = "The provider denies access. Check the API key and its permissions."
-        return ModelKeyInvalid(_quoting(response, advice))
+        return ModelKeyInvalid(_with_provider_text(response, advice))
     return None
 
 
@@ -401,21 +401,21 @@ def _unavailable(response: ErrorResponse) -> DomainError:
 
 def _no_credit(response: ErrorResponse) -> DomainError:
     advice = "The provider account is out of credit or quota. Top it up or raise its limit."
-    return ModelQuotaSpent(_quoting(response, advice))
+    return ModelQuotaSpent(_with_provider_text(response, advice))
 
 
 def _too_large(response: ErrorResponse) -> DomainError:
     advice = "The request is larger than the account allows. Lower max_tokens or raise the limit."
-    return ContextTooLong(_quoting(response, advice))
+    return ContextTooLong(_with_provider_text(response, advice))
 
 
 def _invalid_request(response: ErrorResponse) -> DomainError:
     status = f" with status {response.status}" if response.status else ""
     advice = f"The provider rejected the request{status}. Check the model's settings."
-    return ModelRequestInvalid(_quoting(response, advice))
+    return ModelRequestInvalid(_with_provider_text(response, advice))
 
 
-def _quoting(response: ErrorResponse, advice: str) -> str:
+def _with_provider_text(response: ErrorResponse, advice: str) -> str:
     return f"{advice} The provider says: {response.message}" if response.message else advice
 
 

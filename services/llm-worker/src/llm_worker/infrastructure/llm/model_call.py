@@ -410,19 +410,19 @@ def _warn_of_unknown_price(config: str, model: str) -> None:
     log.warning("model_price_unknown", config=config, model=model)
 
 
-def _is_unusable(answer: Completion, config: LLMConfig) -> bool:
-    if answer.tool_calls:
+def _is_unusable(completion: Completion, config: LLMConfig) -> bool:
+    if completion.tool_calls:
         return False
-    return validate_response(answer.text, config.min_answer_length).quality in _UNUSABLE
+    return validate_response(completion.text, config.min_answer_length).quality in _UNUSABLE
 
 
-def _clean_message(message: AIMessage, answer: Completion) -> AIMessage:
+def _clean_message(message: AIMessage, completion: Completion) -> AIMessage:
     """Return the message for storage, without reasoning or tool calls in its text."""
     return AIMessage(
-        content=answer.text,
+        content=completion.text,
         tool_calls=[
             {"id": call.id, "name": call.name, "args": call.args, "type": "tool_call"}
-            for call in answer.tool_calls
+            for call in completion.tool_calls
             if call.problem is None
         ],
         invalid_tool_calls=[
@@ -433,7 +433,7 @@ def _clean_message(message: AIMessage, answer: Completion) -> AIMessage:
                 "error": call.problem,
                 "type": "invalid_tool_call",
             }
-            for call in answer.tool_calls
+            for call in completion.tool_calls
             if call.problem is not None
         ],
         additional_kwargs=carrying(provider_data_of(message)),

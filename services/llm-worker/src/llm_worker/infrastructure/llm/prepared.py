@@ -54,9 +54,9 @@ class ToolSet:
         """Parse a model's message. Structured output may be a tool call or JSON text."""
         if not self.names:
             return read_text(message)
-        answer = read_completion(message, self.names)
+        completion = read_completion(message, self.names)
         is_form = self.must_call or self.by_schema
-        return read_text(message) if is_form and not answer.tool_calls else answer
+        return read_text(message) if is_form and not completion.tool_calls else completion
 
 
 class ToolSets:

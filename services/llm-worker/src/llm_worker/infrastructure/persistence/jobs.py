@@ -326,10 +326,10 @@ class SqlJobStore:
         if row.status == "PROCESSING":  # the previous worker's lease expired
             await tx.connection.execute(INTERRUPTED, params | {"attempt": new_id()})
         if row.is_late:
-            await self._refuse(tx, claim, job_id, "job_deadline_exceeded", "The deadline passed")
+            await self._reject(tx, claim, job_id, "job_deadline_exceeded", "The deadline passed")
             return None
         if row.is_spent and row.over_budget == "refuse":
-            await self._refuse(tx, claim, job_id, "llm_budget_spent", "The day's budget is spent")
+            await self._reject(tx, claim, job_id, "llm_budget_spent", "The day's budget is spent")
             return None
         if row.status != "QUEUED":
             await tx.connection.execute(_REQUEUE, params)
@@ -361,7 +361,7 @@ class SqlJobStore:
         except Exception:
             if len(completions) == 1:
                 raise
-        return [await self._complete_alone(tenant_id, each) for each in completions]
+        return [await self._complete_one(tenant_id, each) for each in completions]
 
     async def _complete_batch(
         self, tenant_id: TenantId, completions: Sequence["_Completion"]
@@ -377,7 +377,7 @@ class SqlJobStore:
         ended = {(row["id"], row["run"]): _ended(row) for row in rows}
         return [ended.get((job.id, job.run)) or ClaimLost() for job, _ in completions]
 
-    async def _complete_alone(
+    async def _complete_one(
         self, tenant_id: TenantId, completion: "_Completion"
     ) -> Mapping[str, Any] | Exception:
         try:
@@ -454,7 +454,7 @@ class SqlJobStore:
         with suppress(ValueError):  # the key is not a job id
             await fail_unstarted(tx, UUID(claim.key), code, "The job could not be done")
 
-    async def _refuse(
+    async def _reject(
         self, tx: Transaction, claim: Claim, job_id: UUID, code: str, error: str
     ) -> None:
         await fail_unstarted(tx, job_id, code, error)

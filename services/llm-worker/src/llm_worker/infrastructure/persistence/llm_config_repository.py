@@ -117,7 +117,7 @@ class SqlLLMConfigRepository:
         version: int = (await self._connection.execute(newest)).scalar_one() + 1
         ciphertext = None
         if config.api_key is not None:
-            ciphertext = self._tenants_cipher().seal(
+            ciphertext = self._tenants_cipher().encrypt(
                 config.api_key.get_secret_value(), table=_TABLE, column=_COLUMN, row=row_id
             )
         values = {
@@ -218,7 +218,7 @@ def _entity(row: Row[Any], cipher: Callable[[], TenantCipher]) -> LLMConfig:
     key = None
     if row.tenant_id is not None and row.api_key_ciphertext is not None:
         key = ApiKey(
-            cipher().open(row.api_key_ciphertext, table=_TABLE, column=_COLUMN, row=row.id)
+            cipher().decrypt(row.api_key_ciphertext, table=_TABLE, column=_COLUMN, row=row.id)
         )
     return _with_key(row, key)
 

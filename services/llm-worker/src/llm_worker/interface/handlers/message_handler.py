@@ -81,9 +81,9 @@ class RunningJobs:
             await asyncio.sleep(_CANCEL_CHECK_SECONDS)
             if self._running:
                 with suppress(DatabaseUnavailable):  # fencing still protects the job
-                    await self.look()
+                    await self.stop_outdated()
 
-    async def look(self) -> None:
+    async def stop_outdated(self) -> None:
         """Stop outdated runs now."""
         outdated = await self.desk.outdated(set(self._running.values()))
         for stop, run in self._running.items():

@@ -140,7 +140,7 @@ class MessageStore(Protocol):
         """Overwrite the stored message that has this ``id``."""
         ...
 
-    async def keep_anomaly(
+    async def record_anomaly(
         self, *, channel_id: ChannelId, message_id: MessageId, inbox_id: InboxId, reason: str
     ) -> None:
         """Record for review that a known id arrived with another sender or other content."""
@@ -234,7 +234,7 @@ class MessageStore(Protocol):
         """Check whether the message exists and still has this file."""
         ...
 
-    async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
+    async def record_download(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
         """Save the download's result on the message: the file's path, or a ``problem``."""
         ...
 

@@ -118,7 +118,7 @@ class SendStore(Protocol):
         """Find the claimed send that a status is about, by its own id or its WhatsApp id."""
         ...
 
-    async def keep_charge(self, channel_id: ChannelId, status: StatusEvent) -> EchoedSend | None:
+    async def record_charge(self, channel_id: ChannelId, status: StatusEvent) -> EchoedSend | None:
         """Keep a status's pricing and time of delivery, and return what `find_reported` does."""
         ...
 

@@ -44,7 +44,7 @@ class ProviderOperation(StrEnum):
 class PaymentAuditLog(Protocol):
     """Append-only log of provider responses. No payment counts as paid without a row here."""
 
-    async def keep(
+    async def add(
         self,
         payment_id: PaymentId,
         question: ProviderOperation,
@@ -237,7 +237,7 @@ class SandboxPayments(Protocol):
         """Get a page by its code. Raises `NoSandboxPayment`, also if the shop's sandbox is off."""
         ...
 
-    async def become(
+    async def set_state(
         self, payment: SandboxPayment, state: SandboxState, *, paid: Money | None = None
     ) -> SandboxPayment:
         """Change the state. Raises `SandboxPaymentEnded` if it is paid, cancelled or overdue."""

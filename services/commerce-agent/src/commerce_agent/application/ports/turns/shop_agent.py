@@ -201,7 +201,7 @@ class CustomerMessageStep:
         return self.text.rpartition("]")[2].strip() if is_proof else self.text
 
     @property
-    def is_unheard(self) -> bool:
+    def is_untranscribed(self) -> bool:
         """True for a voice note with neither a transcript nor a caption."""
         return self.content_type == "voice" and self.text.endswith("]")
 
@@ -342,11 +342,11 @@ class Journal(Protocol):
     @property
     def steps(self) -> Sequence[JournalStep]: ...
 
-    async def spoken(self, answer: ModelResponseStep) -> None:
+    async def record_response(self, answer: ModelResponseStep) -> None:
         """Record a model response before acting on it."""
         ...
 
-    async def tool_done(self, done: ToolResultStep, *, call: int) -> None:
+    async def record_result(self, done: ToolResultStep, *, call: int) -> None:
         """Record the result of a read-only tool, with the handles that it showed."""
         ...
 
@@ -358,7 +358,7 @@ class Journal(Protocol):
         """Add to `steps` a result that an effect's own transaction has just journaled."""
         ...
 
-    async def checked(self, refused: DraftRejectedStep) -> None:
+    async def record_rejection(self, refused: DraftRejectedStep) -> None:
         """Record why a draft was rejected, before the model is asked to repair it."""
         ...
 

@@ -76,7 +76,7 @@ class TurnStore(Protocol):
         self, turn_id: TurnId, entries: Sequence[JournalEntry], *, lease_epoch: int
     ) -> None: ...
 
-    async def keep(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
+    async def append_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
         """Lock the conversation and append a step. Returns ``False`` if the lease is lost.
 
         The step also updates the turn: a model response adds its model and tokens, and a tool
@@ -151,7 +151,7 @@ class TurnSnapshotReader(Protocol):
         """Read a snapshot with up to ``history`` past messages. Raises `ConversationNotFound`."""
         ...
 
-    async def sees_pictures(self, llm_config_name: str) -> bool:
+    async def accepts_images(self, llm_config_name: str) -> bool:
         """Check whether this model configuration accepts images."""
         ...
 

@@ -99,8 +99,8 @@ class BroadcastRunner:
         channel = await uow.channels.get(broadcast.draft.channel_id)
         local = now.astimezone(ZoneInfo(message.shop.timezone))
         quiet_until = after_quiet_hours(message.shop, now)
-        alarm = (await uow.broadcast_recipients.health(broadcast)).alarm
-        if reason := alarm or _template_problem(message):
+        cause = (await uow.broadcast_recipients.health(broadcast)).pause_reason
+        if reason := cause or _template_problem(message):
             await pause_broadcast(uow, broadcast, reason)
         elif not _can_send(message.shop, channel):
             broadcast.wait(WaitReason.CHANNEL, at=now)

@@ -150,8 +150,8 @@ class ChannelService:
             channel = await uow.channels.get(channel_id)
             cipher = ChannelSecrets.of(await uow.tenants.get(tenant_id), self.keys)
             channel.rotate_secret(
-                new=cipher.seal(secret, column=WEBHOOK_SECRET, channel_id=channel_id),
-                previous=cipher.seal(
+                new=cipher.encrypt(secret, column=WEBHOOK_SECRET, channel_id=channel_id),
+                previous=cipher.encrypt(
                     cipher.webhook_secret(channel),
                     column=PREVIOUS_WEBHOOK_SECRET,
                     channel_id=channel_id,
@@ -194,4 +194,4 @@ def _encrypt(
     if secret is None:
         return None
     require_secret(secret, field=_FIELD_NAMES[column])
-    return cipher.seal(secret, column=column, channel_id=channel_id)
+    return cipher.encrypt(secret, column=column, channel_id=channel_id)

@@ -29,8 +29,8 @@ class ChannelSecrets:
         """Create the cipher for a tenant. Raises `DecryptionFailed` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 
-    def seal(self, secret: str, *, column: str, channel_id: ChannelId) -> bytes:
-        return self.cipher.seal(secret, table="channels", column=column, row=channel_id)
+    def encrypt(self, secret: str, *, column: str, channel_id: ChannelId) -> bytes:
+        return self.cipher.encrypt(secret, table="channels", column=column, row=channel_id)
 
     def webhook_secret(self, channel: Channel) -> str:
         """Decrypt the current webhook signing secret."""
@@ -61,4 +61,4 @@ class ChannelSecrets:
         )
 
     def _decrypt(self, ciphertext: bytes, column: str, channel_id: ChannelId) -> str:
-        return self.cipher.open(ciphertext, table="channels", column=column, row=channel_id)
+        return self.cipher.decrypt(ciphertext, table="channels", column=column, row=channel_id)

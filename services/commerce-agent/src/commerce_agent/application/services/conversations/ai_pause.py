@@ -27,7 +27,7 @@ class AiPauseService:
             await uow.commit()
         # Read after the commit: a turn that missed the flag has begun by now, so it is found.
         async with self.uow(tenant_id) as uow:
-            in_progress = await uow.conversations.ids_with_ai_at_work()
+            in_progress = await uow.conversations.ids_with_pending_reply()
         for conversation_id in in_progress:
             async with self.uow(tenant_id) as uow:
                 conversation = await uow.conversations.find(conversation_id)

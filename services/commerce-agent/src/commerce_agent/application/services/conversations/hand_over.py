@@ -92,7 +92,7 @@ async def _auto_assign(uow: UnitOfWork, conversation: Conversation, *, at: datet
     """Assign an unassigned conversation round-robin to the next available member."""
     team = (conversation.handover and conversation.handover.team) or conversation.team
     if conversation.assignee is None:
-        member = await uow.members.next_in_turn(team or None)
+        member = await uow.members.next_round_robin(team or None)
         conversation.assign(member.id if member else None, team, actor=PLATFORM, at=at)
 
 

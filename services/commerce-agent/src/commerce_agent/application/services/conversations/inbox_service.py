@@ -152,7 +152,7 @@ class InboxService:
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            member = await uow.members.working(member_id)
+            member = await uow.members.get_active(member_id)
             await ensure_participant(uow, conversation.id, [member.id], actor=actor)
             await uow.commit()
         await self.announcements.conversation_changed(tenant_id, conversation_id)
@@ -192,7 +192,7 @@ class InboxService:
         """
         async with self.uow(tenant_id) as uow:
             conversation = await uow.conversations.get(conversation_id)
-            member = await uow.members.working(member_id)
+            member = await uow.members.get_active(member_id)
             await uow.participants.keep_draft(conversation.id, member.id, text)
             await uow.commit()
 
@@ -222,7 +222,7 @@ async def _assign(
 ) -> None:
     assignee = None if changes.unassign else conversation.assignee
     if changes.assignee is not None:
-        member = await uow.members.working(changes.assignee)
+        member = await uow.members.get_active(changes.assignee)
         assignee = member.id
         conversation.take_over(actor=member.name, at=at)
         await schedule_return_to_ai(uow, conversation, at=at)

@@ -50,7 +50,7 @@ async def apply_edited_phone(uow: UnitOfWork, customer: Customer) -> None:
     customer.discard_chat_consent(at=now)
     customer.add_address(address)
     former = [each for each in customer.addresses if each != address]
-    for conversation in await _leave(uow, customer, former, to=address):
+    for conversation in await _remove_addresses(uow, customer, former, to=address):
         conversation.redirected_at = now
 
 
@@ -67,7 +67,7 @@ async def move_customer(
     numbers = phone_addresses(remaining)
     if phone_addresses((*former, *current)):
         customer.follow_number(first_phone(numbers[:1]), at=await uow.now())
-    await _leave(uow, customer, former, to=(numbers or remaining)[0])
+    await _remove_addresses(uow, customer, former, to=(numbers or remaining)[0])
     await uow.customers.record_move(customer, former, at=moved_at or await uow.now())
 
 
@@ -80,7 +80,7 @@ async def wrote_after(uow: UnitOfWork, customers: Sequence[Customer], moment: da
     return False
 
 
-async def _leave(
+async def _remove_addresses(
     uow: UnitOfWork, customer: Customer, former: Sequence[str], *, to: str
 ) -> list[Conversation]:
     """Remove addresses from a customer, and return the conversations that had to move."""

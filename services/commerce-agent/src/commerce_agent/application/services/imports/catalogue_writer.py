@@ -40,7 +40,7 @@ from commerce_agent.domain.services.imports.cells import (
     read_text,
 )
 from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
-from commerce_agent.domain.services.price_doubts import PriceDoubt, doubt_price
+from commerce_agent.domain.services.price_doubts import PriceWarning, price_warning
 from commerce_agent.domain.value_objects.axes import validate_axes
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.stock import MovementKind, StockCause
@@ -59,9 +59,9 @@ _PRODUCT_FIELDS: Final = frozenset(
     {"name", "category", "description", "images", "lead_days", "min_quantity"}
 )
 _PRICE_WARNINGS: Final = {
-    PriceDoubt.ZERO: "zero_price",
-    PriceDoubt.TINY: "low_price",
-    PriceDoubt.LARGE_CHANGE: "large_price_change",
+    PriceWarning.ZERO: "zero_price",
+    PriceWarning.TINY: "low_price",
+    PriceWarning.LARGE_CHANGE: "large_price_change",
 }
 _WARNINGS: Final = {
     "zero_price": "the price is 0, so customers can order this for nothing",
@@ -248,9 +248,9 @@ class CatalogueWriter:
         """Warn about a row that was applied to the variant ``old``, or created one."""
         was_tracked = old is None or old.track_stock
         is_tracked = values.get("track_stock", was_tracked)
-        doubt = "price" in values and doubt_price(values["price"], old.price if old else None)
+        warning = "price" in values and price_warning(values["price"], old.price if old else None)
         codes = {
-            **{code: doubt is each for each, code in _PRICE_WARNINGS.items()},
+            **{code: warning is each for each, code in _PRICE_WARNINGS.items()},
             "no_stock": old is None and is_tracked and "on_hand" not in values,
             "stock_not_tracked": was_tracked and not is_tracked,
             "stock_not_imported": not is_tracked and bool(values.get("on_hand")),

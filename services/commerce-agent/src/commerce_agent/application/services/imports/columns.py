@@ -70,7 +70,7 @@ class Column:
         """Whether the caller chose its field."""
         return self.rank == _EXPLICIT
 
-    def is_called(self, header: str) -> bool:
+    def matches_key(self, header: str) -> bool:
         """Check whether the key of a column mapping refers to this column."""
         if re.fullmatch(r"#\d+", header):
             return header == f"#{self.index + 1}"
@@ -137,7 +137,7 @@ def choose_columns(
 
 def _as_requested(column: Column, request: ParseRequest) -> Column:
     for header, field in request.options.columns.items():
-        if not column.is_called(header):
+        if not column.matches_key(header):
             continue
         if field == IGNORE:
             return replace(column, field="", reason="ignored as requested")

@@ -158,7 +158,7 @@ def _join(header: Header, below: Record) -> list[str] | None:
 
 def _unmatched(columns: Sequence[Column], request: ParseRequest) -> list[str]:
     mapped = request.options.columns
-    return [header for header in mapped if not any(c.is_called(header) for c in columns)]
+    return [header for header in mapped if not any(c.matches_key(header) for c in columns)]
 
 
 def _quoted(names: Sequence[str]) -> str:

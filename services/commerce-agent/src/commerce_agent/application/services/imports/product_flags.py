@@ -51,7 +51,7 @@ class ProductFlags:
             row.read("on_sale", lambda _: self._flag(row, "on_sale")),
             None if archived is None else not archived,
             *(
-                self._lenient(one, "status")
+                self._lenient_flag(one, "status")
                 for _, one in row.each("status")
                 if one.word("status") not in SOLD_OUT | NOT_COUNTED
             ),
@@ -61,12 +61,12 @@ class ProductFlags:
         """Read whether the stock is counted; ``None`` if the row does not say."""
         if self._rows.layout is SHOPIFY and "track_stock" in self._rows.fields:
             return "track_stock" in row.cells or has_count  # it names the tracker, or is empty
-        made_to_order = self._lenient(row, "made_to_order")
+        made_to_order = self._lenient_flag(row, "made_to_order")
         has_word = row.word("on_hand") in NOT_COUNTED or (
             row.word("status") in NOT_COUNTED and not has_count
         )
         return _all(
-            self._lenient(row, "track_stock"),
+            self._lenient_flag(row, "track_stock"),
             None if made_to_order is None else not made_to_order,
             False if has_word else None,
         )
@@ -76,7 +76,7 @@ class ProductFlags:
         says_tidak = column.index in self._rows.with_y or re.search(r"(?i)y ?/ ?t", column.title)
         return False if row.word(name) == "t" and says_tidak else _status(cell)
 
-    def _lenient(self, row: Row, name: str) -> bool | None:
+    def _lenient_flag(self, row: Row, name: str) -> bool | None:
         """Read a column whose header can also mean something else, so that no row fails on it."""
         if name not in row.cells:
             return None

@@ -262,7 +262,7 @@ class ProductRows:
             source = cells.get(column.index) if column.field == "variant" else row
             value = ""
             if source is not None:
-                source.read(column.field, _refuse_date)
+                source.read(column.field, _reject_date)
                 value = source.line(column.field)
             if self._is_export and value in _NO_VARIANT:
                 value = ""
@@ -311,11 +311,11 @@ def _json(value: Mapping[str, object]) -> str:
 
 
 def _sku(cell: Cell) -> str:
-    _refuse_date(cell)
+    _reject_date(cell)
     return read_long_code(cell)
 
 
-def _refuse_date(cell: Cell) -> None:
+def _reject_date(cell: Cell) -> None:
     if isinstance(cell, DateText):
         raise BadCell(
             Detail(

@@ -93,12 +93,12 @@ class AttachmentDownloader:
             metadata = await store_attachment(
                 self.store, claim.tenant_id, message_id, data, name=found.filename
             )
-        except (FileGone, BadFile, NoMediaFolder) as refusal:
-            metadata = {"problem": refusal.code}
-        except Unavailable as away:
+        except (FileGone, BadFile, NoMediaFolder) as error:
+            metadata = {"problem": error.code}
+        except Unavailable as outage:
             if claim.age < _RETRY_WINDOW:
                 raise
-            metadata = {"problem": away.code}
+            metadata = {"problem": outage.code}
         async with self.uow(claim.tenant_id) as uow:
             if "path" in metadata and await _file_as_proof(uow, message_id, data, metadata):
                 metadata[PAYMENT_PROOF] = True
@@ -156,7 +156,7 @@ async def _record_download(
     found = await uow.messages.file_of(message_id)
     if found is None:
         return False
-    await uow.messages.keep_file(message_id, metadata)
+    await uow.messages.record_download(message_id, metadata)
     uow.tx.record(
         MessageChanged(
             tenant_id=uow.tx.tenant_id,

@@ -126,7 +126,7 @@ class CustomerMessageIngestor:
             reason = "other_content"
         else:
             return ignored("duplicate")
-        await uow.messages.keep_anomaly(
+        await uow.messages.record_anomaly(
             channel_id=channel.id, message_id=known.id, inbox_id=arrival.id, reason=reason
         )
         return stored_result(None, f"anomaly_{reason}")

@@ -74,7 +74,7 @@ class HistoryBackfillService:
                 # On the first run nothing was missed: earlier messages are not to be answered.
                 read_until = started if since is None else started - _WATERMARK_OVERLAP
                 await uow.history.move_watermark(channel_id, read_until)
-            await uow.early.forget(channel_id, older_than=_OUT_OF_ORDER_RETENTION)
+            await uow.out_of_order.forget(channel_id, older_than=_OUT_OF_ORDER_RETENTION)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
 

@@ -165,7 +165,7 @@ async def _find_and_lock(
     if conversation_id is None:
         if is_alone:
             return None
-        await uow.early.alone(channel.id, native_id)  # the message may be arriving concurrently
+        await uow.out_of_order.lock(channel.id, native_id)  # it may be arriving concurrently
         return await _find_and_lock(uow, channel, native_id, own=own, is_alone=True)
     conversation = await uow.conversations.find(conversation_id)
     if conversation is None:  # concurrently merged into another
@@ -196,7 +196,9 @@ async def _store_out_of_order(
     addresses: tuple[str, ...] = (),
 ) -> IngestResult:
     chat = addresses[0] if addresses else ""
-    await uow.early.keep(channel.id, native_id, OutOfOrderEvent(kind=kind, body=body, chat=chat))
+    await uow.out_of_order.add(
+        channel.id, native_id, OutOfOrderEvent(kind=kind, body=body, chat=chat)
+    )
     return stored_result(None, "early")
 
 

@@ -10,7 +10,7 @@ from commerce_agent.domain.entities.channel import Channel, ChannelState
 from shared.channels.events import MessagingLimitEvent, SessionStatusEvent, StatusEvent
 
 
-async def follow_delivery(uow: UnitOfWork, channel: Channel, status: StatusEvent) -> None:
+async def clear_problem_if_sent(uow: UnitOfWork, channel: Channel, status: StatusEvent) -> None:
     """Mark the number as working if a message has gone out since its last problem."""
     if status.level < 0 or channel.state is ChannelState.WORKING:
         return

@@ -32,7 +32,7 @@ async def apply_out_of_order_events(
     marks a message of the shop. Returns whether the message was revoked.
     """
     is_revoked = False
-    for event in await uow.early.take(channel.id, native_id):
+    for event in await uow.out_of_order.take(channel.id, native_id):
         if not await _applies_to(uow, conversation, event, own=own):
             continue
         if event.kind == "edited":

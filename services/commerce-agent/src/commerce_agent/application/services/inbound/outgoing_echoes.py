@@ -94,7 +94,7 @@ class OutgoingMessageIngestor:
     async def _record_echo(
         self, uow: UnitOfWork, channel: Channel, event: MessageEvent, echo: EchoedSend
     ) -> None:
-        for stored_event in await uow.early.take(channel.id, event.native_id):
+        for stored_event in await uow.out_of_order.take(channel.id, event.native_id):
             if stored_event.kind == "ack":
                 await apply_receipt(uow, channel, event.native_id, stored_event.body["level"])
         uow.tx.record(

@@ -25,7 +25,7 @@ async def apply_status(
     uow: UnitOfWork, channel: Channel, event: StatusEvent
 ) -> IngestResult | None:
     """Record a status on its send, or return ``None`` if it belongs to none."""
-    send = await uow.sends.keep_charge(channel.id, event)
+    send = await uow.sends.record_charge(channel.id, event)
     if send is None:
         return None
     if not await _record(uow, send, event):

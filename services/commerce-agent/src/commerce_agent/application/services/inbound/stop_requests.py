@@ -54,7 +54,7 @@ async def apply_stop_request(
     )
 
 
-async def apply_spoken_stop_request(
+async def apply_voice_stop_request(
     uow: UnitOfWork, message_id: MessageId, note: PendingVoiceNote, transcript: str | None
 ) -> None:
     """Apply a request in a voice note. Call it before writing the message, for the lock order."""

@@ -21,7 +21,7 @@ from commerce_agent.application.ports.inbound import (
     TranscriberUnavailable,
     TranscriptionRefused,
 )
-from commerce_agent.application.services.inbound.stop_requests import apply_spoken_stop_request
+from commerce_agent.application.services.inbound.stop_requests import apply_voice_stop_request
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.events.conversation_events import MessageChanged
 from commerce_agent.domain.services.text.silence import is_silence
@@ -107,7 +107,7 @@ async def _save(uow: UnitOfWork, message_id: MessageId, transcript: dict[str, st
     note = await uow.messages.pending_voice_note(message_id)
     if note is None:
         return
-    await apply_spoken_stop_request(uow, message_id, note, transcript.get("text"))
+    await apply_voice_stop_request(uow, message_id, note, transcript.get("text"))
     await uow.messages.save_transcript(message_id, transcript)
     uow.tx.record(
         MessageChanged(

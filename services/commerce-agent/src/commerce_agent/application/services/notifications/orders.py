@@ -30,9 +30,9 @@ from commerce_agent.domain.services import payment_deadlines
 from commerce_agent.domain.services.customer_texts.order_notifications import (
     DEFAULT_TEMPLATES,
     NotificationKind,
+    balance_note,
     money_note,
     render_notification,
-    standing_note,
 )
 from commerce_agent.domain.services.customer_texts.orders import clock_text, order_text, placed_text
 from commerce_agent.domain.services.customer_texts.payments import (
@@ -133,7 +133,7 @@ class OrderNotifier:
             return
         occasion = _variant_for(order, occasion)
         language = language_of(customer.language, tenant.language)
-        custom = await uow.notices.find(occasion, language)
+        custom = await uow.notification_templates.find(occasion, language)
         receipts = await uow.payments.receipts_of(order.id)
         reply_id = ReplyId(uuid5(order.id, claim.key + _repeat_suffix(occasion, order, receipts)))
         if (custom is not None and not custom.is_sent) or await uow.sends.has(reply_id):
@@ -141,7 +141,7 @@ class OrderNotifier:
         values = order_values(tenant, customer, order, receipts, language, at)
         values["amount"] = format_money(_amount(claim, occasion, order, payments), language)
         if occasion in _PAID and sum(order.id in each.applied for each in receipts) > 1:
-            parts = standing_note("parts", order.total, language)
+            parts = balance_note("parts", order.total, language)
             values["money_note"] = values["money_note"] or parts
         if occasion is NotificationKind.CORRECTED:
             surplus = _amount(claim, occasion, order, receipts)
@@ -310,23 +310,23 @@ def order_values(
 
 def _correction_note(order: Order, surplus: Money, lapsed: Money, language: str) -> str:
     """Explain what the summary of a corrected order leaves out."""
-    lines = [standing_note("lapsed", lapsed, language)] if lapsed.amount else []
+    lines = [balance_note("lapsed", lapsed, language)] if lapsed.amount else []
     if refunded := sum(each.amount for each in order.refunds.done):
-        lines.append(standing_note("refunded", Money(refunded, order.currency), language))
+        lines.append(balance_note("refunded", Money(refunded, order.currency), language))
         lines += [f"{e.quantity} × {e.label}" for e in order.refunds.remaining(order.lines)]
     if surplus.amount:
-        lines.append(standing_note("surplus", surplus, language))
+        lines.append(balance_note("surplus", surplus, language))
     return "\n".join(lines)
 
 
 def _money_note(order: Order, payments: Sequence[Payment], language: str) -> str | None:
     owed = sum(each.balance.unapplied for each in payments)
     if order.status.is_paid and order.adjustments.carried > order.total.amount and owed:
-        return standing_note("surplus", Money(owed, order.currency), language)
+        return balance_note("surplus", Money(owed, order.currency), language)
     if order.status is OrderStatus.REFUNDED and not order.fulfilment_status.is_dispatched:
-        return standing_note("ended", order.total, language)
+        return balance_note("ended", order.total, language)
     if order.is_on_credit and (order.collect_later or not order.awaits_cash):
-        return standing_note("rest", order.amount_due, language)
+        return balance_note("rest", order.amount_due, language)
     if order.status is not OrderStatus.CANCELLED:
         return None
     if order.proof_at is not None and not any(each.balance.left for each in payments):
@@ -358,10 +358,10 @@ async def announce_placed(
         order = await uow.orders.get(each.order_id)
         tenant, now = await uow.tenants.get(order.tenant_id), await uow.now()
         payments = await uow.payments.of_order(order.id)
-        how = current_instructions(tenant, order, payments, language, now)
-        steps = how.steps if how else ""
+        instructions = current_instructions(tenant, order, payments, language, now)
+        steps = instructions.steps if instructions else ""
         texts.append(placed_text(order, language, timezone=tenant.timezone, now=now, steps=steps))
-        images += [how.image] if how and how.image else []
+        images += [instructions.image] if instructions and instructions.image else []
     if texts:
         await send_notice(uow, conversation, "\n\n".join((*texts, then)), images, reply_id=reply_id)
     return bool(texts)

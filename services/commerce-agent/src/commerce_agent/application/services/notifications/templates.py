@@ -25,7 +25,10 @@ class NotificationTemplateService:
     async def list(self, tenant_id: TenantId) -> Sequence[NotificationTemplate]:
         """List the templates in effect, custom or default."""
         async with self.uow(tenant_id) as uow:
-            custom = {(each.occasion, each.language): each for each in await uow.notices.all()}
+            custom = {
+                (each.occasion, each.language): each
+                for each in await uow.notification_templates.all()
+            }
         return [
             custom.get((occasion, language)) or _default_template(occasion, language)
             for occasion in NotificationKind
@@ -57,7 +60,7 @@ class NotificationTemplateService:
             is_usual=False,
         )
         async with self.uow(tenant_id) as uow:
-            await uow.notices.put(template)
+            await uow.notification_templates.put(template)
             await uow.commit()
         return template
 
@@ -66,7 +69,7 @@ class NotificationTemplateService:
     ) -> NotificationTemplate:
         """Restore the default template."""
         async with self.uow(tenant_id) as uow:
-            await uow.notices.remove(occasion, language)
+            await uow.notification_templates.remove(occasion, language)
             await uow.commit()
         return _default_template(occasion, language)
 

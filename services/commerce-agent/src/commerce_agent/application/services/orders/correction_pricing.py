@@ -123,9 +123,9 @@ async def _schedule(
         products = await products_in(uow, after)
         had, has = units_by_product(order.lines), units_by_product(after.lines)
         added = tuple(each for each in after.lines if has[each.product_id] > had[each.product_id])
-        promised = order.ready if any(each.lead_days for each in products.values()) else None
+        agreed_day = order.ready if any(each.lead_days for each in products.values()) else None
         days = filter(
-            None, (promised, ready_day(replace(after, lines=added), products, hours, at=at))
+            None, (agreed_day, ready_day(replace(after, lines=added), products, hours, at=at))
         )
         after.ready = max(days, key=lambda each: each.day, default=None)
     time, is_later = after.delivery.scheduled_for, after.ready not in (None, order.ready)

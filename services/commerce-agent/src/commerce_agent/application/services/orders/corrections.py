@@ -23,7 +23,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_overdue,
     resolve_unapplied,
 )
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.tasks import check_task, correction_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, RecapOutdated
@@ -165,7 +165,7 @@ async def _require_free(
     has_new_total = after.total != order.total
     has_other_goods = units_by_product(after.lines) != units_by_product(order.lines)
     is_other_parcel = has_other_goods or {"recipient", "address", "shipping"} & set(changed)
-    if (has_new_total or is_other_parcel) and await uow.shipments.live_of(order.id):
+    if (has_new_total or is_other_parcel) and await uow.shipments.find_live(order.id):
         raise OrderNotCorrectable(
             "A courier is booked for this order. Cancel the booking first.", reason="booked"
         )
@@ -216,7 +216,7 @@ async def _apply(
         order.hold_until(order.reservation_start(at) + hold_for(tenant, order, at), at=at)
     if order.is_part_paid and order.total.amount > before.total.amount:
         await _use_surplus(uow, order, actor=actor, at=at)
-    await follow_rest(uow, order, at=at)
+    await process_rest(uow, order, at=at)
     return surplus
 
 

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from commerce_agent.application.services.payments.escalations import resolve_overdue
 from commerce_agent.application.services.payments.methods import has_provider
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.tasks import instructions_task
 from commerce_agent.application.unit_of_work import UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order
@@ -65,7 +65,7 @@ class DepositService:
             if conversation is None or not customer.accepts_notifications:
                 raise CannotRequestRest("This customer has no chat or accepts no notifications.")
             language = language_of(customer.language, (await uow.tenants.get(tenant_id)).language)
-            custom = await uow.notices.find(NotificationKind.REST_DUE, language)
+            custom = await uow.notification_templates.find(NotificationKind.REST_DUE, language)
             if custom is not None and not custom.is_sent:
                 raise CannotRequestRest("This notification is switched off in the settings.")
             if with_link and not await has_provider(uow, order):
@@ -93,6 +93,6 @@ class DepositService:
                 await resolve_overdue(uow, order, at=at)
             term = tenant.payment_settings.deposits.term
             order.allow_collect_later(at=at, due_at=due_at, term=term, actor=actor)
-            await follow_rest(uow, order, at=at)
+            await process_rest(uow, order, at=at)
             await uow.commit()
         return order

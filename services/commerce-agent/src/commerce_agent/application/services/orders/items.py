@@ -153,16 +153,16 @@ async def corrected_lines(
         kept = replace(line, quantity=left.get(line.id, 0))
         wanted.append((line.id, _changed(kept, by_line.get(line.id, ItemChange()), products)))
     wanted += [(None, _changed(None, each, products)) for each in changes if not each.line_id]
-    places, lines = zip(*wanted, strict=True)
+    positions, lines = zip(*wanted, strict=True)
     lines = (await _lower_prices(uow, replace(order, lines=lines))).apply(lines)
     list_prices = {v.id: v.price for each in products.values() for v in each.variants}
     after = replace(
-        order, lines=agreed_lines(order, [*zip(places, lines, strict=True)], list_prices)
+        order, lines=agreed_lines(order, [*zip(positions, lines, strict=True)], list_prices)
     )
     for line in after.lines:
-        most = await max_units(uow, order, line.product_id)
-        if after.units_of(line.variant_id) > max(most, order.units_of(line.variant_id)):
-            raise BadQuantity(most=most)
+        maximum = await max_units(uow, order, line.product_id)
+        if after.units_of(line.variant_id) > max(maximum, order.units_of(line.variant_id)):
+            raise BadQuantity(most=maximum)
     touched = {each.product_id for each in set(after.lines) ^ set(order.lines)}
     require_minimums(
         replace(after, lines=tuple(each for each in after.lines if each.product_id in touched)),

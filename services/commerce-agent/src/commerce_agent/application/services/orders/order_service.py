@@ -32,7 +32,7 @@ from commerce_agent.application.services.orders.transitions import (
     ship_order,
 )
 from commerce_agent.application.services.payments.methods import payment_offer
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import expiry_task, follow_up_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -434,10 +434,10 @@ class OrderService:
                 return order
             payment = await open_payment(uow, order)
             if payment is None:
-                wish = CancellationRequest(
+                request = CancellationRequest(
                     actor=actor, reason=reason, at=at, notify=notify, keep_deposit=keep_deposit
                 )
-                await cancel_order(uow, order, wish, at=at)
+                await cancel_order(uow, order, request, at=at)
                 await uow.commit(journal_step_for(effect, order))
                 return order
             order.request_cancellation(
@@ -450,8 +450,8 @@ class OrderService:
         async with self.uow(tenant_id, effect) as uow:
             order = await uow.orders.get(order_id)
             if is_answered and order.called_off and order.status is not OrderStatus.CANCELLED:
-                wish = replace(order.called_off, notify=notify, keep_deposit=keep_deposit)
-                await cancel_order(uow, order, wish, at=await uow.now())
+                request = replace(order.called_off, notify=notify, keep_deposit=keep_deposit)
+                await cancel_order(uow, order, request, at=await uow.now())
             await uow.commit(journal_step_for(effect, order))
         return order
 
@@ -472,7 +472,7 @@ class OrderService:
             order = await uow.orders.get(order_id)
             at = await uow.now()
             await ship_order(uow, order, tracking=tracking, at=at)
-            await follow_rest(uow, order, at=at)
+            await process_rest(uow, order, at=at)
             await uow.commit()
         return order
 

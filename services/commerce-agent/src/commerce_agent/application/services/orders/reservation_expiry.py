@@ -13,7 +13,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_failed_expiry,
 )
 from commerce_agent.application.services.payments.proof_filing import report_unfiled, watch_proof
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.payments.status_sync import PaymentStatusSync
 from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -99,7 +99,7 @@ class ReservationExpiry:
             if order is not None and order.holds_stock and order.expires_at is not None:
                 await uow.tx.enqueue(expiry_task(order))
             elif order is not None:
-                await follow_rest(uow, order, at=at)
+                await process_rest(uow, order, at=at)
             uow.tx.finish_with_commit(claim)
             await uow.commit()
         return None

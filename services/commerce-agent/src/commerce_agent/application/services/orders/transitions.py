@@ -6,7 +6,7 @@ Each runs in the caller's transaction.
 from dataclasses import replace
 from datetime import datetime
 
-from commerce_agent.application.services.order_numbers import take_number
+from commerce_agent.application.services.order_numbers import allocate_number
 from commerce_agent.application.services.orders.changes import (
     PLATFORM,
     find_replaced,
@@ -21,7 +21,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_overdue,
 )
 from commerce_agent.application.services.payments.methods import require_current_payment_terms
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.vouchers import take_voucher_use
 from commerce_agent.application.tasks import expiry_task, notification_task
 from commerce_agent.application.unit_of_work import UnitOfWork
@@ -72,7 +72,7 @@ async def confirm_order(
         raise RecapOutdated  # it names money that the original no longer has
     await require_current_payment_terms(uow, order)
     hold = hold_for(tenant, order, at, scheduled_for)
-    number = await take_number(uow, tenant, order, at=at)
+    number = await allocate_number(uow, tenant, order, at=at)
     carried: list[tuple[Payment, int]] = []
     if replaced is not None:
         await uow.stock.lock(replaced, order)
@@ -112,7 +112,7 @@ async def confirm_order(
         await complete_sale(uow, order, at=at)
         return
     if order.is_on_credit:
-        await follow_rest(uow, order, at=at)
+        await process_rest(uow, order, at=at)
         return
     await uow.tx.enqueue(expiry_task(order))
     selling = replace(tenant.selling, hold=tenant.hold(order.payment_method))

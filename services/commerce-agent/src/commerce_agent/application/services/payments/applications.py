@@ -11,7 +11,7 @@ from commerce_agent.application.services.payments.escalations import (
     resolve_overdue,
     resolve_sold_out_proof,
 )
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.tasks import check_task, expiry_task
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.order import Order
@@ -42,7 +42,7 @@ async def book_applied(
     tenant = await uow.tenants.get(order.tenant_id)
     order.receive(amount, at=at, term=tenant.payment_settings.deposits.term, is_carried=is_carried)
     if order.outstanding.amount:
-        await follow_rest(uow, order, at=at)
+        await process_rest(uow, order, at=at)
     else:
         await complete_sale(uow, order, at=at, keeps_proof=keeps_proof)
 

@@ -102,13 +102,13 @@ async def book_receipts(
         raise BadReceipt(message, field="amount")
     payments = []
     for customer_id, first in firsts.items():
-        theirs = [each for each in shares if each.order.customer_id == customer_id]
-        applied = {each.order.id: each.money for each in theirs}
+        customer_shares = [each for each in shares if each.order.customer_id == customer_id]
+        applied = {each.order.id: each.money for each in customer_shares}
         payment = await enter_receipt(
             uow, first, details, applied=applied, unapplied=unapplied, rng=rng, at=at
         )
         payments.append(payment)
-        for share in theirs:
+        for share in customer_shares:
             await revive_expired(
                 uow, share.order, honour_voucher=options.get("honour_voucher", False)
             )
@@ -195,10 +195,10 @@ async def _settle(
         await uow.payment_proofs.decide(order.id, ProofStatus.APPROVED, at=at, actor=details.actor)
     await book_applied(uow, order, share.money, at=at, keeps_proof=keeps_proof)
     await _accept_proof(uow, order, details)
-    await stop_asking(uow, order, at)
+    await end_payment_requests(uow, order, at)
 
 
-async def stop_asking(uow: UnitOfWork, order: Order, at: datetime) -> None:
+async def end_payment_requests(uow: UnitOfWork, order: Order, at: datetime) -> None:
     """End the links and the ticket that ask for the amount which was due before."""
     await resolve_missing_account(uow, order, at=at)
     for link in await uow.payments.of_order(order.id):

@@ -15,9 +15,9 @@ from commerce_agent.application.services.payments.applications import (
 from commerce_agent.application.services.payments.booking import (
     ReceiptOptions,
     book_receipts,
+    end_payment_requests,
     require_payable,
     revive_expired,
-    stop_asking,
 )
 from commerce_agent.application.services.payments.corrections import (
     correct_receipt,
@@ -203,7 +203,7 @@ class ManualPaymentService:
             payment.apply(order.id, moved, actor=actor, at=at)
             await book_applied(uow, order, moved, at=at)
             await resolve_unapplied(uow, payment, at=at)
-            await stop_asking(uow, order, at)
+            await end_payment_requests(uow, order, at)
             await uow.commit()
         await self.close_links(tenant_id, [order_id])
         return payment
@@ -226,10 +226,10 @@ class ManualPaymentService:
         """
         reason = line(reason, field="reason", longest=limits.REASON)
         async with self.uow(tenant_id) as uow:
-            seen = await find_reversible(uow, order_id, payment_id)
+            unlocked = await find_reversible(uow, order_id, payment_id)
         async with self.uow(tenant_id) as uow:
-            await lock_orders(uow, [seen.order_id, *seen.applied, order_id])
-            payment = await find_reversible(uow, order_id, seen.id)
+            await lock_orders(uow, [unlocked.order_id, *unlocked.applied, order_id])
+            payment = await find_reversible(uow, order_id, unlocked.id)
             await reverse_receipt(uow, payment, reason=reason, actor=actor, notify=notify)
             await uow.commit()
         return payment

@@ -148,7 +148,7 @@ async def require_method(uow: UnitOfWork, order: Order, wanted: PaymentMethod) -
     assert order.delivery is not None
     method = for_delivery(wanted, order.delivery) or wanted
     if (order.payment_method or PaymentMethod.LINK) is not method:
-        raise (await _choices(uow, order, _total_before_payment(order))).refusal(method)
+        raise (await _choices(uow, order, _total_before_payment(order))).unavailable_error(method)
 
 
 async def require_current_payment_terms(uow: UnitOfWork, order: Order) -> None:

@@ -253,8 +253,8 @@ async def _refund_paid_order(
     is_in_shop = not order.fulfilment_status.is_dispatched
     # Staff may have repeated a refused refund in the provider's dashboard.
     as_asked = as_asked or amount == order.refunds.amount_owed
-    wish = order.refunds.restock if as_asked else None
-    restock = is_in_shop if wish is None else wish
+    wants_restock = order.refunds.restock if as_asked else None
+    restock = is_in_shop if wants_restock is None else wants_restock
     known = len(order.refunds.done)
     if restock and not order.paid:
         await uow.stock.put_back(order)

@@ -45,8 +45,8 @@ class PaymentAccountSecrets:
         """Create the cipher for a tenant. Raises `DecryptionFailed` if the master key is wrong."""
         return cls(keys.tenant(tenant.id, tenant.wrapped_key))
 
-    def seal(self, secret: str, *, column: str, account_id: PaymentAccountId) -> bytes:
-        return self.cipher.seal(secret, table=TABLE, column=column, row=account_id)
+    def encrypt(self, secret: str, *, column: str, account_id: PaymentAccountId) -> bytes:
+        return self.cipher.encrypt(secret, table=TABLE, column=column, row=account_id)
 
     def opened(self, account: PaymentAccount) -> AccountKeys:
         """Decrypt the account's keys. Raises `DecryptionFailed` for another key, row or column."""
@@ -63,7 +63,7 @@ class PaymentAccountSecrets:
         )
 
     def _decrypt(self, ciphertext: bytes, column: str, account_id: PaymentAccountId) -> str:
-        return self.cipher.open(ciphertext, table=TABLE, column=column, row=account_id)
+        return self.cipher.decrypt(ciphertext, table=TABLE, column=column, row=account_id)
 
 
 SANDBOX_NAME = "Sandbox"
@@ -280,7 +280,7 @@ def _encrypt(
     cipher: PaymentAccountSecrets, column: str, secret: str, account_id: PaymentAccountId
 ) -> bytes:
     require_secret(secret, field=column.removesuffix("_ciphertext"))
-    return cipher.seal(secret, column=column, account_id=account_id)
+    return cipher.encrypt(secret, column=column, account_id=account_id)
 
 
 @dataclass(frozen=True, slots=True)

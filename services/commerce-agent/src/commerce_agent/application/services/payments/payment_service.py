@@ -246,8 +246,8 @@ class PaymentService:
             actor=actor, amount=amount, items=items, reason=reason, by_hand=by_hand, restock=restock
         )
         async with self.uow(tenant_id) as uow:
-            seen = await uow.payments.get(payment_id)
-            concerned = await orders_concerned(uow, [seen.order_id, *seen.applied])
+            unlocked = await uow.payments.get(payment_id)
+            concerned = await orders_concerned(uow, [unlocked.order_id, *unlocked.applied])
         async with self.uow(tenant_id) as uow:
             await lock_orders(uow, concerned)
             payment = await uow.payments.get(payment_id)
@@ -291,11 +291,11 @@ class PaymentService:
             is_simulated = await uow.conversations.is_simulated(order.customer_id)
             if not is_simulated and not await uow.payment_accounts.all():
                 return None  # asking for the default would give the shop a sandbox
-            tests_apart = was_made_by_setup(await uow.channels.all())
+            separates_tests = was_made_by_setup(await uow.channels.all())
         if order.is_test:
             return await self.gateways.for_tests(tenant_id)
         account = await self.gateways.default(tenant_id)
-        if account and tests_apart and account.provider is PaymentProvider.SANDBOX:
+        if account and separates_tests and account.provider is PaymentProvider.SANDBOX:
             return None  # a real order would be paid with play money
         return None if account and account.simulated_only and not is_simulated else account
 
@@ -362,8 +362,8 @@ async def _closing_time(uow: UnitOfWork, order: Order, at: datetime, *, is_first
     """
     if order.expires_at is None:  # it runs unpaid, or its proof is being checked
         tenant = await uow.tenants.get(order.tenant_id)
-        least = _TIME_TO_PAY_REST if order.is_on_credit else _MIN_TIME_TO_PAY
-        return payment_deadline(tenant, at, max(tenant.selling.hold, least))
+        minimum = _TIME_TO_PAY_REST if order.is_on_credit else _MIN_TIME_TO_PAY
+        return payment_deadline(tenant, at, max(tenant.selling.hold, minimum))
     min_expiry = at + _MIN_TIME_TO_PAY + _EXPIRY_MARGIN
     if order.expires_at < min_expiry:
         if not is_first:

@@ -82,13 +82,13 @@ async def take_proof(
         if conversation and conversation.owner is Owner.AI and message_id in waiting:
             return False
     recent = await uow.messages.recent_from_customer(chat, _CLAIM_WINDOW)
-    beside = (_text(each) for each in _from_previous(recent, [message_id]))
+    nearby = (_text(each) for each in _from_previous(recent, [message_id]))
     file = ProofFile(message_id, path, mimetype, sha256(data).hexdigest())
-    words = "\n".join((attachment.filename or "", caption, *beside))
+    words = "\n".join((attachment.filename or "", caption, *nearby))
     return await _file(uow, file, attachment.proof_from, chat, words=words, is_claim=False)
 
 
-async def take_unjudged(uow: UnitOfWork, conversation: Conversation) -> None:
+async def file_unchecked(uow: UnitOfWork, conversation: Conversation) -> None:
     """File the unanswered files that no model could judge, if an order waits for a proof."""
     for each in await uow.messages.recent_from_customer(conversation.id, None):
         if _is_unfiled(each) and each.id not in await _return_photos(uow, conversation.customer_id):
@@ -104,11 +104,11 @@ async def report_unfiled(uow: UnitOfWork, order: Order) -> None:
         await escalate_possible_proof(uow, order)
 
 
-async def take_claim(
+async def file_claimed(
     uow: UnitOfWork,
     customer_id: CustomerId,
     conversation_id: ConversationId,
-    said_in: Sequence[MessageId],
+    sources: Sequence[MessageId],
 ) -> list[OrderId] | None:
     """File what came with or just before the messages in which a customer says that they paid.
 
@@ -118,12 +118,12 @@ async def take_claim(
         The orders that it was filed for, none if staff got a ticket, or ``None`` without a file.
     """
     recent = await uow.messages.recent_from_customer(conversation_id, _CLAIM_WINDOW)
-    earlier = [each for each in _from_previous(recent, said_in) if each.id not in said_in][:1]
+    earlier = [each for each in _from_previous(recent, sources) if each.id not in sources][:1]
     if earlier and earlier[0].id in await _return_photos(uow, customer_id):
         earlier = []
-    messages = [*earlier, *(await uow.messages.present(said_in)).values()]
+    messages = [*earlier, *(await uow.messages.present(sources)).values()]
     files = [each for each in messages if each.content_type in FILE_TYPES]
-    files = [each for each in files if each.id in said_in] or files
+    files = [each for each in files if each.id in sources] or files
     if not files:
         return None
     ids = [each.id for each in files]
@@ -144,7 +144,7 @@ async def acknowledge_proofs(
 
     ``then`` ends the same message.
     """
-    await take_unjudged(uow, conversation)
+    await file_unchecked(uow, conversation)
     waiting = await uow.messages.recent_from_customer(conversation.id, None)
     proof = next((each for each in waiting if is_payment_proof(each.content)), None)
     if proof is None or await uow.sends.has(reply_id := ReplyId(uuid5(proof.id, PAYMENT_PROOF))):
@@ -239,7 +239,7 @@ async def _file_stored(
     stored = message.content["file"]
     file = ProofFile(message.id, stored["path"], stored["mimetype"], stored.get(DIGEST, ""))
     if await _file(uow, file, customer_id, conversation_id, words=words, is_claim=is_claim):
-        await uow.messages.keep_file(message.id, {**stored, PAYMENT_PROOF: True})
+        await uow.messages.record_download(message.id, {**stored, PAYMENT_PROOF: True})
 
 
 async def _file(

@@ -139,7 +139,7 @@ async def log_statement(
         is_production=payment.is_production,
         raw={"actor": actor, "method": payment.method},
     )
-    await uow.evidence.keep(payment.id, ProviderOperation.RECORD, statement, asked_at=at)
+    await uow.payment_log.add(payment.id, ProviderOperation.RECORD, statement, asked_at=at)
 
 
 def _compact(text: str) -> str:

@@ -17,7 +17,7 @@ from commerce_agent.domain.services.deposits import rest_request_time, start_of_
 _PROOF_RECHECK: Final = timedelta(hours=1)
 
 
-async def follow_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
+async def process_rest(uow: UnitOfWork, order: Order, *, at: datetime) -> None:
     """Ask for the rest or report it as overdue if it is time, and schedule the next step.
 
     An order on credit does not expire, so its ``order.expire`` task serves as the timer.

@@ -55,7 +55,7 @@ class SandboxPage:
         requested = payment.amount
         wrong = action is SandboxAction.PAY_OTHER and amount is not None
         paid = Money(amount, requested.currency) if wrong and amount else requested
-        payment = await self.payments.become(
+        payment = await self.payments.set_state(
             payment, state, paid=paid if state is SandboxState.PAID else None
         )
         keys = await self.accounts.keys_of(payment.tenant_id, payment.account_id)

@@ -258,7 +258,7 @@ class PaymentStatusSync:
                         await uow.commit()
                         return None
                     answer = replace(answer, reference=answer.provider_id)
-                await uow.evidence.keep(payment.id, result.question, answer, asked_at=snapshot.at)
+                await uow.payment_log.add(payment.id, result.question, answer, asked_at=snapshot.at)
                 outcome = PaymentOutcome(
                     uow=uow,
                     order=order,
@@ -292,7 +292,7 @@ async def _belongs_to_other_payment(
     uow: UnitOfWork, payment: Payment, answer: TransactionStatus
 ) -> bool:
     """Check whether the transaction belongs to another payment: one never pays two orders."""
-    return bool(answer.provider_id) and await uow.evidence.belongs_to_another(
+    return bool(answer.provider_id) and await uow.payment_log.belongs_to_another(
         answer.provider_id, payment.id, only_inferred=not answer.is_reference_inferred
     )
 
@@ -372,9 +372,9 @@ def _reason(error: DomainError) -> str:
 
 
 async def _record_rejection(
-    uow: UnitOfWork, order: Order, payment: Payment, refused: DomainError, at: datetime
+    uow: UnitOfWork, order: Order, payment: Payment, error: DomainError, at: datetime
 ) -> None:
-    reason = _reason(refused)
+    reason = _reason(error)
     if payment.refund_due is not None:
         source = f"payment {payment.refund_key} {PaymentIssue.REFUND_REFUSED}"
         due = payment.refund_due
@@ -390,7 +390,7 @@ async def _record_rejection(
         )
     else:
         payment.end(PaymentStatus.FAILED, at=at)
-        if isinstance(refused, ProviderUnavailable):
+        if isinstance(error, ProviderUnavailable):
             return  # staff cannot repair a bank, and the next attempt is a link
         # once a day: a key that is refused is refused to every customer
         source = f"payment account {payment.account_id} refuses {at:%Y-%m-%d}"

@@ -151,7 +151,7 @@ async def _find_payment(
     has_reference = notification.reference not in ("", notification.provider_id)
     if payment is not None or has_reference or not notification.provider_id:
         return payment
-    payment_id = await uow.evidence.find_payment_id(notification.provider_id)
+    payment_id = await uow.payment_log.find_payment_id(notification.provider_id)
     if payment_id is not None:
         return await uow.payments.find(payment_id)
     return await uow.payments.find_by_provider_id(notification.provider_id)
@@ -162,7 +162,7 @@ async def _record_notification(
 ) -> None:
     """Store what the next check needs: the transaction to ask about, and what it must confirm."""
     transaction_id = notification.transaction_id
-    if transaction_id and not await uow.evidence.belongs_to_another(transaction_id, payment.id):
+    if transaction_id and not await uow.payment_log.belongs_to_another(transaction_id, payment.id):
         payment.add_transaction(transaction_id)
     if notification.reports_settlement:
         payment.report_settlement(notification.provider_id, at=await uow.now())

@@ -151,14 +151,14 @@ class AiShareRow:
 
     @classmethod
     def of(cls, day: datetime.date, sums: Sums) -> Self:
-        ai, staff, nobody = (sums[Metric.OUTCOMES, key] for key in ("ai", "staff", "unanswered"))
-        chats = ai + staff + nobody
+        ai, staff, neither = (sums[Metric.OUTCOMES, key] for key in ("ai", "staff", "unanswered"))
+        chats = ai + staff + neither
         return cls(
             date=day,
             chats=chats,
             solved_by_ai=ai,
             needed_staff=staff,
-            unanswered=nobody,
+            unanswered=neither,
             ai_share=_share(ai, chats),
         )
 

@@ -93,9 +93,9 @@ class Reports:
         return await self._series(row_of, Metric.CHARGES, Metric.REFUNDED_TAX)
 
     async def payment_methods(self) -> Ranking[PaymentMethodRow]:
-        counts = await self._largest(Metric.METHOD_ORDERS)
+        counts = await self._top_keys(Metric.METHOD_ORDERS)
         # A method that brought only part payments has money and no orders.
-        methods = list(counts | await self._largest(Metric.METHOD_SALES))[: self.limit]
+        methods = list(counts | await self._top_keys(Metric.METHOD_SALES))[: self.limit]
         sales = await self._amounts(Metric.METHOD_SALES, methods)
         rows = (
             PaymentMethodRow(method=k, orders_paid=counts.get(k, 0), sales=sales[k])
@@ -104,7 +104,7 @@ class Reports:
         return Ranking(period=self.period, rows=tuple(rows))
 
     async def vouchers(self) -> Ranking[VoucherRow]:
-        counts = await self._largest(Metric.VOUCHER_ORDERS)
+        counts = await self._top_keys(Metric.VOUCHER_ORDERS)
         discounts = await self._amounts(Metric.VOUCHER_DISCOUNTS, list(counts))
         sales = await self._amounts(Metric.VOUCHER_SALES, list(counts))
         rows = tuple(
@@ -139,8 +139,8 @@ class Reports:
         return await self._series(RatingRow.of, Metric.FOLLOW_UPS, Metric.RATINGS)
 
     async def top_products(self) -> Ranking[TopProductRow]:
-        units = await self._largest(Metric.PRODUCT_UNITS)
-        sales = await self._largest(Metric.PRODUCT_SALES, keys=list(units))
+        units = await self._top_keys(Metric.PRODUCT_UNITS)
+        sales = await self._top_keys(Metric.PRODUCT_SALES, keys=list(units))
         rows = tuple(
             TopProductRow(
                 product_id=product.id,
@@ -161,8 +161,8 @@ class Reports:
         return Ranking(period=self.period, rows=rows)
 
     async def returned_products(self) -> Ranking[ReturnedProductRow]:
-        units = await self._largest(Metric.RETURNED_PRODUCTS)
-        sold = await self._largest(Metric.PRODUCT_UNITS, keys=list(units))
+        units = await self._top_keys(Metric.RETURNED_PRODUCTS)
+        sold = await self._top_keys(Metric.PRODUCT_UNITS, keys=list(units))
         rows = tuple(
             ReturnedProductRow(
                 product_id=each.id,
@@ -175,7 +175,7 @@ class Reports:
         return Ranking(period=self.period, rows=rows)
 
     async def returned_variants(self) -> Ranking[ReturnedVariantRow]:
-        counts = await self._largest(Metric.RETURNED_VARIANTS)
+        counts = await self._top_keys(Metric.RETURNED_VARIANTS)
         products = await self._products({key.split()[0] for key in counts})
         variants = {str(v.id): (product, v) for product in products for v in product.variants}
         rows = []
@@ -194,7 +194,7 @@ class Reports:
         return Ranking(period=self.period, rows=tuple(rows))
 
     async def return_reasons(self) -> Ranking[ReturnReasonRow]:
-        counts = await self._largest(Metric.RETURN_REASONS)
+        counts = await self._top_keys(Metric.RETURN_REASONS)
         rows = tuple(ReturnReasonRow(reason=key, units=n) for key, n in counts.items())
         return Ranking(period=self.period, rows=rows)
 
@@ -203,12 +203,12 @@ class Reports:
         return await self._series(row_of, Metric.PROFIT)
 
     async def hand_overs(self) -> Ranking[HandOverRow]:
-        counts = await self._largest(Metric.HAND_OVERS)
+        counts = await self._top_keys(Metric.HAND_OVERS)
         rows = tuple(HandOverRow(reason=key, hand_overs=n) for key, n in counts.items())
         return Ranking(period=self.period, rows=rows)
 
     async def missed_searches(self) -> Ranking[MissedSearchRow]:
-        counts = await self._largest(Metric.MISSED_SEARCHES)
+        counts = await self._top_keys(Metric.MISSED_SEARCHES)
         rows = tuple(MissedSearchRow(query=key, searches=n) for key, n in counts.items())
         return Ranking(period=self.period, rows=rows)
 
@@ -216,10 +216,10 @@ class Reports:
         return await self.products.get_many(self.shop.id, [ProductId(UUID(key)) for key in keys])
 
     async def _amounts(self, metric: Metric, keys: Sequence[str]) -> dict[str, Amount]:
-        found = await self._largest(metric, keys=keys)
+        found = await self._top_keys(metric, keys=keys)
         return {key: Amount(found.get(key, 0), self.shop.currency) for key in keys}
 
-    async def _largest(self, metric: Metric, keys: Sequence[str] | None = None) -> dict[str, int]:
+    async def _top_keys(self, metric: Metric, keys: Sequence[str] | None = None) -> dict[str, int]:
         return await self.totals.by_key(
             self.shop.id, metric, self.period, limit=self.limit, keys=keys
         )

@@ -49,7 +49,7 @@ async def open_return_ticket(
     return await open_ticket(uow, draft, opened_by="returns")
 
 
-async def follow_ticket(uow: UnitOfWork, order_return: Return, *, actor: str) -> None:
+async def sync_ticket(uow: UnitOfWork, order_return: Return, *, actor: str) -> None:
     """Keep the ticket unsolved until the return ends, and pending while its parcel travels."""
     ticket = await uow.tickets.get(order_return.ticket_id)
     target = _TICKET_STATUS.get(order_return.status, TicketStatus.RESOLVED)
@@ -58,7 +58,7 @@ async def follow_ticket(uow: UnitOfWork, order_return: Return, *, actor: str) ->
         ticket.move(target, actor=actor, sla=tenant.sla, at=await uow.now())
 
 
-async def tell_customer(
+async def notify_customer(
     uow: UnitOfWork,
     conversation: Conversation | None,
     order_return: Return,
@@ -70,9 +70,9 @@ async def tell_customer(
     if conversation is None or not customer.accepts_notifications:
         return
     kind, language = NotificationKind.RETURN_MOVED, await language_for(uow, conversation)
-    tenant, at, how = await uow.tenants.get(order.tenant_id), await uow.now(), None
+    tenant, at, instructions = await uow.tenants.get(order.tenant_id), await uow.now(), None
     if replacement is not None and replacement.amount_due.amount:
-        how = current_instructions(tenant, replacement, (), language, at)
+        instructions = current_instructions(tenant, replacement, (), language, at)
         if replacement.needs_link:
             await uow.tx.enqueue(instructions_task(replacement.id))
     number = replacement.number if replacement else None
@@ -80,15 +80,15 @@ async def tell_customer(
         order_return, order, language, replacement=number or "", address=tenant.profile.address
     )
     values = order_values(tenant, customer, order, (), language, at)
-    values |= {"return_step": step, "how_to_pay": how.text if how else None}
-    custom = await uow.notices.find(kind, language)
+    values |= {"return_step": step, "how_to_pay": instructions.text if instructions else None}
+    custom = await uow.notification_templates.find(kind, language)
     template = custom.text if custom else DEFAULT_TEMPLATES[kind][language]
     text = render_notification(template, values, language, longest=None)
     if not text or (custom is not None and not custom.is_sent):
         return
     values |= customer_values(tenant, customer) | {"return_step": _one_line(step)}
     fallback = await find_fallback(uow, conversation, kind, language, values)
-    image = how.image if how and how.text in text else None
+    image = instructions.image if instructions and instructions.text in text else None
     await notify(uow, conversation, text, author=PLATFORM, fallback=fallback, image=image)
 
 

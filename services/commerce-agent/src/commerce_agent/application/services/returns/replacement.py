@@ -6,7 +6,7 @@ it can be corrected, cancelled, refunded and returned, and a reversed payment re
 
 from datetime import datetime
 
-from commerce_agent.application.services.order_numbers import take_number
+from commerce_agent.application.services.order_numbers import allocate_number
 from commerce_agent.application.services.payments.applications import (
     carry_receipts,
     complete_sale,
@@ -39,13 +39,13 @@ async def place_replacement(
         if receipt.status is PaymentStatus.DISPUTED and order.id in receipt.applied:
             raise CannotApply("This payment is disputed, so its money cannot be used.")
     tenant = await uow.tenants.get(order.tenant_id)
-    is_dearer = draft.total.amount > draft.adjustments.carried
-    if is_dearer and order.payment_method in tenant.payment_settings.methods:
+    costs_more = draft.total.amount > draft.adjustments.carried
+    if costs_more and order.payment_method in tenant.payment_settings.methods:
         draft.payment_method = order.payment_method
     draft.shown, draft.shown_at = draft.recap, at
     uow.orders.add(draft)
     await uow.flush()  # the database accepts a new order only as a draft
-    number = await take_number(uow, tenant, draft, at=at)
+    number = await allocate_number(uow, tenant, draft, at=at)
     draft.confirm(draft.recap, number=number, hold=hold_for(tenant, draft, at), at=at)
     await uow.stock.release_wanted(order, order_return)
     await uow.stock.reserve(draft)

@@ -13,9 +13,9 @@ from commerce_agent.application.services.payments.refunds import (
     refund_order,
 )
 from commerce_agent.application.services.returns.notices import (
-    follow_ticket,
+    notify_customer,
     open_return_ticket,
-    tell_customer,
+    sync_ticket,
 )
 from commerce_agent.application.services.returns.replacement import place_replacement
 from commerce_agent.application.tasks import check_task
@@ -324,10 +324,10 @@ class ReturnService:
             found = await uow.returns.get(return_id)
             step = _Step(uow, order, found, await uow.now())
             yield step
-            await follow_ticket(uow, found, actor=actor)
+            await sync_ticket(uow, found, actor=actor)
             # A refund is announced when it is paid out.
             if step.replacement or found.status is not ReturnStatus.COMPLETED:
-                await tell_customer(uow, conversation, found, order, step.replacement)
+                await notify_customer(uow, conversation, found, order, step.replacement)
             await uow.commit()
 
 

@@ -18,8 +18,8 @@ from commerce_agent.application.ports.delivery import (
 from commerce_agent.application.services.delivery import DeliverySettings, weigh
 from commerce_agent.application.services.shipments.packing import (
     StepOutcome,
+    apply_step,
     require_no_hold,
-    take_step,
 )
 from commerce_agent.application.services.shipments.problems import report_end, resolve
 from commerce_agent.application.tasks import shipment_task
@@ -111,7 +111,7 @@ class ShipmentService:
             code = service if replace_quote else quoted_service(order) or service
             return await _start(uow, order, account, code, collection, actor)
 
-        return await take_step(self.uow, tenant_id, order_ids, start)
+        return await apply_step(self.uow, tenant_id, order_ids, start)
 
     async def cancel(self, tenant_id: TenantId, shipment_id: ShipmentId) -> Shipment:
         """Cancel the booking, or start to. Raises `ShipmentNotFound`, `ShipmentNotCancellable`."""
@@ -239,7 +239,7 @@ async def review_bookings(uow: UnitOfWork, events: Sequence[OrderEvent | Payment
         order = await uow.orders.get(order_id)
         # Booking prepares an order and only reopening undoes that, so most orders need no query.
         if order.fulfilment_status is not FulfilmentStatus.UNFULFILLED or order_id in reopened:
-            shipment = await uow.shipments.live_of(order_id)
+            shipment = await uow.shipments.find_live(order_id)
             if shipment and shipment.check_at and not shipment.fits(order):
                 await uow.tx.enqueue(shipment_task(shipment.id))
 

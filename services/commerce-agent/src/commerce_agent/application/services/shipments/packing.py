@@ -9,7 +9,7 @@ from commerce_agent.application.queries.order_queries import OrderOverview, Orde
 from commerce_agent.application.queries.packing_queries import PackingGroup, PackingQueries
 from commerce_agent.application.queries.page import MAX_PAGE_SIZE
 from commerce_agent.application.services.orders.transitions import ship_order
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from commerce_agent.domain.entities.order import Order, OrderNotFound
 from commerce_agent.domain.entities.order_errors import IllegalOrderTransition, RestUnpaid
@@ -91,10 +91,10 @@ class PackingService:
     ) -> list[StepOutcome]:
         if order_ids is None:
             order_ids = [each.order.id for each in await self.select(tenant_id, None)]
-        return await take_step(self.uow, tenant_id, order_ids, step)
+        return await apply_step(self.uow, tenant_id, order_ids, step)
 
 
-async def take_step(
+async def apply_step(
     begin: UnitOfWorkFactory, tenant_id: TenantId, order_ids: Sequence[OrderId], step: Step
 ) -> list[StepOutcome]:
     """Give each order its own transaction, so that a refusal stops no other order.
@@ -139,7 +139,7 @@ async def ship_once(uow: UnitOfWork, order: Order) -> None:
         raise CourierNotBooked(shipment_id=str(shipment.id))
     at = await uow.now()
     await ship_order(uow, order, at=at)
-    await follow_rest(uow, order, at=at)
+    await process_rest(uow, order, at=at)
 
 
 async def require_no_hold(uow: UnitOfWork, order: Order) -> None:
@@ -157,7 +157,7 @@ def _require_packable(order: Order) -> None:
 def _is_unsettled(shipment: Shipment, order: Order) -> bool:
     """Check for a parcel that staff meant to book, and that no courier is known to expect."""
     if not shipment.status.is_live:
-        return shipment.strands(order)
+        return shipment.has_failed_for(order)
     is_booked = shipment.status not in UNCONFIRMED_STATUSES and not shipment.is_cancelling
     return not (is_booked and shipment.fits(order))
 

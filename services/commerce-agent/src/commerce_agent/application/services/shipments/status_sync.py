@@ -12,7 +12,7 @@ from commerce_agent.application.ports.delivery import (
 )
 from commerce_agent.application.services.delivery import DeliverySettings
 from commerce_agent.application.services.orders.transitions import ship_order
-from commerce_agent.application.services.payments.rest import follow_rest
+from commerce_agent.application.services.payments.rest import process_rest
 from commerce_agent.application.services.shipments.booking import (
     NotBookable,
     booking_request,
@@ -72,23 +72,23 @@ class ShipmentSync:
                 await uow.commit()
                 return
             await uow.commit()
-        answer: Booking | DomainError
+        result: Booking | DomainError
         try:
-            answer, refusal = await self._call(tenant, order, shipment)
+            result, rejection = await self._call(tenant, order, shipment)
         except DomainError as error:
-            answer, refusal = error, None
+            result, rejection = error, None
         async with self.uow(claim.tenant_id) as uow:
             order, shipment = await lock_shipment(uow, _id(claim))
             if shipment.status in OPEN_STATUSES:
                 shipment.schedule(at=await uow.now())
-                if isinstance(answer, Booking):
-                    await _apply(uow, order, shipment, answer, refusal)
+                if isinstance(result, Booking):
+                    await _apply(uow, order, shipment, result, rejection)
                 elif shipment.provider_id:
-                    await _record_silence(uow, order, shipment, answer)
+                    await _record_silence(uow, order, shipment, result)
                 else:
                     was_sent = shipment.status is Status.UNKNOWN  # before, or by a second worker
-                    shipment.may_exist = was_sent or isinstance(answer, BookingOutcomeUnknown)
-                    await _record_failure(uow, order, shipment, answer)
+                    shipment.may_exist = was_sent or isinstance(result, BookingOutcomeUnknown)
+                    await _record_failure(uow, order, shipment, result)
             await _finish(uow, claim, shipment)
 
     async def give_up(self, uow: UnitOfWork, claim: Claim, code: str) -> None:
@@ -102,7 +102,7 @@ class ShipmentSync:
         self, tenant: Tenant, order: Order, shipment: Shipment
     ) -> tuple[Booking, BookingRefused | None]:
         """Return the booking as it stands now, and the refusal to cancel it, if there was one."""
-        bookings, refusal = open_bookings(self.settings, tenant, shipment), None
+        bookings, rejection = open_bookings(self.settings, tenant, shipment), None
         if not shipment.provider_id:
             if tenant.status is not TenantStatus.ACTIVE:
                 raise NotBookable("The shop is suspended.")
@@ -113,10 +113,10 @@ class ShipmentSync:
             try:
                 await bookings.cancel(shipment.provider_id)
             except BookingRefused as error:
-                refusal = error
+                rejection = error
             else:
                 return Booking(id=shipment.provider_id, status=BookingStatus.CANCELLED), None
-        return await bookings.booking(shipment.provider_id), refusal
+        return await bookings.booking(shipment.provider_id), rejection
 
 
 async def _prepare_booking(uow: UnitOfWork, order: Order, shipment: Shipment) -> None:
@@ -165,8 +165,8 @@ async def _record_silence(
     deadline = (shipment.answered_at or shipment.requested_at) + _MAX_SILENCE
     if shipment.is_cancelling:
         deadline = shipment.requested_at + _RETRY_TIME
-    is_lasting = at >= deadline or not isinstance(error, Unavailable)
-    if is_lasting and shipment.problem is not Problem.UNREACHABLE:
+    is_permanent = at >= deadline or not isinstance(error, Unavailable)
+    if is_permanent and shipment.problem is not Problem.UNREACHABLE:
         if shipment.is_cancelling:
             await report(uow, order, shipment, Problem.NOT_CANCELLED, _words(error))
         await report(uow, order, shipment, Problem.UNREACHABLE, _words(error))
@@ -177,7 +177,7 @@ async def _apply(
     order: Order,
     shipment: Shipment,
     booking: Booking,
-    refusal: BookingRefused | None,
+    error: BookingRefused | None,
 ) -> None:
     """Take over what the provider reports, and move the order to where its parcel is."""
     at = await uow.now()
@@ -198,9 +198,9 @@ async def _apply(
         shipment.set_problem(None, "", at=at)
         await resolve(uow, order, Problem.HELD_UP)
     shipment.move(status, at=at)
-    if refusal is not None:
+    if error is not None:
         shipment.is_cancelling = False
-        await report(uow, order, shipment, Problem.NOT_CANCELLED, _words(refusal))
+        await report(uow, order, shipment, Problem.NOT_CANCELLED, _words(error))
     # A hold must not hide a refused cancellation, which would then be tried again and again.
     if problem and not (problem is Problem.HELD_UP and shipment.problem):
         await report(uow, order, shipment, problem, booking.note)
@@ -236,7 +236,7 @@ async def _move_order(uow: UnitOfWork, order: Order, shipment: Shipment, at: dat
             await report(uow, order, shipment, Problem.ORDER_DIFFERS)
             return
         await ship_order(uow, order, at=at, has_left=True)
-        await follow_rest(uow, order, at=at)
+        await process_rest(uow, order, at=at)
         await uow.flush()  # the database checks each change of status
     if shipment.status is Status.DELIVERED and order.fulfilment_status is FulfilmentStatus.SHIPPED:
         order.deliver(at=at)

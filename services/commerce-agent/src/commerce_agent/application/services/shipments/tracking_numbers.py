@@ -152,7 +152,7 @@ async def _lock_parcel(uow: UnitOfWork, order_id: OrderId, tracking: str) -> Ord
     order = await uow.orders.get(order_id)
     if order.is_pick_up:
         raise NotAParcel
-    shipment = await uow.shipments.live_of(order_id)
+    shipment = await uow.shipments.find_live(order_id)
     if shipment and not (shipment.waybill and shipment.waybill in tracking):
         raise AlreadyBooked("The booked courier gives this order its tracking number.")
     customer = await uow.customers.get(order.customer_id)

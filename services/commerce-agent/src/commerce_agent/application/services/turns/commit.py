@@ -5,7 +5,7 @@ from commerce_agent.application.ports.turns.shop_agent import Draft
 from commerce_agent.application.ports.turns.store import TurnOutcome
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
 from commerce_agent.application.services.message_parts import text_parts, with_images
-from commerce_agent.application.services.payments.proof_filing import take_unjudged
+from commerce_agent.application.services.payments.proof_filing import file_unchecked
 from commerce_agent.application.services.turns.bursts import has_unstored_messages
 from commerce_agent.application.services.turns.context import TurnContext
 from commerce_agent.application.tasks import turn_task
@@ -51,7 +51,7 @@ async def commit_reply(
     if may_wait and await has_unstored_messages(uow, conversation, now=commit_context.now):
         return False
     if draft.fault is not None:
-        await take_unjudged(uow, conversation)
+        await file_unchecked(uow, conversation)
     if draft.fault is not None and conversation.fail() >= FAILED_TURNS_BEFORE_HAND_OVER:
         failed = HandOver(reason="failed_turns", summary=f"No good answer: {draft.fault}")
         await hand_over_to_staff(uow, conversation, failed)
@@ -115,17 +115,17 @@ async def _message_parts(uow: UnitOfWork, draft: Draft, channel_id: ChannelId) -
     if not text and not draft.images:
         raise EmptyDraft
     shown = (each for each in draft.blocks if each.choices and each.text.strip() in text)
-    asking = max(shown, key=lambda each: text.rfind(each.text.strip()), default=None)
-    if asking is None or asking.choices is None:
+    question_block = max(shown, key=lambda each: text.rfind(each.text.strip()), default=None)
+    if question_block is None or question_block.choices is None:
         return with_images(text_parts(text), draft.images)
-    longest, before = MAX_BODY_LENGTH, ""
-    if len(text) > longest and not (await uow.channels.get(channel_id)).capabilities.buttons:
-        longest = MAX_PART_LENGTH - len(asking.choices.as_text(""))
-    if len(text) > longest:  # the buttons keep their whole block if it fits, else its last line
-        others = [each for each in draft.blocks if each is not asking]
-        before, text = insert_blocks(words, others), asking.text.strip()
-        if len(text) > longest:
+    max_length, before = MAX_BODY_LENGTH, ""
+    if len(text) > max_length and not (await uow.channels.get(channel_id)).capabilities.buttons:
+        max_length = MAX_PART_LENGTH - len(question_block.choices.as_text(""))
+    if len(text) > max_length:  # the buttons keep their whole block if it fits, else its last line
+        others = [each for each in draft.blocks if each is not question_block]
+        before, text = insert_blocks(words, others), question_block.text.strip()
+        if len(text) > max_length:
             start, _, text = text.rpartition("\n")
             before = f"{before}\n\n{start}"
-    parts = [*text_parts(before), MessagePart(body=text, choices=asking.choices)]
+    parts = [*text_parts(before), MessagePart(body=text, choices=question_block.choices)]
     return with_images(parts, draft.images)

@@ -78,7 +78,7 @@ class TurnContextLoader:
         await self._cache_history(conversation_id, context, cached)
         return None if context is None else (lease, context)
 
-    async def again(
+    async def reload(
         self, lease: Lease, *, rejected: Draft | None, left: timedelta
     ) -> TurnContext | None:
         """Reload the turn. ``None`` means that it has ended and the claim is finished.
@@ -108,7 +108,7 @@ class TurnContextLoader:
         snapshot = None
         if conversation.owner is Owner.AI:
             stamp = cached.stamp if cached else None
-            snapshot = await uow.scenes.read(
+            snapshot = await uow.turn_snapshots.read(
                 conversation, known_stamp=stamp, history=MAX_HISTORY_MESSAGES
             )
         if snapshot is None or not await self._should_answer(uow, conversation, snapshot):
@@ -148,7 +148,7 @@ class TurnContextLoader:
             uow, conversation, now=snapshot.now
         ):
             raise Postpone(_RECHECK_DELAY)
-        if _is_image_pending(snapshot) and await uow.scenes.sees_pictures(
+        if _is_image_pending(snapshot) and await uow.turn_snapshots.accepts_images(
             snapshot.tenant.llm_config_name
         ):
             raise Postpone(_RECHECK_DELAY)
@@ -156,7 +156,7 @@ class TurnContextLoader:
             raise Postpone(_RECHECK_DELAY)
         if self.awaits_transcripts and _is_transcript_pending(conversation, snapshot):
             raise Postpone(_RECHECK_DELAY)
-        handover = self.limits.refusal(conversation, snapshot)
+        handover = self.limits.hand_over_reason(conversation, snapshot)
         if handover is not None:
             await hand_over_unread(uow, conversation, handover)
         return handover is None

@@ -62,10 +62,10 @@ class TurnJournal:
     def steps(self) -> Sequence[JournalStep]:
         return tuple(entry.body for entry in self.entries)
 
-    async def spoken(self, answer: ModelResponseStep) -> None:
+    async def record_response(self, answer: ModelResponseStep) -> None:
         await self._write(JournalEntry(step=self.next_step, call=0, body=answer))
 
-    async def tool_done(self, done: ToolResultStep, *, call: int) -> None:
+    async def record_result(self, done: ToolResultStep, *, call: int) -> None:
         await self._write(JournalEntry(step=self._tool_step, call=call, body=done))
 
     def effect(self, request: ToolRequest, *, call: int) -> EffectKey:
@@ -83,7 +83,7 @@ class TurnJournal:
     async def adopt(self, done: ToolResultStep, *, call: int) -> None:
         self._remember(JournalEntry(step=self._tool_step, call=call, body=done))
 
-    async def checked(self, refused: DraftRejectedStep) -> None:
+    async def record_rejection(self, refused: DraftRejectedStep) -> None:
         await self._write(JournalEntry(step=self.next_step, call=0, body=refused))
 
     @property
@@ -102,7 +102,7 @@ class TurnJournal:
 
     async def _write(self, entry: JournalEntry) -> None:
         async with self.uow(self.tenant_id) as uow:
-            if not await uow.turns.keep(self.turn_id, entry, self.lease):
+            if not await uow.turns.append_step(self.turn_id, entry, self.lease):
                 raise Fenced
             await uow.commit()
         self._remember(entry)

@@ -6,7 +6,7 @@ from datetime import timedelta
 from commerce_agent.application.ports.turns.shop_agent import AgentMisconfigured
 from commerce_agent.application.ports.turns.store import TurnSnapshot
 from commerce_agent.application.services.conversations.hand_over import hand_over_to_staff
-from commerce_agent.application.services.payments.proof_filing import take_unjudged
+from commerce_agent.application.services.payments.proof_filing import file_unchecked
 from commerce_agent.application.services.tickets.opening import open_ticket
 from commerce_agent.application.unit_of_work import UnitOfWork
 from commerce_agent.domain.entities.conversation import Conversation, HandOver
@@ -25,7 +25,7 @@ class TurnLimits:
     deadline: timedelta = timedelta(seconds=90)
     turns_per_hour: int = 60
 
-    def refusal(self, conversation: Conversation, scene: TurnSnapshot) -> HandOver | None:
+    def hand_over_reason(self, conversation: Conversation, scene: TurnSnapshot) -> HandOver | None:
         """Return the reason to hand over to staff instead of answering, if there is one."""
         since = conversation.first_unanswered_at
         if since is not None and scene.now - since > MAX_MESSAGE_AGE:
@@ -55,7 +55,7 @@ class TurnLimits:
 
 async def hand_over_unread(uow: UnitOfWork, conversation: Conversation, cause: HandOver) -> None:
     """Hand over messages that no model has read, and file any that may be a payment proof."""
-    await take_unjudged(uow, conversation)
+    await file_unchecked(uow, conversation)
     await hand_over_to_staff(uow, conversation, cause)
 
 

@@ -81,7 +81,7 @@ class TurnRun:
                     if await self._commit(context, outcome):
                         return
                     rejected = outcome
-            context = await self.reader.again(self.lease, rejected=rejected, left=self.held.left)
+            context = await self.reader.reload(self.lease, rejected=rejected, left=self.held.left)
         self.held.given_back = True
 
     async def _run_agent(self, context: TurnContext) -> Draft | HandedOver:
@@ -140,7 +140,7 @@ class TurnRun:
                 return
             now = await uow.now()
             is_new_incident = conversation.delay(cause=cause, at=now)
-            await _say_what_is_known(uow, conversation, asks_to_wait=is_new_incident)
+            await _send_confirmations(uow, conversation, asks_to_wait=is_new_incident)
             since = conversation.incident_since or now
             await uow.conversations.release_lease(self.lease)
             await uow.commit()
@@ -152,7 +152,7 @@ class TurnRun:
         )
 
 
-async def _say_what_is_known(
+async def _send_confirmations(
     uow: UnitOfWork, conversation: Conversation, *, asks_to_wait: bool
 ) -> None:
     """Confirm an order or a proof whose reply has to wait, in one message with the holding line."""

@@ -171,7 +171,7 @@ class Health:
     """Those of ``released`` who have opted out since."""
 
     @property
-    def alarm(self) -> PauseReason | None:
+    def pause_reason(self) -> PauseReason | None:
         """The reason to stop, if there is one. A few cases never suffice."""
         if self.opted_out >= max(_MIN_OPT_OUTS, self.released * _MAX_OPT_OUT_RATE):
             return PauseReason.OPT_OUTS

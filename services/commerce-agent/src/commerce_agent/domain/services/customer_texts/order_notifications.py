@@ -266,7 +266,7 @@ def money_note(kept: Money, owed: Money, language: str, *, is_prepaid: bool) -> 
     return " ".join(_MONEY_NOTES[language][key].format(**values) for key in keys)
 
 
-def standing_note(
+def balance_note(
     kind: Literal["surplus", "rest", "parts", "ended", "lapsed", "refunded"],
     amount: Money,
     language: str,

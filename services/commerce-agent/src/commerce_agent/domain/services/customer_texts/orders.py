@@ -304,8 +304,8 @@ def status_text(order: Order, language: str) -> str:
     if order.unpaid_progress is OrderStatus.DELIVERED:
         return statuses[OrderStatus.DELIVERED]
     if order.awaits_cash:
-        begun = order.unpaid_progress
-        return words["cash_due"].format(status=statuses[begun] if begun else words["noted"])
+        step = order.unpaid_progress
+        return words["cash_due"].format(status=statuses[step] if step else words["noted"])
     return statuses[order.status]
 
 

@@ -228,9 +228,9 @@ def _is_one_place(text: str) -> bool:
 
 def _names(words: AddressWords, place: Place) -> bool:
     region = place.region
-    least = 3 if region.level <= Level.CITY else 2  # "Tangerang" is not Tangerang Selatan
+    minimum = 3 if region.level <= Level.CITY else 2  # "Tangerang" is not Tangerang Selatan
     if words.mentions and name_key(region.name) not in {each.name for each in words.mentions}:
-        return all(_weight(each, region) >= least for each in words.mentions)
+        return all(_weight(each, region) >= minimum for each in words.mentions)
     names = {*words.other_names, *(each.name for each in words.mentions)}
     return name_key(region.name) in names or words.postal_code == place.postal_code != ""
 

@@ -145,11 +145,11 @@ def read_time(text: str, hours: BusinessHours, now: datetime) -> datetime | None
         return (local + delay).replace(second=0, microsecond=0)
     days, rest = _days(words, local.date())
     clocks = _clocks(rest)
-    readings = [datetime.combine(day, each, hours.zone) for day in days for each in clocks]
-    if not readings or _UNREAD.search(words):
+    candidates = [datetime.combine(day, each, hours.zone) for day in days for each in clocks]
+    if not candidates or _UNREAD.search(words):
         return None
-    future = [each for each in readings if each > now]
-    return next((each for each in future if hours.is_open(each)), (future or readings)[0])
+    future = [each for each in candidates if each > now]
+    return next((each for each in future if hours.is_open(each)), (future or candidates)[0])
 
 
 def _delay(words: str) -> timedelta | None:

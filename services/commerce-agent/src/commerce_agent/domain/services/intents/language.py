@@ -81,8 +81,8 @@ def _clear_language(text: str, shop: str) -> str | None:
     if len(found["id"]) == len(found["en"]):
         return None
     language = max(found, key=lambda each: len(found[each]))
-    least = 3 if language == "en" and words.isdisjoint(_SENTENCE_WORDS) else 2
-    return language if language == shop or len(found[language]) >= least else None
+    minimum = 3 if language == "en" and words.isdisjoint(_SENTENCE_WORDS) else 2
+    return language if language == shop or len(found[language]) >= minimum else None
 
 
 def detect_language(text: str) -> str | None:

@@ -37,7 +37,7 @@ _NEGATION: Final = re.compile(
 _BANK: Final = re.compile(r"\b(?:bank|bca|bni|bri|bsi|mandiri|m-?banking|atm)\b", re.IGNORECASE)
 _WALLET: Final = re.compile(r"\b(?:e-?wallet|go-?pay|ovo|dana|shopee ?pay)\b", re.IGNORECASE)
 _CARD: Final = re.compile(r"\b(?:kartu|card|kredit|credit|debit|online)\b", re.IGNORECASE)
-_STAND_INS: Final[dict[PaymentMethod, tuple[PaymentMethod, ...]]] = {
+_SUBSTITUTES: Final[dict[PaymentMethod, tuple[PaymentMethod, ...]]] = {
     PaymentMethod.CASH: (PaymentMethod.COD,),
     PaymentMethod.COD: (PaymentMethod.CASH,),
     PaymentMethod.BANK_TRANSFER: (*VIRTUAL_ACCOUNTS, PaymentMethod.LINK),
@@ -55,9 +55,9 @@ def resolve_method(words: str, settings: PaymentSettings) -> PaymentMethod:
             "Choose one of the shop's payment methods.",
             choices=[each.value for each in settings.methods],
         )
-    stand_ins = [other for each in named for other in _STAND_INS.get(each, ())]
+    substitutes = [other for each in named for other in _SUBSTITUTES.get(each, ())]
     banks = [m for m, bank in VIRTUAL_ACCOUNTS.items() if re.search(rf"(?i)\b{bank}\b", words)]
-    for method in (*named, *stand_ins):
+    for method in (*named, *substitutes):
         is_other_bank = method.bank and banks and method not in banks
         if method in settings.methods and not is_other_bank:
             return method

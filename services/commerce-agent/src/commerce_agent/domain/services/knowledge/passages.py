@@ -50,8 +50,8 @@ def passages_of(title: str, text: str) -> list[Passage]:
 def _split(text: str) -> Iterator[str]:
     for heading, body in _sections(text):
         # every part repeats its heading, which often is the only place that names the topic
-        room = MAX_PASSAGE_LENGTH - len(heading)
-        for part in _pack(_pieces(body, room), room):
+        space = MAX_PASSAGE_LENGTH - len(heading)
+        for part in _pack(_chunks(body, space), space):
             yield f"{heading}\n{part}".strip()
 
 
@@ -85,17 +85,17 @@ def _is_heading(line: str) -> bool:
     )
 
 
-def _pack(pieces: Iterable[tuple[str, str]], max_length: int) -> Iterator[str]:
+def _pack(chunks: Iterable[tuple[str, str]], max_length: int) -> Iterator[str]:
     part = ""
-    for separator, piece in pieces:
-        if part and len(part) + len(piece) >= max_length:
+    for separator, chunk in chunks:
+        if part and len(part) + len(chunk) >= max_length:
             yield part
             part = ""
-        part = f"{part}{separator}{piece}" if part else piece
+        part = f"{part}{separator}{chunk}" if part else chunk
     yield part
 
 
-def _pieces(body: list[_Block], max_length: int) -> Iterator[tuple[str, str]]:
+def _chunks(body: list[_Block], max_length: int) -> Iterator[tuple[str, str]]:
     """Yield the pieces that are never cut, each with the separator that precedes it."""
     caption: list[str] = []
     for block, following in pairwise([*body, []]):
@@ -113,14 +113,14 @@ def _table_parts(caption: list[str], table: _Block, max_length: int) -> Iterator
     header_lines = 2 if _MARKDOWN_RULE.fullmatch(table[1]) else 1
     top = "\n".join([*caption, *table[:header_lines]])
     if len(top) > _MAX_ROW_LENGTH:
-        yield from _pack(_pieces([[line] for line in caption + table], max_length), max_length)
+        yield from _pack(_chunks([[line] for line in caption + table], max_length), max_length)
         return
-    room = max(max_length - len(top), len(top) // 2)
+    space = max(max_length - len(top), len(top) // 2)
     rows, group = "", ""
     for line in table[header_lines:]:
         for row in [line] if len(line) <= _MAX_ROW_LENGTH else textwrap.wrap(line, _MAX_ROW_LENGTH):
             is_group = len(row) <= _MAX_HEADING_LENGTH and _GROUP_ROW.fullmatch(row)
-            if rows != group and len(rows) + len(row) >= room:
+            if rows != group and len(rows) + len(row) >= space:
                 yield top + rows
                 rows = "" if is_group else group
             rows += f"\n{row}"
@@ -134,6 +134,6 @@ def _sentences(line: str, max_length: int) -> Iterator[tuple[str, str]]:
         yield "\n", line
         return
     sentences = _SENTENCE_END.split(line)
-    pieces = (piece for each in sentences for piece in textwrap.wrap(each, max_length))
-    for number, piece in enumerate(pieces):
-        yield " " if number else "\n", piece
+    chunks = (chunk for each in sentences for chunk in textwrap.wrap(each, max_length))
+    for number, chunk in enumerate(chunks):
+        yield " " if number else "\n", chunk

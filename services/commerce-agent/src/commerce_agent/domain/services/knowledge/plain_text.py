@@ -28,7 +28,7 @@ def without_struck_text(text: str) -> str:
     return re.sub(" {2,}", " ", valid) if count else text
 
 
-def raised(text: str) -> str:
+def spaced_superscript(text: str) -> str:
     """Keep a superscript apart from the number before it, unless it is a price's thousands."""
     return f"^{text}" if re.match(r"\d\d?\b", text) else text
 

@@ -47,7 +47,7 @@ def cell_text(text: str) -> str:
     return " ".join(ended).removesuffix(";")
 
 
-def only_lays_out(rows: Sequence[Row], cells: Sequence[str]) -> bool:
+def is_layout_table(rows: Sequence[Row], cells: Sequence[str]) -> bool:
     """Tell whether a table arranges the parts of a page. ``cells`` have their line breaks."""
     return (
         all(len(row) < 2 for row in rows)

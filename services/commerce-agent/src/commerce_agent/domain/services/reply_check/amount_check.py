@@ -14,7 +14,12 @@ from commerce_agent.domain.services.reply_check.figures import (
 )
 from commerce_agent.domain.services.reply_check.haggling import CustomerAmounts
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
-from commerce_agent.domain.services.reply_check.reading import Range, Reading, products_of, within
+from commerce_agent.domain.services.reply_check.reading import (
+    ParsedText,
+    Range,
+    products_of,
+    within,
+)
 from commerce_agent.domain.services.reply_check.vocabulary import (
     DISCOUNT,
     NOT,
@@ -34,7 +39,7 @@ _PRICE = words(r"\w*harga\w* | price\w* | costs? | cuma | hanya | just | only")
 _TIMES = re.compile(r"(\d{1,5})\s?(?:[a-z]+\s)?(?:[x×@]|kali)\s?¤|¤\s?(?:[x×]|kali)\s?(\d{1,5})")
 
 
-def check_amounts(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
+def check_amounts(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
     """Yield the amounts and discount percentages that no fact and no calculation supports."""
     customer = CustomerAmounts(evidence)
     reply = customer.spell_out(reply)
@@ -44,8 +49,8 @@ def check_amounts(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
     check = _AmountCheck(reply, evidence, customer)
     for figure in read_figures(reply):
         if not check.supports(figure):
-            said = reply.quote(figure.amount)
-            yield Problem(FactKind.AMOUNT, said, check.explain(figure), Topic.AMOUNT)
+            quoted = reply.quote(figure.amount)
+            yield Problem(FactKind.AMOUNT, quoted, check.explain(figure), Topic.AMOUNT)
     for match in PERCENT.finditer(reply.masked):
         clause = reply.clause_at(Range(*match.span()))
         is_offer = DISCOUNT.search(clause.text) or reply.masked.startswith(" off", match.end())
@@ -56,7 +61,7 @@ def check_amounts(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
 
 
 class _AmountCheck:
-    def __init__(self, reply: Reading, evidence: Evidence, customer: CustomerAmounts) -> None:
+    def __init__(self, reply: ParsedText, evidence: Evidence, customer: CustomerAmounts) -> None:
         self._reply, self._evidence, self._customer = reply, evidence, customer
         self.derive = Derivation(reply, evidence)
 
@@ -124,15 +129,15 @@ class _AmountCheck:
     def _is_computed(self, figure: Figure) -> bool:
         """An amount from a tool, unless the reply plainly gives it another role."""
         roles = {each for each in AmountRole if figure.value in self.derive.computed(figure, each)}
-        said = figure.roles - set(Use)
-        if not roles or roles & said or (figure.roles & set(Use) and AmountRole.OTHER in roles):
+        own = figure.roles - set(Use)
+        if not roles or roles & own or (figure.roles & set(Use) and AmountRole.OTHER in roles):
             return bool(roles)
-        if said & TOTALS and (roles & TOTALS or self._is_plain(figure)):
+        if own & TOTALS and (roles & TOTALS or self._is_plain(figure)):
             return AmountRole.SUBTOTAL in roles and self._excludes_shipping(figure)
         if self._is_result(figure) and roles & {*TOTALS, AmountRole.OTHER}:
             return True  # "2 donat jadi Rp38.000", "setelah diskon jadi Rp30.000"
         if self._is_charge(figure):
-            return AmountRole.OTHER in roles and AmountRole.SHIPPING not in said
+            return AmountRole.OTHER in roles and AmountRole.SHIPPING not in own
         return not (figure.is_named and self._is_plain(figure))
 
     def _products(self, figure: Figure) -> Products:
@@ -204,9 +209,11 @@ class _AmountCheck:
             return False
         sentence = reply.sentence(figure.clause)
         is_alone = len(within(reply.amounts, sentence)) == 1
-        said = reply.subject_words(sentence if is_alone else figure.clause, *ROLE_WORDS.values())
+        topic = reply.subject_words(sentence if is_alone else figure.clause, *ROLE_WORDS.values())
         rows = (each for owner, each in self.derive.quoted if owner is passage)
-        own, *others = (said & text.subject_words(text.sentence(e.clause)) for e in (source, *rows))
+        own, *others = (
+            topic & text.subject_words(text.sentence(e.clause)) for e in (source, *rows)
+        )
         if any(own < each for each in others):
             return False  # another row of the price list fits better
         if self._is_charge(figure):
@@ -292,9 +299,9 @@ class _AmountCheck:
         if figure.is_named or figure.roles - set(Use) or re.search("(?i)harga|price", figure.lead):
             return False
         following = self._reply.masked[figure.amount.end : figure.clause.end].split()[:1]
-        beside = " ".join((figure.lead, *following)).casefold()
+        nearby = " ".join((figure.lead, *following)).casefold()
         return any(
-            each.value == figure.value and label.casefold() in beside
+            each.value == figure.value and label.casefold() in nearby
             for each in evidence.facts.labelled_amounts
             for label in each.labels
         )

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from commerce_agent.domain.services.reply_check.amount_check import check_amounts
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem
 from commerce_agent.domain.services.reply_check.mentions import full_name
-from commerce_agent.domain.services.reply_check.reading import Reading
+from commerce_agent.domain.services.reply_check.reading import ParsedText
 from commerce_agent.domain.services.reply_check.scan import MASK, Scan, Value, overlap, scan
 from commerce_agent.domain.services.reply_check.state_check import check_state
 from commerce_agent.domain.services.reply_check.stock_check import check_stock
@@ -66,7 +66,7 @@ def check_reply(
     if (length := draft_length(draft)) > MAX_DRAFT_LENGTH:
         return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]
     evidence = Evidence(facts, currency, has_blocks=has_blocks)
-    reply = Reading(to_whatsapp(draft), evidence.index, currency, evidence.topic)
+    reply = ParsedText(to_whatsapp(draft), evidence.index, currency, evidence.topic)
     if max(len(reply.clauses), len(reply.counts), len(reply.mentions)) > MAX_CLAUSES:
         return [Problem(FactKind.NUMBER, f"{length} characters", "too long for a chat reply")]
     checks = (_check_values, check_amounts, check_stock, check_state)
@@ -93,7 +93,7 @@ def _tool_output(draft: str, facts: TurnFacts) -> Iterator[Problem]:
             return
 
 
-def _check_values(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
+def _check_values(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
     """Check links, codes, phone and account numbers."""
     for value in _values(reply.scan):
         if _HANDLE.fullmatch(value.text):  # unless it is part of a name: "Huawei p30"
@@ -135,7 +135,7 @@ def _is_shops(value: Value, evidence: Evidence) -> bool:
     )
 
 
-def _is_read_back(value: Value, reply: Reading, evidence: Evidence) -> bool:
+def _is_read_back(value: Value, reply: ParsedText, evidence: Evidence) -> bool:
     """Check for a customer's, a product's or a custom tool's value that is no place to pay."""
     facts = evidence.facts
     is_customers = _is_in(value, facts.customer) or any(

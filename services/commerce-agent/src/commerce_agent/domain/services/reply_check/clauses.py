@@ -79,13 +79,13 @@ class Clause:
     def denies(self, at: int) -> bool:
         return self.continues_denial or NOT.search(self.text, 0, at) is not None
 
-    def supposes(self, at: int) -> bool:
+    def is_conditional(self, at: int) -> bool:
         """Check whether the word is inside a condition."""
         return self.is_supposed or _IF.search(self.text, 0, at) is not None
 
     def is_factual(self, at: int) -> bool:
         """Check that the word is not in a question, a condition, a plan, a wish or hearsay."""
-        if self.is_question or self.supposes(at):
+        if self.is_question or self.is_conditional(at):
             return False
         before = _CONFIRMS.sub("", self.text[:at])
         if NOT_YET_REAL.search(before):
@@ -100,13 +100,13 @@ class Clause:
 def split_clauses(text: str) -> list[Clause]:
     """Split a text, in which amounts and names are masked, into its clauses."""
     clauses: list[Clause] = []
-    for index, (start, end, mark) in enumerate(_pieces(text, _SENTENCE_END)):
+    for index, (start, end, mark) in enumerate(_segments(text, _SENTENCE_END)):
         clauses += _clauses(text[start:end], start, index, is_question="?" in mark)
     return clauses
 
 
 def _clauses(sentence: str, offset: int, index: int, *, is_question: bool) -> Iterator[Clause]:
-    spans = [(start, end) for start, end, _ in _pieces(sentence, _CLAUSE_END)]
+    spans = [(start, end) for start, end, _ in _segments(sentence, _CLAUSE_END)]
     conditions = [n for n, (start, end) in enumerate(spans) if _IF.search(sentence, start, end)]
     last: Clause | None = None
     asks = False
@@ -122,7 +122,7 @@ def _clauses(sentence: str, offset: int, index: int, *, is_question: bool) -> It
             text,
             index,
             is_question=asks,
-            is_supposed=joined is not None and joined.supposes(len(joined.text)),
+            is_supposed=joined is not None and joined.is_conditional(len(joined.text)),
             has_condition=follows or any(each <= number for each in conditions),
             continues_denial=joined is not None
             and joined.denies(len(joined.text))
@@ -132,7 +132,7 @@ def _clauses(sentence: str, offset: int, index: int, *, is_question: bool) -> It
         yield last
 
 
-def _pieces(text: str, separator: re.Pattern[str]) -> Iterator[tuple[int, int, str]]:
+def _segments(text: str, separator: re.Pattern[str]) -> Iterator[tuple[int, int, str]]:
     """Yield the start, end and closing separator of each piece that is not blank."""
     start = 0
     for match in separator.finditer(text):

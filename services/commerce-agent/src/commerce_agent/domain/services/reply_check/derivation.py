@@ -20,7 +20,12 @@ from commerce_agent.domain.services.reply_check.figures import (
     read_figures,
 )
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
-from commerce_agent.domain.services.reply_check.reading import Range, Reading, products_of, within
+from commerce_agent.domain.services.reply_check.reading import (
+    ParsedText,
+    Range,
+    products_of,
+    within,
+)
 from commerce_agent.domain.services.reply_check.scan import Span, mask
 from commerce_agent.domain.services.reply_check.vocabulary import (
     DEPOSIT,
@@ -60,7 +65,7 @@ def percent_of(match: re.Match[str]) -> Decimal:
     return Decimal(match[1].replace(",", "."))
 
 
-def _topic_words(text: Reading, span: Span) -> frozenset[str]:
+def _topic_words(text: ParsedText, span: Span) -> frozenset[str]:
     """Return a span's words besides product names. All words for a discount count as one."""
     rest = mask(text.text, text.mentions)[span.start : span.end]
     return content_words(DEPOSIT.sub("dp", DISCOUNT.sub("diskon", rest)))
@@ -69,7 +74,7 @@ def _topic_words(text: Reading, span: Span) -> frozenset[str]:
 class Derivation:
     """The calculations that one reply can rest on."""
 
-    def __init__(self, reply: Reading, evidence: Evidence) -> None:
+    def __init__(self, reply: ParsedText, evidence: Evidence) -> None:
         self._reply, self._evidence = reply, evidence
         self.stated: list[Figure] = []
         """The shop's amounts that the reply has stated so far."""
@@ -100,10 +105,10 @@ class Derivation:
 
     def prices(self, products: Products, quantities: set[int], span: Span) -> set[int]:
         """Return unit prices and line totals, also with the options that a span names."""
-        said = self._reply.words_of(span).casefold()
+        text = self._reply.words_of(span).casefold()
         found: set[int] = set()
         for product in products:
-            options = [price for name, price in product.surcharges if name.casefold() in said]
+            options = [price for name, price in product.surcharges if name.casefold() in text]
             for n in quantities:
                 for extra in {0, sum(options), *options}:
                     unit = product.price_for(n) + extra
@@ -123,11 +128,11 @@ class Derivation:
 
     def without(self, figure: Figure) -> set[int]:
         """Return an order's total without a named part: "sebelum diskon", "belum ongkir"."""
-        said = " ".join(_WITHOUT.findall(self._reply.words_of(figure.clause)))
+        text = " ".join(_WITHOUT.findall(self._reply.words_of(figure.clause)))
         return {
             total + (part if role is AmountRole.DISCOUNT else -part)
             for role in CHARGES
-            if ROLE_WORDS[role].search(said)
+            if ROLE_WORDS[role].search(text)
             for part in self.computed(figure, role)
             for total in self.computed(figure, AmountRole.TOTAL)
         }
@@ -135,13 +140,13 @@ class Derivation:
     def tiers(self, figure: Figure) -> set[int]:
         """Return the unit price and line total of the price-list row that a quantity reaches."""
         rows = [
-            (least.value, row.value)
+            (minimum.value, row.value)
             for passage, row in self.quoted
-            for least in within(passage.reading.counts, passage.reading.sentence(row.clause))[:1]
+            for minimum in within(passage.reading.counts, passage.reading.sentence(row.clause))[:1]
             for product in products_of(figure.subjects) & products_of(row.subjects)
             # a quantity price is a little below the catalogue's; other amounts are something else
             if row.value and product.price / 2 <= row.value < product.price
-            if least.value > 1 and not row.roles & CHARGES
+            if minimum.value > 1 and not row.roles & CHARGES
         ]
         found: set[int] = set()
         for count in within(self._reply.counts, self._reply.sentence(figure.clause)):
@@ -175,13 +180,14 @@ class Derivation:
     @cached_property
     def rates(self) -> set[_Rate]:
         """The rates that the reply names by their percentage, or else by their subject."""
-        said = {percent_of(match) for match in PERCENT.finditer(self._reply.text)}
+        named = {percent_of(match) for match in PERCENT.finditer(self._reply.text)}
         rates = {
             rate
             for rate, subject in self._all_rates
-            if rate.percent in said or (self._said & subject and (not said or rate.percent == 100))
+            if rate.percent in named
+            or (self._topic & subject and (not named or rate.percent == 100))
         }
-        granted = (said & self._granted) - {each.percent for each in rates}
+        granted = (named & self._granted) - {each.percent for each in rates}
         return rates | set(map(_Rate, granted))
 
     @cached_property
@@ -190,7 +196,7 @@ class Derivation:
         return {percent_of(match) for each in values if (match := PERCENT.match(each.value))}
 
     @cached_property
-    def _said(self) -> frozenset[str]:
+    def _topic(self) -> frozenset[str]:
         texts = (self._reply, *self._evidence.customer[:2])
         return frozenset().union(*(_topic_words(each, Range(0, len(each.text))) for each in texts))
 
@@ -200,7 +206,7 @@ class Derivation:
             each.value or 0
             for passage, each in self.quoted
             if not each.roles & {Use.LIMIT, AmountRole.DISCOUNT}
-            and self._said & _topic_words(passage.reading, passage.reading.sentence(each.clause))
+            and self._topic & _topic_words(passage.reading, passage.reading.sentence(each.clause))
         }
 
     def _shipping(self, figure: Figure) -> set[int]:
@@ -250,16 +256,16 @@ def _rates_in(passage: Passage) -> Iterator[tuple[_Rate, frozenset[str]]]:
     matches = list(PERCENT.finditer(text.text))
     for match, following in zip(matches, [*matches[1:], None], strict=False):
         sentence = text.sentence(text.clause_at(Range(*match.span())))
-        said = text.text[sentence.start : sentence.end]
-        is_discount = bool(DISCOUNT.search(said))
-        if passage.owners and not (is_discount or DEPOSIT.search(said)):
+        wording = text.text[sentence.start : sentence.end]
+        is_discount = bool(DISCOUNT.search(wording))
+        if passage.owners and not (is_discount or DEPOSIT.search(wording)):
             continue  # "katun 100%"
         line_end = f"{text.text}\n".find("\n", match.end())
         end = min(following.start(), line_end) if following else line_end
         caps = (f for f in figures if match.end() <= f.amount.start < end and _CAP.search(f.lead))
         cap = next((each.value for each in caps), None)
-        is_added = bool(_ADDED.search(said)) and not is_discount
-        is_discount |= not (is_added or DEPOSIT.search(said))
+        is_added = bool(_ADDED.search(wording)) and not is_discount
+        is_discount |= not (is_added or DEPOSIT.search(wording))
         yield _Rate(percent_of(match), cap, is_added, is_discount), _topic_words(text, sentence)
     for each in figures:
         if AmountRole.DISCOUNT in each.roles and Use.LIMIT not in each.roles:

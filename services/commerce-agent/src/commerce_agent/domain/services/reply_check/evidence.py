@@ -5,7 +5,7 @@ from enum import StrEnum
 from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products
-from commerce_agent.domain.services.reply_check.reading import Reading, products_of
+from commerce_agent.domain.services.reply_check.reading import ParsedText, products_of
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.replies import FactKind, OrderFact, TurnFacts
@@ -47,7 +47,7 @@ class Problem:
 class Passage:
     """A text of the shop. ``owners`` are the products that it describes, if it is a description."""
 
-    reading: Reading
+    reading: ParsedText
     owners: Products = frozenset()
 
 
@@ -73,7 +73,7 @@ class Evidence:
         ]
 
     @cached_property
-    def customer(self) -> list[Reading]:
+    def customer(self) -> list[ParsedText]:
         """The customer's messages, newest first."""
         return [self._read(text) for text in self.facts.customer[::-1][:_MAX_CUSTOMER_TEXTS]]
 
@@ -90,7 +90,7 @@ class Evidence:
         """Check whether a tool supplied a value that belongs to no subject."""
         return any(each.kind is kind and each.value == value for each in self.facts.values)
 
-    def orders_at(self, reply: Reading, span: Span) -> list[OrderFact]:
+    def orders_at(self, reply: ParsedText, span: Span) -> list[OrderFact]:
         """Return the orders that a span can be about: the one that it names, or else all."""
         clause = reply.clause_at(span)
         sentence = reply.sentence(clause)
@@ -109,5 +109,5 @@ class Evidence:
     def money(self, amount: int) -> str:
         return format_money(Money(amount, self.currency), "id")
 
-    def _read(self, text: str) -> Reading:
-        return Reading(text[:_MAX_TEXT_LENGTH], self.index, self.currency)
+    def _read(self, text: str) -> ParsedText:
+        return ParsedText(text[:_MAX_TEXT_LENGTH], self.index, self.currency)

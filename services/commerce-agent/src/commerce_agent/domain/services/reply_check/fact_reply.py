@@ -142,17 +142,17 @@ class _Answer:
         parts.append(self.texts["choices"].format(values="; ".join(map(self._list, by_axis))))
         left = {value for values in by_axis for value in values}
         # a colour that is sold out in every size is named once
-        gone = [
+        sold_out = [
             next((value for value in axes(each) if value not in left), " ".join(axes(each)))
             for each in (*asked, *variants)
             if each.in_stock is False
         ]
-        if gone := list(dict.fromkeys(gone)):
-            parts.append(self.texts["except"].format(values=self._list(gone, _MAX_SOLD_OUT)))
+        if sold_out := list(dict.fromkeys(sold_out)):
+            parts.append(self.texts["except"].format(values=self._list(sold_out, _MAX_SOLD_OUT)))
         return " ".join(parts)
 
-    def _list(self, values: Sequence[str], most: int = _MAX_VALUES) -> str:
-        return ", ".join([*values[:most], self.texts["more"]] if values[most:] else values)
+    def _list(self, values: Sequence[str], maximum: int = _MAX_VALUES) -> str:
+        return ", ".join([*values[:maximum], self.texts["more"]] if values[maximum:] else values)
 
     def _passes(self, text: str) -> bool:
         return not check_reply(text, self._evidence.facts, currency=self._evidence.currency)

@@ -9,7 +9,7 @@ from itertools import pairwise
 from commerce_agent.domain.services.reply_check.amounts import AmountMatch
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.mentions import Mention
-from commerce_agent.domain.services.reply_check.reading import Range, Reading, within
+from commerce_agent.domain.services.reply_check.reading import ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.reply_check.vocabulary import (
     AMOUNT_MASK,
@@ -104,7 +104,7 @@ class Figure:
         return int(self.amount.value) if self.amount.value.isdigit() else None
 
 
-def read_figures(text: Reading) -> Iterator[Figure]:
+def read_figures(text: ParsedText) -> Iterator[Figure]:
     """Yield the amounts of a text in order."""
     last: Figure | None = None
     for amount in text.amounts:
@@ -123,7 +123,7 @@ def read_figures(text: Reading) -> Iterator[Figure]:
         yield last
 
 
-def find_subjects(text: Reading, span: Span, since: int) -> tuple[tuple[Mention, ...], bool]:
+def find_subjects(text: ParsedText, span: Span, since: int) -> tuple[tuple[Mention, ...], bool]:
     """Return the mentions that a number may belong to, and whether its own clause names them.
 
     ``since`` is the end of the previous number of its kind. Products named after that are still
@@ -165,7 +165,7 @@ def find_subjects(text: Reading, span: Span, since: int) -> tuple[tuple[Mention,
     return tuple(earlier[-1:]), False
 
 
-def _with_listed(text: Reading, last: Mention) -> tuple[Mention, ...]:
+def _with_listed(text: ParsedText, last: Mention) -> tuple[Mention, ...]:
     """Add the variants that are listed before one: "S, M dan L", "S sampai XXL"."""
     listed = [last]
     for each in reversed(within(text.mentions, Range(0, last.start))):
@@ -176,7 +176,7 @@ def _with_listed(text: Reading, last: Mention) -> tuple[Mention, ...]:
     return tuple(listed)
 
 
-def _is_subject(text: Reading, mention: Mention) -> bool:
+def _is_subject(text: ParsedText, mention: Mention) -> bool:
     """Check that a mention is not just a word of a description or a comparison."""
     if _OBLIQUE.search(text.masked, max(0, mention.start - 20), mention.start):
         return False
@@ -184,7 +184,7 @@ def _is_subject(text: Reading, mention: Mention) -> bool:
     return mention.is_full or not text.subject_words(clause, *ROLE_WORDS.values())
 
 
-def _variant_after(text: Reading, span: Span) -> bool:
+def _variant_after(text: ParsedText, span: Span) -> bool:
     """Detect "Rp22.000 (Regular)"."""
     return text.text.startswith(" (", span.end) and any(
         each.is_variant and each.start == span.end + 2 and text.text.startswith(")", each.end)
@@ -192,7 +192,7 @@ def _variant_after(text: Reading, span: Span) -> bool:
     )
 
 
-def _in_turn(text: Reading, amount: AmountMatch) -> tuple[tuple[Mention, ...], bool] | None:
+def _in_turn(text: ParsedText, amount: AmountMatch) -> tuple[tuple[Mention, ...], bool] | None:
     """Pair up "A dan B masing-masing Rp1 dan Rp2"."""
     sentence = text.sentence(text.clause_at(amount))
     amounts = within(text.amounts, sentence)
@@ -204,7 +204,7 @@ def _in_turn(text: Reading, amount: AmountMatch) -> tuple[tuple[Mention, ...], b
 
 
 def _roles(
-    text: Reading, amount: AmountMatch, clause: Clause, lead: str
+    text: ParsedText, amount: AmountMatch, clause: Clause, lead: str
 ) -> tuple[frozenset[Role], bool]:
     tail = text.masked[amount.end : clause.end]
     gap = _ROLE_FOLLOWS.match(tail)
@@ -222,7 +222,7 @@ def _roles(
     return frozenset(roles), is_aside
 
 
-def _earlier_roles(text: Reading, clause: Clause) -> frozenset[Role]:
+def _earlier_roles(text: ParsedText, clause: Clause) -> frozenset[Role]:
     """Return the roles that the start of a sentence names: "Untuk ongkir, Rp8.000"."""
     before = Range(text.sentence(clause).start, clause.start)
     if text.subject_words(clause) or within(text.mentions, before):

@@ -6,7 +6,7 @@ from functools import cached_property
 from commerce_agent.domain.services.reply_check.evidence import Evidence
 from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use
 from commerce_agent.domain.services.reply_check.mentions import full_name, is_model_number
-from commerce_agent.domain.services.reply_check.reading import Count, Range, Reading, within
+from commerce_agent.domain.services.reply_check.reading import Count, ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, words
 
 _THOUSAND = 1000
@@ -44,7 +44,7 @@ class CustomerAmounts:
         is_rupiah = self._evidence.currency == "IDR"
         return {each * _THOUSAND if is_rupiah and each < _THOUSAND else each for each in found}
 
-    def spell_out(self, reply: Reading) -> Reading:
+    def spell_out(self, reply: ParsedText) -> ParsedText:
         """Read "buat Kakak 300 ya" as "300rb" while the customer is bargaining."""
         ends = [each.end for each in reply.counts if self._is_price(reply, each)]
         bare = (each for each in reply.amounts if len(each.value) <= 3)
@@ -55,9 +55,9 @@ class CustomerAmounts:
         text = reply.text
         for end in sorted(ends, reverse=True):
             text = f"{text[:end]}rb{text[end:]}"
-        return Reading(text, self._evidence.index, self._evidence.currency, reply.about)
+        return ParsedText(text, self._evidence.index, self._evidence.currency, reply.about)
 
-    def is_repeated(self, reply: Reading, figure: Figure) -> bool:
+    def is_repeated(self, reply: ParsedText, figure: Figure) -> bool:
         """Check for the customer's amount or postcode where it is not stated as the shop's."""
         clause, facts = figure.clause, self._evidence.facts
         accepts = _ACCEPTS.search(clause.text)
@@ -77,13 +77,13 @@ class CustomerAmounts:
         is_named = figure.roles or within(reply.mentions, Range(clause.start, figure.amount.start))
         return clause.is_question or bool(_INTRODUCES.search(figure.lead) and not is_named)
 
-    def _is_short(self, text: Reading, count: Count) -> bool:
+    def _is_short(self, text: ParsedText, count: Count) -> bool:
         """Check whether a bare number may be a price in thousands, and not a number of pieces."""
         after, before = text.text[count.end :].lstrip(), text.text[: count.start][-20:]
         is_counted = _COUNTS_AFTER.match(after) or _COUNTS_BEFORE.search(before)
         return not is_counted and self._is_offer(count.value * _THOUSAND)
 
-    def _is_price(self, reply: Reading, count: Count) -> bool:
+    def _is_price(self, reply: ParsedText, count: Count) -> bool:
         clause, orders = reply.clause_at(count), self._evidence.facts.orders
         if not self._is_short(reply, count) or within(reply.amounts, clause):
             return False
@@ -93,9 +93,9 @@ class CustomerAmounts:
         is_model = is_model_number(reply.text[: count.start], names)
         if is_model or reply.subject_words(clause, _ACCEPTS, _HAGGLES):
             return False
-        said = f"{clause.text} {self._evidence.last_message}"
-        is_scaled = re.search(rf"\b{count.value}\s?(?:rb|ribu|k|\.000)\b", said, re.IGNORECASE)
-        return count.value >= 100 or bool(is_scaled or _HAGGLES.search(said))
+        text = f"{clause.text} {self._evidence.last_message}"
+        is_scaled = re.search(rf"\b{count.value}\s?(?:rb|ribu|k|\.000)\b", text, re.IGNORECASE)
+        return count.value >= 100 or bool(is_scaled or _HAGGLES.search(text))
 
     def _is_offer(self, value: int) -> bool:
         """Check whether an amount is a little below a known price or total."""

@@ -110,35 +110,35 @@ class ProductIndex:
         self, text: str, run: Sequence[re.Match[str]], products: Products, before: Products
     ) -> Mention | None:
         start, end = run[0].start(), run[-1].end()
-        said = {_key(token[0]) for token in run}
+        words = {_key(token[0]) for token in run}
         names = {each.name for each in before}
-        if whole := [each for each in products if keys(each.name) <= said]:
+        if whole := [each for each in products if keys(each.name) <= words]:
             # the previous product may have a variant of this name, such as a flavour
             whole += [
-                each for each in products if each.name in names and keys(each.variant) == said
+                each for each in products if each.name in names and keys(each.variant) == words
             ]
-            return Mention(start, end, _closest(whole, said), is_full=True)
+            return Mention(start, end, _closest(whole, words), is_full=True)
         is_size = text[start:end] == "S"
         if not is_size and all(is_filler(each[0]) or each[0] in _COMMON_WORDS for each in run):
             return None
-        if own := [each for each in products if each.name in names and not said & keys(each.name)]:
-            return Mention(start, end, _closest(own, said), is_variant=True)
+        if own := [each for each in products if each.name in names and not words & keys(each.name)]:
+            return Mention(start, end, _closest(own, words), is_variant=True)
         other = _PROPER_NOUN.match(text, end)
-        is_complete = any(said & keys(full_name(each).partition(" ")[2]) for each in products)
+        is_complete = any(words & keys(full_name(each).partition(" ")[2]) for each in products)
         if other and not is_complete and text[start].isupper() and self._is_foreign(other[1]):
             return Mention(start, other.end(), frozenset(), is_full=True)  # "Croissant Durian"
-        return Mention(start, end, _closest(products, said))
+        return Mention(start, end, _closest(products, words))
 
     def _is_foreign(self, word: str) -> bool:
         return not is_filler(word) and _key(word) not in self._by_word
 
 
-def _closest(products: Collection[ProductFact], said: set[str]) -> Products:
+def _closest(products: Collection[ProductFact], words: set[str]) -> Products:
     """Prefer the variants that are named in full: "iPhone 13" is not "iPhone 13 Pro"."""
 
     def is_exact(product: ProductFact) -> bool:
-        named = (each for each in map(keys, axes(product)) if each & (said - keys(product.name)))
-        return all(each <= said for each in named)
+        named = (each for each in map(keys, axes(product)) if each & (words - keys(product.name)))
+        return all(each <= words for each in named)
 
     return frozenset(filter(is_exact, products)) or frozenset(products)
 

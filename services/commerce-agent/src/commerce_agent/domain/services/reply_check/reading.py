@@ -52,7 +52,7 @@ class Count:
     value: int
 
 
-class Reading:
+class ParsedText:
     """A text read against the products of a turn. All offsets refer to ``text``."""
 
     def __init__(
@@ -68,7 +68,7 @@ class Reading:
         self._list_numbers = {match.start(1) for match in _LIST_NUMBER.finditer(found.text)}
         amounts = [
             each
-            for each in _longest(found.amounts)
+            for each in _outermost(found.amounts)
             if named[each.start] != MASK and each.start not in self._list_numbers
         ]
         large = [count for each in amounts if (count := self._large_count(each))]
@@ -163,7 +163,7 @@ def products_of(mentions: Iterable[Mention]) -> Products:
     return frozenset(product for each in mentions for product in each.products)
 
 
-def _longest(spans: Iterable[S]) -> Iterator[S]:
+def _outermost(spans: Iterable[S]) -> Iterator[S]:
     """Sort spans and drop those inside another: "Rp 50" is also found in "Rp 50 000"."""
     end = 0
     for span in sorted(spans, key=lambda each: (each.start, -each.end)):

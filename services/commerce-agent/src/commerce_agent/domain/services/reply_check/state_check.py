@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from commerce_agent.domain.services.reply_check.claims import ClaimKind, find_states
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
-from commerce_agent.domain.services.reply_check.reading import Reading, within
+from commerce_agent.domain.services.reply_check.reading import ParsedText, within
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.reply_check.vocabulary import DEPOSIT, DONE, MONEY, words
 from commerce_agent.domain.value_objects.order_status import OrderStatus
@@ -37,14 +37,14 @@ _IN_GENERAL = words(
 _BASKET = words(r"keranjang\w* | cart | basket")
 
 
-def check_state(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
+def check_state(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
     """Yield the plain statements that the state of the customer's orders contradicts."""
     for clause in reply.clauses:
         kinds = list(_stated(reply, clause, evidence))
         denial = _NOT_PAID.search(clause.text)
         if not (kinds or denial):
             continue
-        orders = _meant(reply, clause, evidence)
+        orders = _referenced_orders(reply, clause, evidence)
         is_paid = bool(orders) and all(each.status.is_paid for each in orders)
         if (denial and is_paid and clause.is_factual(denial.start())) or not all(
             _holds(kind, orders, evidence) or _states_part(kind, reply, clause, orders)
@@ -53,7 +53,7 @@ def check_state(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
             yield Problem(FactKind.PROMISE, reply.quote(clause), _describe(orders), Topic.ORDER)
 
 
-def _stated(reply: Reading, clause: Clause, evidence: Evidence) -> Iterator[ClaimKind]:
+def _stated(reply: ParsedText, clause: Clause, evidence: Evidence) -> Iterator[ClaimKind]:
     if _IN_GENERAL.search(clause.text):
         return
     numbers = [each for each in reply.scan.codes if re.search(r"-\d+-\d", each.value)]
@@ -80,11 +80,11 @@ def _as_order(clause: Clause, spans: Iterable[Span]) -> str:
     return text
 
 
-def _meant(reply: Reading, clause: Clause, evidence: Evidence) -> list[OrderFact]:
+def _referenced_orders(reply: ParsedText, clause: Clause, evidence: Evidence) -> list[OrderFact]:
     """Return the orders that a clause names by number or by total, or else all."""
     orders = evidence.orders_at(reply, clause)
-    said = {each.value for each in within(reply.amounts, clause)}
-    totals = {AmountFact(AmountRole.TOTAL, int(each)) for each in said if each.isdigit()}
+    amounts = {each.value for each in within(reply.amounts, clause)}
+    totals = {AmountFact(AmountRole.TOTAL, int(each)) for each in amounts if each.isdigit()}
     return [each for each in orders if totals.intersection(each.amounts)] or orders
 
 
@@ -101,14 +101,14 @@ def _holds(kind: ClaimKind, orders: Sequence[OrderFact], evidence: Evidence) -> 
 
 
 def _states_part(
-    kind: ClaimKind, reply: Reading, clause: Clause, orders: Sequence[OrderFact]
+    kind: ClaimKind, reply: ParsedText, clause: Clause, orders: Sequence[OrderFact]
 ) -> bool:
     """Check whether a clause confirms only the part that has arrived, by its amount or as "DP"."""
     parts = {str(each.part_paid) for each in orders if each.part_paid}
     if kind is not ClaimKind.PAID or not parts or _IN_FULL.search(clause.text):
         return False
-    said = [each.value for each in within(reply.amounts, clause)]
-    return said[0] in parts if said else DEPOSIT.search(clause.text) is not None
+    amounts = [each.value for each in within(reply.amounts, clause)]
+    return amounts[0] in parts if amounts else DEPOSIT.search(clause.text) is not None
 
 
 def _describe(orders: Sequence[OrderFact]) -> str:

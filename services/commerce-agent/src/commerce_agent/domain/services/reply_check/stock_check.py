@@ -18,8 +18,8 @@ from commerce_agent.domain.services.reply_check.mentions import (
 from commerce_agent.domain.services.reply_check.reading import (
     STOCK_BEFORE,
     Count,
+    ParsedText,
     Range,
-    Reading,
     products_of,
     within,
 )
@@ -59,7 +59,7 @@ _ASKS_STOCK = words(r"ready | sto[c]?k\w* | masih\sada")
 _TOPIC = re.compile(r"\W*(?:kalau|kalo|klo)\b", re.IGNORECASE)
 
 
-def check_stock(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
+def check_stock(reply: ParsedText, evidence: Evidence) -> Iterator[Problem]:
     """Yield the plain statements about stock and variants that the catalogue contradicts."""
     since = 0
     for count in reply.counts:
@@ -80,10 +80,10 @@ def check_stock(reply: Reading, evidence: Evidence) -> Iterator[Problem]:
             yield from _Statement(reply, clause, matches[-1], evidence).problems()
 
 
-def _is_stock_count(reply: Reading, count: Count) -> bool:
+def _is_stock_count(reply: ParsedText, count: Count) -> bool:
     clause = reply.clause_at(count)
     at, rest = count.start - clause.start, Range(count.end, clause.end)
-    if clause.supposes(at) or clause.denies(at) or _QUALIFIES.search(clause.text):
+    if clause.is_conditional(at) or clause.denies(at) or _QUALIFIES.search(clause.text):
         return False
     is_kinds = re.match(r"\s(?:ukuran|warna|varian|rasa|size)", reply.words_of(rest), re.IGNORECASE)
     before = STOCK_BEFORE.search(clause.text[:at][-80:])
@@ -95,7 +95,7 @@ def _is_stock_count(reply: Reading, count: Count) -> bool:
     return bool(is_stock) and not is_list and not _EVERY.fullmatch(reply.quote(count))
 
 
-def _counted(reply: Reading, count: Count, since: int) -> Products:
+def _counted(reply: ParsedText, count: Count, since: int) -> Products:
     clause = reply.clause_at(count)
     own = within(reply.mentions, Range(max(clause.start, since), count.start))
     own = own[-1:] or within(reply.mentions, Range(count.end, clause.end))[:1]
@@ -107,17 +107,17 @@ class _Statement:
     """A clause with a word for stock, and the bare lists of names on either side of it."""
 
     def __init__(
-        self, reply: Reading, clause: Clause, match: re.Match[str], evidence: Evidence
+        self, reply: ParsedText, clause: Clause, match: re.Match[str], evidence: Evidence
     ) -> None:
         self._reply, self._clause, self._match, self._evidence = reply, clause, match, evidence
         self._at = clause.start + match.start()
         self._affirms = bool(match["out"]) == clause.denies(match.start())
         self._span = self._with_lists()
         self._own = within(reply.mentions, self._span)
-        said = reply.text[self._span.start : self._span.end]
+        text = reply.text[self._span.start : self._span.end]
         self._values = {
             each[each.lastgroup or 0]
-            for each in _NAMED_VALUE.finditer(said)
+            for each in _NAMED_VALUE.finditer(text)
             if len(each[0]) == 1 or not (is_filler(each[0].split()[-1]) or _PLAIN.search(each[0]))
         }
 
@@ -203,8 +203,8 @@ class _Statement:
         return [frozenset(each for each in index.products if each.name == name) for name in names]
 
     def _is_name(self, mention: Mention) -> bool:
-        said = keys(self._reply.quote(mention))
-        return not mention.products or any(said & keys(each.name) for each in mention.products)
+        mentioned = keys(self._reply.quote(mention))
+        return not mention.products or any(mentioned & keys(each.name) for each in mention.products)
 
     def _contradiction(self, variants: Products) -> str | None:
         reply, product = self._reply, min(variants, key=full_name)
@@ -241,8 +241,8 @@ class _Statement:
             holds = any(map(all, by_value.values())) if is_open else all(agree.values())
         else:
             own = _named_values(reply, self._own, variants)
-            said = (by_value.get((n, value), [True]) for n in own for value in own[n])
-            holds = any(agree.values()) and all(map(any, said))
+            availability = (by_value.get((n, value), [True]) for n in own for value in own[n])
+            holds = any(agree.values()) and all(map(any, availability))
             if not self._affirms and own and self._is_whole(variants, named):
                 holds = all(agree.values())
         wrong = frozenset(each for each in meant if not agree[each])
@@ -262,30 +262,30 @@ class _Statement:
         known = keys(" ".join(set(texts)))
         foreign = (each for each in self._own if not each.products & variants)
         others = (reply.quote(each) for each in foreign if not self._is_name(each))
-        said = {*self._values, *others}
+        mentioned = {*self._values, *others}
         for each in self._own:  # "iPhone 15" among variants "iPhone 13" and "iPhone 14"
             number = re.match(r" ([A-Z]?\d+\w?)\b", reply.text[each.end :])
             if number:  # after a product's name, bare digits may be a quantity
                 names = (full_name(v) if number[1][0].isalpha() else v.variant for v in variants)
-                said |= {number[1]} if is_model_number(reply.quote(each), names) else set()
-        return ", ".join(sorted(each for each in said if not keys(each) <= known))
+                mentioned |= {number[1]} if is_model_number(reply.quote(each), names) else set()
+        return ", ".join(sorted(each for each in mentioned if not keys(each) <= known))
 
 
 def _named_values(
-    text: Reading, mentions: Sequence[Mention], variants: Products
+    text: ParsedText, mentions: Sequence[Mention], variants: Products
 ) -> dict[int, set[str]]:
     """Return the values of a product's axes that the mentions name, by axis."""
     named = defaultdict(set)
     for mention in mentions:
-        said = keys(text.quote(mention))
+        mentioned = keys(text.quote(mention))
         for each in mention.products & variants:
             for axis, value in enumerate(axes(each)):
-                if (said - keys(each.name)) & keys(value):
+                if (mentioned - keys(each.name)) & keys(value):
                     named[axis].add(value)
     return dict(named)
 
 
-def _problem(reply: Reading, clause: Clause, products: Products) -> Problem:
+def _problem(reply: ParsedText, clause: Clause, products: Products) -> Problem:
     known = sorted((each for each in products if each.in_stock is not None), key=full_name)[:3]
     stock = "; ".join(
         f"{full_name(each)} is made to order: it has no count and never sells out"

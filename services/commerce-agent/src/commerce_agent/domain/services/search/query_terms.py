@@ -9,7 +9,7 @@ MAX_QUERY_WORDS = 10
 
 _MAX_TEXT_LENGTH = 500
 _WORD = re.compile(r"[^\W_]+")
-_PIECE = re.compile(r"[0-9]+|[^\W0-9_]+")
+_SEGMENT = re.compile(r"[0-9]+|[^\W0-9_]+")
 _PRICE = re.compile(r"\d+(rb|rbu|ribu|k|jt|juta)")
 
 _INDONESIAN = """
@@ -43,9 +43,9 @@ def words_of(text: str) -> list[str]:
     return _WORD.findall(_plain(text[:_MAX_TEXT_LENGTH]))
 
 
-def pieces_of(text: str) -> list[str]:
+def segments_of(text: str) -> list[str]:
     """Split a text into runs of letters and of digits, so that "128GB" equals "128 gb"."""
-    return _PIECE.findall(text)
+    return _SEGMENT.findall(text)
 
 
 def spellings_of(text: str) -> list[tuple[str, str]]:

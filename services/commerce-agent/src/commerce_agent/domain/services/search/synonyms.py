@@ -329,7 +329,7 @@ _BUILT_IN: Mapping[str, str] = {
 }
 
 
-def _both_ways(text: str) -> Iterator[tuple[str, list[str]]]:
+def _symmetric_pairs(text: str) -> Iterator[tuple[str, list[str]]]:
     """Pair each name in ``shop_words.txt`` with the other names on its line."""
     for line in text.splitlines():
         names = [] if line.startswith("#") else [name.strip() for name in line.split(",")]
@@ -337,7 +337,7 @@ def _both_ways(text: str) -> Iterator[tuple[str, list[str]]]:
 
 
 _SYNONYM_GROUPS = tuple(
-    _both_ways(resources.files(__package__).joinpath("shop_words.txt").read_text("utf-8"))
+    _symmetric_pairs(resources.files(__package__).joinpath("shop_words.txt").read_text("utf-8"))
 )
 
 
@@ -346,15 +346,15 @@ def parse_synonyms(entries: Iterable[tuple[str, Iterable[str]]]) -> Iterator[tup
     for term, meanings in entries:
         phrase = tuple(words_of(term))
         for meaning in meanings:
-            means = tuple(words_of(meaning))
-            if 0 < len(phrase) <= MAX_PHRASE_WORDS and len(means) > 0 and means != phrase:
-                yield phrase, means
+            synonym = tuple(words_of(meaning))
+            if 0 < len(phrase) <= MAX_PHRASE_WORDS and len(synonym) > 0 and synonym != phrase:
+                yield phrase, synonym
 
 
 @cache
 def _built_in_pairs() -> tuple[tuple[Phrase, Phrase], ...]:
     known_words = (
-        *((term, means.split(",")) for term, means in _BUILT_IN.items()),
+        *((term, text.split(",")) for term, text in _BUILT_IN.items()),
         *_SYNONYM_GROUPS,
     )
     built_in = (
@@ -369,8 +369,8 @@ def _built_in_pairs() -> tuple[tuple[Phrase, Phrase], ...]:
 def with_tenant_words(entries: Iterable[tuple[str, Iterable[str]]]) -> Synonyms:
     """Merge a tenant's synonyms with the built-in ones."""
     merged: dict[Phrase, list[Phrase]] = {}
-    for phrase, means in (*parse_synonyms(entries), *_built_in_pairs()):
+    for phrase, synonym in (*parse_synonyms(entries), *_built_in_pairs()):
         known = merged.setdefault(phrase, [])
-        if means not in known:
-            known.append(means)
+        if synonym not in known:
+            known.append(synonym)
     return {phrase: tuple(meanings) for phrase, meanings in merged.items()}

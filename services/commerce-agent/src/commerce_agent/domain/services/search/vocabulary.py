@@ -12,7 +12,7 @@ from rapidfuzz.distance import Indel
 from commerce_agent.domain.services.search.query_terms import (
     STOP_WORDS,
     extract_query_terms,
-    pieces_of,
+    segments_of,
     spellings_of,
     words_of,
 )
@@ -91,14 +91,14 @@ class CatalogueVocabulary:
             spelled[word].add(written)
         self._words = frozenset(spelled)
         self._variant_words = self._words - {word for text in of_products for _, word in text}
-        self._sorted = sorted(self._words.union(*map(pieces_of, spelled)))
+        self._sorted = sorted(self._words.union(*map(segments_of, spelled)))
         self._accented: Mapping[str, tuple[Phrase, ...]] = {
             word: tuple((w,) for w in sorted(written - {word}))
             for word, written in spelled.items()
             if written != {word}
         }
-        split = [_pieces(word for _, word in text) for text in texts]
-        self._pairs = frozenset(f"{a} {b}" for pieces in split for a, b in pairwise(pieces))
+        split = [_segments(word for _, word in text) for text in texts]
+        self._pairs = frozenset(f"{a} {b}" for segments in split for a, b in pairwise(segments))
         self._text = f"| {' | '.join(map(' '.join, split))} |"
         self._by_sound: defaultdict[str, list[str]] = defaultdict(list)
         self._by_length: defaultdict[int, list[str]] = defaultdict(list)
@@ -112,15 +112,15 @@ class CatalogueVocabulary:
     def read(self, query: str) -> ParsedQuery:
         """Expand a query into the terms to match and the hints to rank by."""
         words = words_of(query)
-        pieces = _pieces(words)[:_MAX_HINTS]
-        pairs = [pair for pair in pairwise(pieces) if self._has(*pair)]
+        segments = _segments(words)[:_MAX_HINTS]
+        pairs = [pair for pair in pairwise(segments) if self._has(*pair)]
         # A number is a quantity, unless a product's name has it or it stands as in the catalogue.
         named = (self._words.intersection(words) - self._variant_words).union(
             *filter(STOP_WORDS.isdisjoint, pairs)
         )
         known = {w for w in words if (w in named if w.isdigit() else self._has(w))}
         asked = extract_query_terms(query, known)
-        sizes = [(p,) for p in pieces if (p.isdigit() or len(p) == 1) and p not in asked]
+        sizes = [(p,) for p in segments if (p.isdigit() or len(p) == 1) and p not in asked]
         return ParsedQuery(
             terms=self._terms(asked),
             hints=tuple(dict.fromkeys((*pairs, *sizes))),
@@ -134,22 +134,22 @@ class CatalogueVocabulary:
     def is_title(self, text: str) -> bool:
         """Check whether a text is a whole name, and too long to be one by chance."""
         words = words_of(text)
-        return len(words) > _NAME_EVIDENCE and f"| {' '.join(_pieces(words))} |" in self._text
+        return len(words) > _NAME_EVIDENCE and f"| {' '.join(_segments(words))} |" in self._text
 
     def ends_in_name(self, text: str) -> bool:
         """Check whether the catalogue has the end of a text, word for word."""
-        end = _pieces(words_of(text))[-_NAME_EVIDENCE:]
+        end = _segments(words_of(text))[-_NAME_EVIDENCE:]
         return len(end) == _NAME_EVIDENCE and self._has(*end)
 
     def _has(self, *words: str) -> bool:
         """Check whether the words follow each other in the catalogue, however codes are spaced."""
-        match _pieces(words):
+        match _segments(words):
             case [piece]:
                 return self._next_word(piece) == piece
             case [first, second]:
                 return f"{first} {second}" in self._pairs
-            case pieces:
-                return f" {' '.join(pieces)} " in self._text
+            case segments:
+                return f" {' '.join(segments)} " in self._text
 
     def _terms(self, words: Sequence[str]) -> tuple[Term, ...]:
         phrases = self._phrases(self._joined(words))
@@ -207,8 +207,8 @@ class CatalogueVocabulary:
         # A code needs no joining: it matches however it is spaced.
         if (first, second) in self._synonyms or not together.isalpha():
             return False
-        if self._knows(first) and self._knows(second):
-            return together in self._words and (first, second) in self._apart(together)
+        if self._is_known(first) and self._is_known(second):
+            return together in self._words and (first, second) in self._split(together)
         # A long word resembles itself with a short one added, which is no reason to join them.
         similar = self._sounding_like(together, _MIN_SIMILARITY_JOINED)
         return together in self._words or any(guess not in (first, second) for (guess,) in similar)
@@ -227,25 +227,25 @@ class CatalogueVocabulary:
         return phrases
 
     def _term(self, phrase: Phrase, *, is_alone: bool = True) -> Term:
-        means = self._synonyms.get(phrase, ())
+        meanings = self._synonyms.get(phrase, ())
         if len(phrase) > 1:
-            return Term(phrase, means)
+            return Term(phrase, meanings)
         word = phrase[0]
-        is_known = self._knows(word)
+        is_known = self._is_known(word)
         guesses = () if is_known else (*self._halves(word), *self._sounding_like(word))
         if not is_known and len(word) >= _MIN_CORRECTABLE_LENGTH:
             guesses += self._one_letter_longer(word)
         elif not is_alone and len(word) >= MIN_PREFIX_LENGTH:  # the other terms must confirm it
             guesses += tuple(g for g in self._one_letter_longer(word) if g[0][0] == word[0])
-        guesses += tuple(pair for guess in guesses for pair in self._apart("".join(guess)))
-        spellings = (*self._accented.get(word, ()), *(self._apart(word) if is_known else ()))
-        return Term(phrase, (*spellings, *means), tuple(dict.fromkeys(guesses)))
+        guesses += tuple(pair for guess in guesses for pair in self._split("".join(guess)))
+        spellings = (*self._accented.get(word, ()), *(self._split(word) if is_known else ()))
+        return Term(phrase, (*spellings, *meanings), tuple(dict.fromkeys(guesses)))
 
-    def _apart(self, word: str) -> tuple[Phrase, ...]:
+    def _split(self, word: str) -> tuple[Phrase, ...]:
         """Return the word as other products write it in two: "power bank"."""
         return tuple(halves for halves in self._halves(word) if self._has(*halves))
 
-    def _knows(self, word: str) -> bool:
+    def _is_known(self, word: str) -> bool:
         is_prefix = len(word) >= MIN_PREFIX_LENGTH and self._next_word(word).startswith(word)
         return is_prefix or self._has(word)
 
@@ -285,8 +285,8 @@ class CatalogueVocabulary:
         return tuple((guess,) for sound in close for guess in self._by_sound[sound])
 
 
-def _pieces(words: Iterable[str]) -> list[str]:
-    return pieces_of(" ".join(words))
+def _segments(words: Iterable[str]) -> list[str]:
+    return segments_of(" ".join(words))
 
 
 def _names(term: Term, category: Sequence[str]) -> bool:

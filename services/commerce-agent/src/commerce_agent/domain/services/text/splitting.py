@@ -109,8 +109,8 @@ def _next_cut(text: str, cuts: _Cuts, start: int, max_length: int) -> int:
 
 def _preferred_cut(text: str, cuts: _Cuts, start: int, max_length: int) -> int | None:
     """Return the last of the best split positions that fill at least a quarter of the part."""
-    least = start + max_length // 4
-    good = [p for p in cuts.between(least, start + max_length) if cuts.ranks[p] >= _Rank.SENTENCE]
+    minimum = start + max_length // 4
+    good = [p for p in cuts.between(minimum, start + max_length) if cuts.ranks[p] >= _Rank.SENTENCE]
     return max(good, key=lambda p: (cuts.ranks[p], p), default=None)
 
 

@@ -13,7 +13,7 @@ from commerce_agent.application.ports.turns.shop_agent import (
     ToolResultStep,
 )
 from commerce_agent.domain.value_objects.custom_tool import PREFIX, CustomTool
-from commerce_agent.infrastructure.llm.tools.offer import ShopShape, offered
+from commerce_agent.infrastructure.llm.tools.offer import ToolSettings, offered
 from commerce_agent.infrastructure.llm.tools.tool_registry import ToolRegistry
 
 MAX_CUSTOM_CALLS: Final = 4
@@ -22,7 +22,7 @@ MAX_CUSTOM_CALLS: Final = 4
 
 @lru_cache(maxsize=256)
 def schemas_with(
-    registry: ToolRegistry, tools: tuple[CustomTool, ...], shape: ShopShape | None = None
+    registry: ToolRegistry, tools: tuple[CustomTool, ...], shape: ToolSettings | None = None
 ) -> list[dict[str, Any]]:
     """Return the built-in schemas that a shop of this shape can use, followed by its own.
 

@@ -20,7 +20,7 @@ _NO_BACKGROUND: Final = Background()
 
 
 @dataclass(frozen=True, slots=True)
-class ShopShape:
+class ToolSettings:
     """The settings that decide the offer. Shops of one shape share their schemas."""
 
     features: ShopFeatures
@@ -46,7 +46,7 @@ class ShopShape:
         )
 
 
-def offered(schemas: Sequence[dict[str, Any]], shape: ShopShape) -> list[dict[str, Any]]:
+def offered(schemas: Sequence[dict[str, Any]], shape: ToolSettings) -> list[dict[str, Any]]:
     """Reduce the schemas to what a shop can use, with its own choices as enums."""
     unused, choices = set(_unused(shape)), _choices(shape)
     return [
@@ -56,7 +56,7 @@ def offered(schemas: Sequence[dict[str, Any]], shape: ShopShape) -> list[dict[st
     ]
 
 
-def _unused(shape: ShopShape) -> Iterator[str]:
+def _unused(shape: ToolSettings) -> Iterator[str]:
     """Yield what is left out, as ``tool`` or ``tool.argument``."""
     features = shape.features
     yield from (
@@ -83,7 +83,7 @@ def _unused(shape: ShopShape) -> Iterator[str]:
         yield "request_return"
 
 
-def _choices(shape: ShopShape) -> dict[str, list[str]]:
+def _choices(shape: ToolSettings) -> dict[str, list[str]]:
     pick_up = ["pick_up"] if shape.has_pick_up else []
     choices = {
         "quote_total.payment": [each.value for each in shape.methods],

@@ -167,7 +167,7 @@ class ToolRegistry:
         """Build the schemas of the tools that may run in this state."""
         return _schemas(self._offered[state, ordered].values())
 
-    def why_not(self, name: str, state: ConversationState, ordered: bool = False) -> str:
+    def explain_missing(self, name: str, state: ConversationState, ordered: bool = False) -> str:
         """Tell the model why `find` has no such tool, and what to do instead."""
         if name not in self:
             return "There is no such tool. Call only those that you were given."

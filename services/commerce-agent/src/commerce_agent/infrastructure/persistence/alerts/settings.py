@@ -117,7 +117,7 @@ class SqlAlertSettings:
         name: str = "",
         language: Language | None = None,
     ) -> Device:
-        if reason := self.hosts.refusal(subscription.endpoint):
+        if reason := self.hosts.rejection_reason(subscription.endpoint):
             raise BadPushSubscription(reason, field="endpoint")
         devices = push_subscriptions
         async with Transaction(self.database, tenant_id) as tx:
@@ -127,7 +127,7 @@ class SqlAlertSettings:
             row = {
                 "member_id": member_id,
                 "p256dh": subscription.p256dh,
-                "auth_ciphertext": cipher.seal(subscription.auth, **AUTH_SECRET, row=member_id),
+                "auth_ciphertext": cipher.encrypt(subscription.auth, **AUTH_SECRET, row=member_id),
                 "name": tidy_line(name, longest=limits.DEVICE_NAME),
             }
             saved = await tx.connection.execute(
@@ -200,7 +200,7 @@ class SqlAlertSettings:
             .values(
                 tenant_id=tx.tenant_id,
                 vapid_public_key=public,
-                vapid_key_ciphertext=cipher.seal(private, **VAPID_KEY, row=tx.tenant_id),
+                vapid_key_ciphertext=cipher.encrypt(private, **VAPID_KEY, row=tx.tenant_id),
                 seen_tx=text("pg_snapshot_xmin(pg_current_snapshot())"),
                 seen_id=UUID(int=0),
             )

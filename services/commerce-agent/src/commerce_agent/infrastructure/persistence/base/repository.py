@@ -84,13 +84,13 @@ class OneRowRepository(Generic[A]):
                 )
         return self._identity_map.settle()
 
-    async def _first(self, *which: Any) -> A | None:
-        found = await self._all(*which)
+    async def _first(self, *where: Any) -> A | None:
+        found = await self._all(*where)
         return found[0] if found else None
 
-    async def _all(self, *which: Any) -> list[A]:
+    async def _all(self, *where: Any) -> list[A]:
         table = self._mapping.table
-        query = select(table).where(table.c.tenant_id == self._tenant_id, *which).order_by("id")
+        query = select(table).where(table.c.tenant_id == self._tenant_id, *where).order_by("id")
         rows = (await self._connection.execute(query)).mappings()
         return [self._identity_map.load(self._mapping.from_row(row)) for row in rows]
 

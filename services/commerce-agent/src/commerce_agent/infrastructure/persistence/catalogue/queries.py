@@ -59,10 +59,10 @@ class SqlProductQueries:
         by_name: bool = False,
     ) -> Page[ProductRow]:
         paging = Paging(limit, cursor, id=UUID)
-        which = [_after(paging.after["id"], by_name=by_name)] if paging.after else []
-        which += map(_contains, (search or "").replace("\0", "").split())
+        where = [_after(paging.after["id"], by_name=by_name)] if paging.after else []
+        where += map(_contains, (search or "").replace("\0", "").split())
         if sold_out:
-            which.append(
+            where.append(
                 _has_variant(
                     variants.c.active,
                     variants.c.track_stock,
@@ -70,22 +70,22 @@ class SqlProductQueries:
                 )
             )
         if category is not None:
-            which.append(products.c.category == category)
+            where.append(products.c.category == category)
         if active is not None:
-            which.append(products.c.active.is_(active))
-        rows = await self._select(tenant_id, *which, limit=paging.fetch_limit, by_name=by_name)
+            where.append(products.c.active.is_(active))
+        rows = await self._select(tenant_id, *where, limit=paging.fetch_limit, by_name=by_name)
         return paging.page(rows, lambda row: [row.id])
 
     async def _select(
         self,
         tenant_id: TenantId,
-        *which: ColumnElement[bool],
+        *where: ColumnElement[bool],
         limit: int | None = None,
         by_name: bool = False,
     ) -> Sequence[ProductRow]:
         query = (
             select(*PRODUCT_COLUMNS)
-            .where(products.c.tenant_id == tenant_id, *which)
+            .where(products.c.tenant_id == tenant_id, *where)
             .order_by(*((products.c.name,) if by_name else ()), products.c.id)
             .limit(limit)
         )
@@ -112,15 +112,15 @@ def _contains(word: str) -> ColumnElement[bool]:
     )
 
 
-def _has_variant(*which: ColumnElement[bool]) -> ColumnElement[bool]:
-    return products.c.id.in_(select(variants.c.product_id).where(*which))
+def _has_variant(*where: ColumnElement[bool]) -> ColumnElement[bool]:
+    return products.c.id.in_(select(variants.c.product_id).where(*where))
 
 
 async def variants_of(
     connection: AsyncConnection,
     tenant_id: TenantId,
     product_ids: Sequence[UUID],
-    *which: ColumnElement[bool],
+    *where: ColumnElement[bool],
 ) -> Mapping[UUID, Sequence[VariantRow]]:
     """Load the variants of several products, by product id and in display order."""
     found: defaultdict[UUID, list[VariantRow]] = defaultdict(list)
@@ -128,7 +128,7 @@ async def variants_of(
         query = (
             select(variants)
             .where(
-                variants.c.tenant_id == tenant_id, variants.c.product_id.in_(product_ids), *which
+                variants.c.tenant_id == tenant_id, variants.c.product_id.in_(product_ids), *where
             )
             .order_by(variants.c.product_id, variants.c.position, variants.c.id)
         )

@@ -64,10 +64,10 @@ class SqlSearchSynonyms:
                 "tenant_id": tenant_id,
                 "word": line(word, field="word", longest=limits.SYNONYM).casefold(),
                 "means": list(
-                    lines(means, field="means", most=limits.SYNONYMS, longest=limits.SYNONYM)
+                    lines(meanings, field="means", most=limits.SYNONYMS, longest=limits.SYNONYM)
                 ),
             }
-            for word, means in synonyms.items()
+            for word, meanings in synonyms.items()
         ]
         if not rows:
             return

@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import Any, Final
 
 from commerce_agent.domain.services.search.preferences import ProductOrder
-from commerce_agent.domain.services.search.query_terms import pieces_of
+from commerce_agent.domain.services.search.query_terms import segments_of
 from commerce_agent.domain.services.search.synonyms import Phrase
 from commerce_agent.domain.services.search.vocabulary import MIN_PREFIX_LENGTH, Term
 from commerce_agent.domain.value_objects.order_status import PAID_STATUSES
@@ -90,13 +90,13 @@ def match_statement(
     ``best_sellers`` if the options need them.
     """
     shape = tuple(bool(term.denied_by) for term in terms)
-    said = sum(len(term.said) for term in terms)
+    word_count = sum(len(term.said) for term in terms)
     values: dict[str, Any] = {
         "whole_names": [
             *_whole_names(terms),
             " ".join(filter(str.isprintable, query.lower().split())),
         ],
-        "product_words": product_words if len(product_words.split()) < said else None,
+        "product_words": product_words if len(product_words.split()) < word_count else None,
         "hints": [_is(" ".join(hint), _NAME_OR_VARIANT) for hint in hints],
     }
     for number, term in enumerate(terms):
@@ -114,22 +114,22 @@ def _matching(
     ranked = " + ".join(_rank(name) for name in names)
     fits = (" AND " if all_of_them else " OR ").join(occurs)
     fits += " OR lower(p.name) = CAST(:product_words AS text)"
-    most = "" if all_of_them else f"{counted} DESC,"
+    by_count = "" if all_of_them else f"{counted} DESC,"
     in_name = " + ".join(f"CAST({_simple(f'{name}_name')} AS int)" for name in names)
     order = _ORDER.format(
-        occurs=most, where=ranked, hinted=_HINTED, in_name=in_name, in_stock=_IN_STOCK
+        occurs=by_count, where=ranked, hinted=_HINTED, in_name=in_name, in_stock=_IN_STOCK
     )
     if preferred:  # the cheapest coffee is not a cake whose description mentions coffee
         named = f"least({', '.join(_rank(name) for name in names)}) > 0"
-        order = f"{most} {named} DESC, {_IN_STOCK} DESC, {_PREFERRED[preferred]} {order}"
+        order = f"{by_count} {named} DESC, {_IN_STOCK} DESC, {_PREFERRED[preferred]} {order}"
     return Prepared(_PAGE.format(order=order, which=f"{_within(within_categories)} AND ({fits})"))
 
 
 @lru_cache(maxsize=2)
 def listed_statement(within_categories: bool) -> Prepared:
     """Return the statement that loads the products ``ids``, in that order."""
-    which = f"{_within(within_categories)} AND p.id = ANY(CAST(:ids AS uuid[]))"
-    return Prepared(_PAGE.format(order="array_position(CAST(:ids AS uuid[]), p.id)", which=which))
+    where = f"{_within(within_categories)} AND p.id = ANY(CAST(:ids AS uuid[]))"
+    return Prepared(_PAGE.format(order="array_position(CAST(:ids AS uuid[]), p.id)", which=where))
 
 
 @lru_cache(maxsize=8)
@@ -217,12 +217,12 @@ def _begins_with(weights: str = "ABCD") -> Callable[[str], str]:
 
 def _is(text: str, weights: str = "ABCD", *, is_prefix: bool = False) -> str:
     """Match a text's pieces in a row. They hold only letters and digits, so never an operator."""
-    row = " <-> ".join(f"'{piece}':{weights}" for piece in pieces_of(text))
+    row = " <-> ".join(f"'{segment}':{weights}" for segment in segments_of(text))
     return f"({row}{'*' if is_prefix else ''})"
 
 
 def _whole_names(terms: Sequence[Term]) -> list[str]:
-    said = " ".join(word for term in terms for word in term.said)
+    text = " ".join(word for term in terms for word in term.said)
     if len(terms) > 1:
-        return [said]
+        return [text]
     return [" ".join(phrase) for phrase in terms[0].phrases]

@@ -30,7 +30,7 @@ _LEVELS = select(
 ).join_from(variants, products)
 
 
-def _so_far(change: Any) -> Any:
+def _running_total(change: Any) -> Any:
     moves = stock_movements.c
     return func.sum(change).over(
         partition_by=moves.variant_id, order_by=(moves.created_at, moves.id)
@@ -41,8 +41,8 @@ _MOVEMENTS = select(
     stock_movements,
     *variants.c["sku", "currency"],
     variants.c.name.label("variant_name"),
-    _so_far(stock_movements.c.on_hand).label("on_hand_after"),
-    _so_far(stock_movements.c.on_hand - stock_movements.c.reserved).label("available_after"),
+    _running_total(stock_movements.c.on_hand).label("on_hand_after"),
+    _running_total(stock_movements.c.on_hand - stock_movements.c.reserved).label("available_after"),
 ).join_from(variants, stock_movements)
 
 

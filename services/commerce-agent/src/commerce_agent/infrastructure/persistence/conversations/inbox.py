@@ -55,8 +55,8 @@ class SqlInboxQueries:
 
     async def _waiting(self, tenant_id: TenantId, condition: str) -> int:
         waiting, values = filter_condition(ConversationFilter(needs_person=True))
-        which = f"{waiting} AND {condition} AND channel_id NOT IN ({TEST_CHANNELS})"
-        count = _COUNT.format(which=which, most=MAX_COUNT)
+        where = f"{waiting} AND {condition} AND channel_id NOT IN ({TEST_CHANNELS})"
+        count = _COUNT.format(which=where, most=MAX_COUNT)
         statement = self._visibility.query(f"SELECT {count}")
         async with Transaction(self._database, tenant_id) as tx:
             return int(await tx.connection.scalar(statement, {"tenant": tenant_id, **values}))

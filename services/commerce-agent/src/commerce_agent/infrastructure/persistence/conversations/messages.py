@@ -161,7 +161,7 @@ class SqlMessageStore:
     async def replace(self, message: NewMessage) -> None:
         await self._update(message.id, **_columns(message))
 
-    async def keep_anomaly(
+    async def record_anomaly(
         self, *, channel_id: ChannelId, message_id: MessageId, inbox_id: InboxId, reason: str
     ) -> None:
         await self._connection.execute(
@@ -199,11 +199,11 @@ class SqlMessageStore:
         with_unclaimed: bool = False,
     ) -> int:
         open_ones = or_(_WAITING, _UNCLAIMED) if with_unclaimed else _WAITING
-        which = [*self._of(conversation_id), open_ones]
+        where = [*self._of(conversation_id), open_ones]
         if until is not None:
-            which.append(messages.c.sent_at <= until)
+            where.append(messages.c.sent_at <= until)
         result = await self._connection.execute(
-            update(messages).where(*which).values(answered_how=how.value, answered_by=by)
+            update(messages).where(*where).values(answered_how=how.value, answered_by=by)
         )
         return result.rowcount
 
@@ -344,8 +344,8 @@ class SqlMessageStore:
         media = row.content.get("media") if row is not None else None
         if row is None or media is None or _FILE in row.content or row.revoked_at is not None:
             return None
-        is_heard = row.direction == "in" and row.answered_how != MessageResolution.REFUSED
-        may_be_proof = is_heard and row.content_type in ("image", "document")
+        is_accepted = row.direction == "in" and row.answered_how != MessageResolution.REFUSED
+        may_be_proof = is_accepted and row.content_type in ("image", "document")
         return PendingAttachment(
             channel_id=row.channel_id,
             conversation_id=row.conversation_id,
@@ -356,7 +356,7 @@ class SqlMessageStore:
                 path=media.get("path"),
             ),
             filename=media.get("filename"),
-            is_customer_voice_note=is_heard and row.content_type == "voice",
+            is_customer_voice_note=is_accepted and row.content_type == "voice",
             proof_from=row.customer_id if may_be_proof else None,
             caption=row.body or "",
         )
@@ -382,7 +382,7 @@ class SqlMessageStore:
         )
         return await self._connection.scalar(query) is not None
 
-    async def keep_file(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
+    async def record_download(self, message_id: MessageId, kept: Mapping[str, Any]) -> None:
         noted = messages.c.content.op("||")(literal({_FILE: dict(kept)}, JSONB))
         await self._update(message_id, content=noted)
 

@@ -203,7 +203,7 @@ class SqlSendStore:
             _TAKE_BACK,
             {"tenant": self._tenant_id, "conversation": conversation_id, "reply": reply_id},
         )
-        self._tx.will_wake(Queue.CRM_TASKS)
+        self._tx.wake_on_commit(Queue.CRM_TASKS)
         return True
 
     async def acknowledge(
@@ -249,9 +249,9 @@ class SqlSendStore:
             status_sql.FIND, channel=channel_id, send=status.send_id, native=status.native_id
         )
 
-    async def keep_charge(self, channel_id: ChannelId, status: StatusEvent) -> EchoedSend | None:
+    async def record_charge(self, channel_id: ChannelId, status: StatusEvent) -> EchoedSend | None:
         return await self._echoed(
-            status_sql.KEEP_CHARGE_AND_FIND,
+            status_sql.RECORD_CHARGE_AND_FIND,
             channel=channel_id,
             send=status.send_id,
             native=status.native_id,

@@ -279,7 +279,7 @@ class SqlConversationQueries:
             row = (await tx.connection.execute(query)).one_or_none()
         return None if row is None else DraftRow(text=row.body, updated_at=row.updated_at)
 
-    async def why(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
+    async def get_turn(self, tenant_id: TenantId, reply_id: ReplyId) -> TurnRow:
         async with Transaction(self._database, tenant_id) as tx:
             values = {"tenant": tenant_id, "reply": reply_id}
             found = await tx.connection.execute(self._visibility.query(_TURN), values)

@@ -155,7 +155,7 @@ _FOLLOW_ORDERS = text(
     """  # noqa: S608 - constants
 )
 """An unpaid order means ``payment``; else the latest order decides. A basket keeps its state."""
-_AI_AT_WORK = text(
+_PENDING_AI_REPLY = text(
     """
     SELECT id FROM conversations
     WHERE tenant_id = :tenant AND owner = 'ai' AND first_unanswered_at IS NOT NULL
@@ -246,8 +246,8 @@ class SqlConversationRepository:
                 conversation.state, stored["state"] = ConversationState(row.state), row.state
         return [row.id for row in rows if not row.is_moved]
 
-    async def ids_with_ai_at_work(self) -> list[ConversationId]:
-        return list(await self._connection.scalars(_AI_AT_WORK, {"tenant": self._tenant_id}))
+    async def ids_with_pending_reply(self) -> list[ConversationId]:
+        return list(await self._connection.scalars(_PENDING_AI_REPLY, {"tenant": self._tenant_id}))
 
     async def ids_waiting_for_shop_resume(self) -> list[ConversationId]:
         query = (
@@ -338,10 +338,10 @@ class SqlConversationRepository:
             "heard": inbound_seq,
             **self._lease_params(lease),
         }
-        begun = await _BEGIN_COMMIT.fetch(self._connection, values)
-        if not begun:
+        result = await _BEGIN_COMMIT.fetch(self._connection, values)
+        if not result:
             return None
-        [row] = begun
+        [row] = result
         return ReplyCommitContext(self._track(row), row["now"], inbox_is_behind=row["behind"])
 
     async def flush(self) -> list[DomainEvent]:

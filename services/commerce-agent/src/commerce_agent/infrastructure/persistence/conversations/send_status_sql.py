@@ -20,7 +20,7 @@ FIND: Final = text(
 
 # Meta also charges for messages that have no send, such as alerts. The pricing of the furthest
 # status counts, in whatever order they arrive.
-KEEP_CHARGE_AND_FIND: Final = text(
+RECORD_CHARGE_AND_FIND: Final = text(
     f"""
     WITH charge AS (
         INSERT INTO message_charges AS c (tenant_id, id, pricing, priced_by, delivered_at)

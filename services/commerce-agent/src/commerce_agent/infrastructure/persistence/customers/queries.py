@@ -75,19 +75,19 @@ class SqlCustomerQueries:
         search: str | None = None,
         include_tests: bool = True,
     ) -> Page[CustomerRow]:
-        which: list[ColumnElement[bool]] = [] if include_tests else [_IS_REAL]
+        where: list[ColumnElement[bool]] = [] if include_tests else [_IS_REAL]
         if search is not None and (part := search.replace("\0", "").strip()):
-            which.append(_contains(part))
-        query = _query(tenant_id, *which)
+            where.append(_contains(part))
+        query = _query(tenant_id, *where)
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, id=customers.c.id.desc())
         return Page(_to_rows(page.data), page.next_cursor)
 
     async def _select(
-        self, tenant_id: TenantId, which: ColumnElement[bool]
+        self, tenant_id: TenantId, where: ColumnElement[bool]
     ) -> Sequence[CustomerRow]:
         async with Transaction(self._database, tenant_id) as tx:
-            found = await tx.connection.execute(_query(tenant_id, which))
+            found = await tx.connection.execute(_query(tenant_id, where))
         return _to_rows(found.mappings().all())
 
 
@@ -98,11 +98,11 @@ def _contains(part: str) -> ColumnElement[bool]:
     return or_(*matches)
 
 
-def _query(tenant_id: TenantId, *which: ColumnElement[bool]) -> Select[Any]:
+def _query(tenant_id: TenantId, *where: ColumnElement[bool]) -> Select[Any]:
     return (
         select(*CUSTOMER_COLUMNS, tenants.c.currency, tenants.c.selling)
         .join(tenants, tenants.c.id == customers.c.tenant_id)
-        .where(customers.c.tenant_id == tenant_id, *which)
+        .where(customers.c.tenant_id == tenant_id, *where)
     )
 
 
@@ -123,7 +123,7 @@ def _to_row(row: Mapping[Any, Any], vip: VipRule) -> CustomerRow:
 
 
 _ORDERS = text("SELECT * FROM orders WHERE tenant_id = :tenant AND customer_id = :customer")
-_THEIRS = _ORDERS.columns().cte("theirs").prefix_with("MATERIALIZED")
+_CUSTOMER_ORDERS = _ORDERS.columns().cte("theirs").prefix_with("MATERIALIZED")
 _TIMELINE = """
     SELECT * FROM (
         SELECT m.id, 'chat', m.sent_at, conversations.id, NULL, NULL, left(m.body, 200),
@@ -180,7 +180,7 @@ class SqlCustomerTimeline:
         """List entries of these kinds that the viewer may see. Raises `BadCursor`, `BadLimit`."""
         paging = Paging(limit, cursor, at=parse_timestamp, id=UUID)
         position = {"at": None, "id": None, **paging.after, "limit": paging.fetch_limit}
-        query = VisibilityFilter.by(viewer).query(_TIMELINE).add_cte(_THEIRS)
+        query = VisibilityFilter.by(viewer).query(_TIMELINE).add_cte(_CUSTOMER_ORDERS)
         values = {"tenant": tenant_id, "customer": customer_id, "kinds": sorted(kinds)}
         async with Transaction(self._database, tenant_id) as tx:
             rows = await tx.connection.execute(query, {**values, **position})

@@ -206,10 +206,10 @@ class SqlCustomerRepository:
                 await self._save_addresses(customer, known=before["addresses"])
         return self._identity_map.settle()
 
-    async def _select(self, which: Any) -> Sequence[Customer]:
+    async def _select(self, where: Any) -> Sequence[Customer]:
         query = (
             select(*CUSTOMER_COLUMNS)
-            .where(customers.c.tenant_id == self._tenant_id, which)
+            .where(customers.c.tenant_id == self._tenant_id, where)
             .order_by(customers.c.id)
         )
         rows = (await self._connection.execute(query)).mappings()

@@ -80,10 +80,10 @@ class SqlLabelRepository(OneRowRepository[Label]):
     async def undo(self, batch_id: UUID, *, actor: str) -> Sequence[LabelAssignment]:
         return await self._take_off(actor, batch_id=batch_id)
 
-    async def _take_off(self, actor: str, **which: UUID) -> Sequence[LabelAssignment]:
+    async def _take_off(self, actor: str, **where: UUID) -> Sequence[LabelAssignment]:
         statement = (
             update(conversation_labels)
-            .filter_by(tenant_id=self._tenant_id, removed_at=None, **which)
+            .filter_by(tenant_id=self._tenant_id, removed_at=None, **where)
             .where(self._visibility.allows(conversation_labels))
             .values(removed_by=actor, removed_at=NOW)
             .returning(conversation_labels.c.conversation_id, conversation_labels.c.label_id)

@@ -24,10 +24,10 @@ class SqlOutOfOrderEventStore:
         self._connection = connection
         self._tenant_id = tenant_id
 
-    async def alone(self, channel_id: ChannelId, native_id: str) -> None:
+    async def lock(self, channel_id: ChannelId, native_id: str) -> None:
         await lock_names(self._connection, message_lock_name(channel_id, native_id))
 
-    async def keep(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
+    async def add(self, channel_id: ChannelId, native_id: str, event: OutOfOrderEvent) -> None:
         statement = insert(early_events).values(
             tenant_id=self._tenant_id,
             channel_id=channel_id,
@@ -49,7 +49,7 @@ class SqlOutOfOrderEventStore:
         )
 
     async def take(self, channel_id: ChannelId, native_id: str) -> list[OutOfOrderEvent]:
-        await self.alone(channel_id, native_id)
+        await self.lock(channel_id, native_id)
         rows = await self._connection.execute(
             early_events.delete()
             .where(

@@ -107,8 +107,8 @@ def refunds_row(refunds: Refunds) -> Row:
         for each in refunds.done
     ]
     row = {"done": done, "asked": refunds.asked, "owed": [asdict(each) for each in refunds.owed]}
-    wish: Row = {} if refunds.restock is None else {"restock": refunds.restock}
-    return {name: value for name, value in row.items() if value} | wish
+    restock: Row = {} if refunds.restock is None else {"restock": refunds.restock}
+    return {name: value for name, value in row.items() if value} | restock
 
 
 def to_refunds(row: Mapping[str, Any]) -> Refunds:

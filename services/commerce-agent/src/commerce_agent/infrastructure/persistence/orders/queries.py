@@ -152,17 +152,17 @@ class SqlOrderQueries:
         number: str | None = None,
         matching: OrderFilter | None = None,
     ) -> Page[Order]:
-        which: list[ColumnElement[bool]] = []
+        where: list[ColumnElement[bool]] = []
         if status is not None:
-            which.append(orders.c.status == status.value)
+            where.append(orders.c.status == status.value)
         if customer_id is not None:
-            which.append(orders.c.customer_id == customer_id)
+            where.append(orders.c.customer_id == customer_id)
         if number is not None:
-            which.append(orders.c.number == number)
+            where.append(orders.c.number == number)
         if matching is not None:
             async with Transaction(self._database, tenant_id) as tx:
-                which += await order_conditions(tx.connection, tenant_id, matching)
-        query = select(orders).where(orders.c.tenant_id == tenant_id, *which)
+                where += await order_conditions(tx.connection, tenant_id, matching)
+        query = select(orders).where(orders.c.tenant_id == tenant_id, *where)
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, id=orders.c.id.desc())
             found = await with_lines(tx.connection, tenant_id, page.data)
@@ -274,13 +274,13 @@ class SqlOrderOverviews:
     async def latest_payments(
         self, tenant_id: TenantId, *, limit: int = 50, cursor: str | None = None
     ) -> Page[Payment]:
-        brought_money = "captured > 0 or status = 'reversed'"
-        return await self._payments(tenant_id, brought_money, limit, cursor, oldest_first=False)
+        has_money = "captured > 0 or status = 'reversed'"
+        return await self._payments(tenant_id, has_money, limit, cursor, oldest_first=False)
 
     async def _payments(
-        self, tenant_id: TenantId, which: str, limit: int, cursor: str | None, *, oldest_first: bool
+        self, tenant_id: TenantId, where: str, limit: int, cursor: str | None, *, oldest_first: bool
     ) -> Page[Payment]:
-        query = select(payments).where(payments.c.tenant_id == tenant_id, text(f"({which})"))
+        query = select(payments).where(payments.c.tenant_id == tenant_id, text(f"({where})"))
         key = payments.c.id if oldest_first else payments.c.id.desc()
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, id=key)

@@ -43,9 +43,9 @@ class SqlReceivableQueries:
         limit: int = 50,
         cursor: str | None = None,
     ) -> Receivables:
-        which = [orders.c.tenant_id == tenant_id, ON_CREDIT, ~orders.c.is_test]
+        where = [orders.c.tenant_id == tenant_id, ON_CREDIT, ~orders.c.is_test]
         if customer_id is not None:
-            which.append(orders.c.customer_id == customer_id)
+            where.append(orders.c.customer_id == customer_id)
         shop = select(tenants.c.currency, tenants.c.timezone, func.platform_now()).where(
             tenants.c.id == tenant_id
         )
@@ -53,16 +53,16 @@ class SqlReceivableQueries:
             currency, timezone, now = (await tx.connection.execute(shop)).one()
             is_overdue = orders.c.due_at < start_of_day(now, timezone)
             if overdue_only:
-                which.append(is_overdue)
+                where.append(is_overdue)
             sums = select(func.count(), func.sum(_DUE), func.sum(_DUE).filter(is_overdue))
             count, total, overdue = (
-                await tx.connection.execute(sums.select_from(orders).where(*which))
+                await tx.connection.execute(sums.select_from(orders).where(*where))
             ).one()
             query = (
                 select(orders, customers.c.name, customers.c.phone)
                 .add_columns(_DUE.label("due"), is_overdue.label("is_overdue"))
                 .join_from(orders, customers)
-                .where(*which)
+                .where(*where)
             )
             key = {"due_at": orders.c.due_at, "id": orders.c.id}
             page = await select_page(tx.connection, query, limit, cursor, **key)

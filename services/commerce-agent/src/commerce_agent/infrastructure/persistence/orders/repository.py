@@ -255,8 +255,8 @@ class SqlOrderRepository:
                 await record_costs(self._connection, order, costs)
         return self._identity_map.settle()
 
-    async def _first(self, which: Any) -> Order | None:
-        query = select(orders).where(orders.c.tenant_id == self._tenant_id, which).with_for_update()
+    async def _first(self, where: Any) -> Order | None:
+        query = select(orders).where(orders.c.tenant_id == self._tenant_id, where).with_for_update()
         found = await read_orders(self._connection, self._tenant_id, query)
         return self._identity_map.load(found[0]) if found else None
 

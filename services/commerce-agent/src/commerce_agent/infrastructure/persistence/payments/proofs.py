@@ -145,7 +145,7 @@ class SqlPaymentCheckQueries:
             raise ProofNotFound
         return found[0]
 
-    async def to_check(self, tenant_id: TenantId) -> int:
+    async def count_to_check(self, tenant_id: TenantId) -> int:
         """Count the orders with a proof that waits for staff. Test orders are left out."""
         async with Transaction(self._database, tenant_id) as tx:
             return (await tx.connection.execute(_to_check(tenant_id))).scalar_one()

@@ -50,19 +50,19 @@ class SqlPaymentQueries:
 
         Raises `BadCursor`, `BadLimit`.
         """
-        which: list[ColumnElement[bool]] = []
+        where: list[ColumnElement[bool]] = []
         if order_id is not None:
-            which.append(concerns_order(tenant_id, order_id))
+            where.append(concerns_order(tenant_id, order_id))
         if customer_id is not None:
-            theirs = select(orders.c.id).filter_by(tenant_id=tenant_id, customer_id=customer_id)
-            which.append(payments.c.order_id.in_(theirs))
+            order_ids = select(orders.c.id).filter_by(tenant_id=tenant_id, customer_id=customer_id)
+            where.append(payments.c.order_id.in_(order_ids))
         if status is not None:
-            which.append(payments.c.status == status.value)
+            where.append(payments.c.status == status.value)
         if reference is not None:
-            which.append(payments.c.reference == reference)
+            where.append(payments.c.reference == reference)
         if unapplied:
-            which.append(payments.c.unapplied > 0)
-        query = select(payments).where(payments.c.tenant_id == tenant_id, *which)
+            where.append(payments.c.unapplied > 0)
+        query = select(payments).where(payments.c.tenant_id == tenant_id, *where)
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, id=payments.c.id.desc())
         return page.map(to_payment)

@@ -62,10 +62,10 @@ class SqlPaymentRepository:
     async def find_by_reference(
         self, reference: str, account_id: PaymentAccountId | None = None
     ) -> Payment | None:
-        which = (payments.c.reference == reference) & payments.c.account_id.is_not(None)
+        where = (payments.c.reference == reference) & payments.c.account_id.is_not(None)
         if account_id is not None:
-            which &= payments.c.account_id == account_id
-        return next(iter(await self._select(which)), None)
+            where &= payments.c.account_id == account_id
+        return next(iter(await self._select(where)), None)
 
     async def find_by_provider_id(self, provider_id: str) -> Payment | None:
         return next(iter(await self._select(payments.c.provider_id == provider_id)), None)
@@ -106,10 +106,10 @@ class SqlPaymentRepository:
             await self._post(payment, payment.pull_postings())
         return self._identity_map.settle()
 
-    async def _select(self, which: Any) -> list[Payment]:
+    async def _select(self, where: Any) -> list[Payment]:
         query = (
             select(payments)
-            .where(payments.c.tenant_id == self._tenant_id, which)
+            .where(payments.c.tenant_id == self._tenant_id, where)
             .order_by(payments.c.id)
         )
         found = (await self._connection.execute(query)).mappings()
@@ -159,7 +159,7 @@ class SqlPaymentAuditLog:
         self._connection = connection
         self._tenant_id = tenant_id
 
-    async def keep(
+    async def add(
         self,
         payment_id: PaymentId,
         question: ProviderOperation,

@@ -23,7 +23,7 @@ from commerce_agent.infrastructure.persistence.reports.order_facts import (
     METHOD,
     bounds,
 )
-from commerce_agent.infrastructure.persistence.reports.totals import PLAN_ANEW
+from commerce_agent.infrastructure.persistence.reports.totals import FORCE_REPLAN
 from shared.kernel.ids import TenantId
 from shared.persistence.database import Database
 from shared.persistence.mapping import from_row
@@ -121,7 +121,7 @@ class SqlCashBookQueries:
         if last := paging.after:
             values |= {"end": min(last["recorded_at"], values["end"]), "before": last["id"]}
         async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(PLAN_ANEW)
+            await tx.connection.execute(FORCE_REPLAN)
             rows = (await tx.connection.execute(ENTRIES, values)).mappings()
         return paging.page([*map(_to_entry, rows)], lambda entry: [entry.recorded_at, entry.id])
 
@@ -129,7 +129,7 @@ class SqlCashBookQueries:
         self, tenant_id: TenantId, period: Period, zone: str, which: CashBookFilter
     ) -> Sequence[CashSum]:
         async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(PLAN_ANEW)
+            await tx.connection.execute(FORCE_REPLAN)
             rows = await tx.connection.execute(SUMS, parameters(tenant_id, period, zone, which))
         return [CashSum(*row) for row in rows]
 

@@ -38,7 +38,7 @@ _SETTINGS: Final = """
     set_config('plan_cache_mode', 'force_custom_plan', true)
 """
 _BEGIN = text(f"SELECT pg_try_advisory_xact_lock({_LOCK}), {_SETTINGS}")
-PLAN_ANEW: Final = text(f"SELECT {_SETTINGS}")
+FORCE_REPLAN: Final = text(f"SELECT {_SETTINGS}")
 _TAKE_CHANGES = text(
     """
     WITH taken AS (
@@ -186,7 +186,7 @@ class SqlReportTotals:
         start, end = bounds(period, zone)
         values = {"tenant": tenant_id, "zone": zone, "start": start, "end": end}
         async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(PLAN_ANEW)
+            await tx.connection.execute(FORCE_REPLAN)
             return [DayTotal(*row) for row in await tx.connection.execute(MESSAGES_BY_DAY, values)]
 
     async def by_key(
@@ -217,7 +217,7 @@ class SqlReportTotals:
     async def booked(self, tenant_id: TenantId, period: Period, zone: str) -> Sequence[OrderId]:
         query = booked_orders(tenant_id, *bounds(period, zone))
         async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(PLAN_ANEW)
+            await tx.connection.execute(FORCE_REPLAN)
             return sorted(await tx.connection.scalars(query), reverse=True)
 
     async def figures(
@@ -225,7 +225,7 @@ class SqlReportTotals:
     ) -> Mapping[OrderId, Sequence[OrderFigure]]:
         found: dict[OrderId, list[OrderFigure]] = {each: [] for each in order_ids}
         async with Transaction(self._database, tenant_id) as tx:
-            await tx.connection.execute(PLAN_ANEW)
+            await tx.connection.execute(FORCE_REPLAN)
             rows = await tx.connection.execute(_OF_ORDERS, {"tenant": tenant_id, "ids": order_ids})
         for order_id, *figure in rows:
             found[order_id].append(OrderFigure(*figure))

@@ -56,8 +56,8 @@ class SqlReturnRepository:
         return list(map(self._identity_map.load, await self._read(returns.c.order_id == order_id)))
 
     async def of_customer(self, customer_id: CustomerId) -> list[Return]:
-        theirs = select(orders.c.id).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
-        return await self._read(returns.c.order_id.in_(theirs))
+        ids = select(orders.c.id).filter_by(tenant_id=self._tenant_id, customer_id=customer_id)
+        return await self._read(returns.c.order_id.in_(ids))
 
     async def handed_over_at(self, order_id: OrderId) -> datetime | None:
         query = select(func.max(domain_events.c.occurred_at)).where(
@@ -85,8 +85,8 @@ class SqlReturnRepository:
             )
         return self._identity_map.settle()
 
-    async def _read(self, which: ColumnElement[bool]) -> list[Return]:
-        query = select(returns).where(returns.c.tenant_id == self._tenant_id, which)
+    async def _read(self, where: ColumnElement[bool]) -> list[Return]:
+        query = select(returns).where(returns.c.tenant_id == self._tenant_id, where)
         rows = await self._connection.execute(query.order_by(returns.c.created_at, returns.c.id))
         return [to_return(row) for row in rows.mappings()]
 

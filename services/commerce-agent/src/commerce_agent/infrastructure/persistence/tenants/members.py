@@ -93,7 +93,7 @@ class SqlMemberRepository(OneRowRepository[Member]):
     def __init__(self, connection: AsyncConnection, tenant_id: TenantId) -> None:
         super().__init__(connection, tenant_id, _MEMBERS)
 
-    async def working(self, user_id: UserId) -> Member:
+    async def get_active(self, user_id: UserId) -> Member:
         member = await self.get(user_id)
         if not member.active:
             raise MemberNotFound
@@ -109,7 +109,7 @@ class SqlMemberRepository(OneRowRepository[Member]):
         await self._connection.execute(_LOCK_MEMBERS, {"tenant": str(self._tenant_id)})
         return int(await self._connection.scalar(_OWNERS, {"tenant": self._tenant_id}) or 0)
 
-    async def next_in_turn(self, team: str | None = None) -> Member | None:
+    async def next_round_robin(self, team: str | None = None) -> Member | None:
         await self._connection.execute(_LOCK_MEMBERS, {"tenant": str(self._tenant_id)})
         params = {"tenant": self._tenant_id, "team": team, "online": ONLINE_WINDOW}
         row = (await self._connection.execute(_NEXT_ROUND_ROBIN, params)).mappings().one_or_none()

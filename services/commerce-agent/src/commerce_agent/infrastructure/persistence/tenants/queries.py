@@ -38,9 +38,9 @@ class SqlTenantQueries:
             page = await select_page(connection, select(tenants), limit, cursor, id=tenants.c.id)
         return page.map(_to_row)
 
-    async def _one(self, which: ColumnElement[bool]) -> TenantRow:
+    async def _one(self, where: ColumnElement[bool]) -> TenantRow:
         async with system_transaction(self._database, SystemRole.OPERATOR) as connection:
-            row = (await connection.execute(select(tenants).where(which))).mappings().first()
+            row = (await connection.execute(select(tenants).where(where))).mappings().first()
         if row is None:
             raise TenantNotFound
         return _to_row(row)

@@ -64,7 +64,7 @@ class SqlTicketQueries:
             page = await select_page(tx.connection, query, limit, cursor, id=tickets.c.id.desc())
         return page.map(to_ticket)
 
-    async def to_do(self, tenant_id: TenantId) -> int:
+    async def unsolved(self, tenant_id: TenantId) -> int:
         """Count the unsolved tickets, without those of test customers."""
         unsolved = self._tickets(tenant_id, tickets.c.status.in_(UNSOLVED), _IS_REAL)
         counted = unsolved.with_only_columns(func.count().label("count"))
@@ -164,8 +164,8 @@ class SqlTicketQueries:
         async with Transaction(self._database, tenant_id) as tx:
             return await select_page(tx.connection, query, limit, cursor, id=table.c.id)
 
-    def _tickets(self, tenant_id: TenantId, *which: ColumnElement[bool]) -> Select[Any]:
-        return select(tickets).where(tickets.c.tenant_id == tenant_id, self._is_visible, *which)
+    def _tickets(self, tenant_id: TenantId, *where: ColumnElement[bool]) -> Select[Any]:
+        return select(tickets).where(tickets.c.tenant_id == tenant_id, self._is_visible, *where)
 
     async def _select(self, tenant_id: TenantId, query: Select[Any]) -> builtins.list[RowMapping]:
         async with Transaction(self._database, tenant_id) as tx:

@@ -235,14 +235,14 @@ class SqlTicketRepository:
             ]
             await self._connection.execute(insert(ticket_events), rows)
 
-    async def _first(self, which: Any) -> Ticket | None:
-        found = await self._all(which)
+    async def _first(self, where: Any) -> Ticket | None:
+        found = await self._all(where)
         return found[0] if found else None
 
-    async def _all(self, *which: Any) -> list[Ticket]:
+    async def _all(self, *where: Any) -> list[Ticket]:
         query = (
             select(tickets)
-            .where(tickets.c.tenant_id == self._tenant_id, self._is_visible, *which)
+            .where(tickets.c.tenant_id == self._tenant_id, self._is_visible, *where)
             .order_by(tickets.c.id)
             .with_for_update(key_share=True)
         )

@@ -163,7 +163,7 @@ class SqlTurnStore:
         steps = [_step(entry) for entry in entries]
         await self._execute(_APPEND, turn=turn_id, steps=steps, epoch=lease_epoch)
 
-    async def keep(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
+    async def append_step(self, turn_id: TurnId, entry: JournalEntry, lease: Lease) -> bool:
         statement, more = _statement_for(entry)
         stored = await self._execute(
             statement,

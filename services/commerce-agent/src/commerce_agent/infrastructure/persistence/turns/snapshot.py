@@ -246,7 +246,7 @@ class SqlTurnSnapshotReader:
             inbox_is_behind=row["inbox_is_behind"],
         )
 
-    async def sees_pictures(self, llm_config_name: str) -> bool:
+    async def accepts_images(self, llm_config_name: str) -> bool:
         return bool(await self._connection.scalar(_SEES_IMAGES, {"name": llm_config_name}))
 
 
@@ -301,8 +301,8 @@ def _waiting(
 
 def _history(rows: Any) -> tuple[HistoryMessage, ...]:
     history = []
-    for by, *what, sent_at in rows:
-        text, at = as_typed(*what), datetime.fromisoformat(sent_at)
+    for by, *content, sent_at in rows:
+        text, at = as_typed(*content), datetime.fromisoformat(sent_at)
         if by == "broadcast":
             # staff wrote it, so its offers are facts that a reply may repeat
             history.append(HistoryMessage(by="platform", text=broadcast_note(at), at=at))

@@ -130,7 +130,7 @@ class SqlWebhookEndpoints:
             others = select(webhook_endpoints.c.id).filter_by(tenant_id=tenant_id)
             if len((await tx.connection.execute(others)).all()) >= _MAX_ENDPOINTS:
                 raise TooManyEndpoints
-            ciphertext = cipher.seal(secret, table=TABLE, column=SECRET, row=endpoint_id)
+            ciphertext = cipher.encrypt(secret, table=TABLE, column=SECRET, row=endpoint_id)
             await tx.connection.execute(_CREATE, values | {"secret": ciphertext})
             endpoint = await _read(tx, endpoint_id)
             await tx.commit()
@@ -188,13 +188,13 @@ class SqlWebhookEndpoints:
                 tenant_id=tenant_id, id=endpoint_id
             )
             ciphertext = (await tx.connection.execute(known)).scalar_one()
-            current = cipher.open(ciphertext, table=TABLE, column=SECRET, row=endpoint_id)
+            current = cipher.decrypt(ciphertext, table=TABLE, column=SECRET, row=endpoint_id)
             await tx.connection.execute(
                 _update_endpoint(tx, endpoint_id).values(
-                    secret_ciphertext=cipher.seal(
+                    secret_ciphertext=cipher.encrypt(
                         secret, table=TABLE, column=SECRET, row=endpoint_id
                     ),
-                    previous_secret_ciphertext=cipher.seal(
+                    previous_secret_ciphertext=cipher.encrypt(
                         current, table=TABLE, column=PREVIOUS, row=endpoint_id
                     ),
                     previous_valid_until=func.platform_now() + ROTATION_OVERLAP,
@@ -233,7 +233,7 @@ class SqlWebhookEndpoints:
             .order_by(webhook_deliveries.c.id)
             .limit(_MAX_REPLAYED)
         )
-        again = (
+        replay = (
             update(webhook_deliveries)
             .where(webhook_deliveries.c.tenant_id == tenant_id, webhook_deliveries.c.id.in_(failed))
             .values(
@@ -247,7 +247,7 @@ class SqlWebhookEndpoints:
         )
         async with Transaction(self.database, tenant_id) as tx:
             endpoint = await _read(tx, endpoint_id, lock=True)
-            due = (await tx.connection.execute(again)).scalars().all()
+            due = (await tx.connection.execute(replay)).scalars().all()
             for delivery_id in sorted(due):
                 await tx.enqueue(delivery_task(delivery_id))
             params = {"tenant": tenant_id, "id": endpoint_id, "most": _MAX_REPLAYED}
@@ -323,10 +323,10 @@ def _first_id(at: datetime) -> UUID:
 
 def endpoint_secrets(cipher: TenantCipher, row: Row[Any]) -> list[str]:
     """Return the secrets that currently sign an endpoint's deliveries, newest first."""
-    found = [cipher.open(row.secret_ciphertext, table=TABLE, column=SECRET, row=row.id)]
+    found = [cipher.decrypt(row.secret_ciphertext, table=TABLE, column=SECRET, row=row.id)]
     if row.overlaps:
         ciphertext = row.previous_secret_ciphertext
-        found.append(cipher.open(ciphertext, table=TABLE, column=PREVIOUS, row=row.id))
+        found.append(cipher.decrypt(ciphertext, table=TABLE, column=PREVIOUS, row=row.id))
     return found
 
 
@@ -350,6 +350,6 @@ def _validate_url(url: str, hosts: AllowedHosts | None) -> str:
     """Validate a webhook URL. Host names are checked on each call, because DNS can change."""
     if not is_plain_url(url):
         raise BadWebhookUrl
-    if hosts and (reason := hosts.refusal(url)):
+    if hosts and (reason := hosts.rejection_reason(url)):
         raise BadWebhookUrl(reason)
     return url

@@ -42,14 +42,14 @@ class SqlWebhookDeliveries:
         cursor: str | None = None,
     ) -> Page[DeliveryRow]:
         """List deliveries, newest first. Raises `BadCursor`, `BadLimit`."""
-        which: list[ColumnElement[bool]] = [webhook_deliveries.c.tenant_id == tenant_id]
+        where: list[ColumnElement[bool]] = [webhook_deliveries.c.tenant_id == tenant_id]
         if state is not None:
-            which.append(webhook_deliveries.c.state == state)
+            where.append(webhook_deliveries.c.state == state)
         if job_id is not None:
-            which.append(webhook_deliveries.c.job_id == job_id)
+            where.append(webhook_deliveries.c.job_id == job_id)
         if endpoint_id is not None:
-            which.append(webhook_deliveries.c.endpoint_id == endpoint_id)
-        query, key = select(*_DELIVERY_COLUMNS).where(*which), webhook_deliveries.c.id.desc()
+            where.append(webhook_deliveries.c.endpoint_id == endpoint_id)
+        query, key = select(*_DELIVERY_COLUMNS).where(*where), webhook_deliveries.c.id.desc()
         async with Transaction(self._database, tenant_id) as tx:
             page = await select_page(tx.connection, query, limit, cursor, id=key)
         return page.map(lambda row: DeliveryRow(**row))
@@ -83,7 +83,7 @@ class SqlWebhookDeliveries:
 
         It keeps its id, so that a receiver can deduplicate it. Raises `WebhookDeliveryNotFound`.
         """
-        again = (
+        replay = (
             update(webhook_deliveries)
             .where(*_by_id(tenant_id, delivery_id))
             .values(
@@ -96,7 +96,7 @@ class SqlWebhookDeliveries:
             .returning(*_DELIVERY_COLUMNS)
         )
         async with Transaction(self._database, tenant_id) as tx:
-            row = (await tx.connection.execute(again)).one_or_none()
+            row = (await tx.connection.execute(replay)).one_or_none()
             if row is None:
                 raise WebhookDeliveryNotFound
             await tx.enqueue(webhook_delivery_task(row.job_id, row.id))

@@ -60,14 +60,14 @@ class SqlWebhookSecrets:
         secret, params = new_standard_secret(), {"tenant": tenant_id}
         async with Transaction(self.database, tenant_id) as tx:
             cipher = await cipher_of(tx.connection, tenant_id, self.keys)
-            ciphertext = cipher.seal(secret, table=_TABLE, column=_SECRET, row=tenant_id)
+            ciphertext = cipher.encrypt(secret, table=_TABLE, column=_SECRET, row=tenant_id)
             inserted = await tx.connection.execute(_INSERT, params | {"secret": ciphertext})
             if not inserted.rowcount:
                 row = (await tx.connection.execute(_READ_LOCKED, params)).one()
-                current = cipher.open(
+                current = cipher.decrypt(
                     row.secret_ciphertext, table=_TABLE, column=_SECRET, row=tenant_id
                 )
-                previous = cipher.seal(current, table=_TABLE, column=_PREVIOUS, row=tenant_id)
+                previous = cipher.encrypt(current, table=_TABLE, column=_PREVIOUS, row=tenant_id)
                 changes = {"secret": ciphertext, "previous": previous, "overlap": ROTATION_OVERLAP}
                 await tx.connection.execute(_ROTATE, params | changes)
             status = await _status(tx.connection, tenant_id)
@@ -83,13 +83,15 @@ async def signing_secrets(
     params = {"tenant": tenant_id}
     row = (await connection.execute(_READ, params)).one_or_none()
     if row is None:
-        encrypted = cipher.seal(new_standard_secret(), table=_TABLE, column=_SECRET, row=tenant_id)
+        encrypted = cipher.encrypt(
+            new_standard_secret(), table=_TABLE, column=_SECRET, row=tenant_id
+        )
         await connection.execute(_INSERT, params | {"secret": encrypted})
         row = (await connection.execute(_READ, params)).one()
-    found = [cipher.open(row.secret_ciphertext, table=_TABLE, column=_SECRET, row=tenant_id)]
+    found = [cipher.decrypt(row.secret_ciphertext, table=_TABLE, column=_SECRET, row=tenant_id)]
     if row.overlaps:
         ciphertext = row.previous_secret_ciphertext
-        found.append(cipher.open(ciphertext, table=_TABLE, column=_PREVIOUS, row=tenant_id))
+        found.append(cipher.decrypt(ciphertext, table=_TABLE, column=_PREVIOUS, row=tenant_id))
     return found
 
 

@@ -90,7 +90,7 @@ class LiveStream:
             return bool(transient.body["member_id"] == str(caller.member_id))
         conversation = ConversationId(UUID(transient.body["conversation_id"]))
         try:
-            return await self.events.is_seen(tenant_id, conversation, caller.viewer)
+            return await self.events.is_visible(tenant_id, conversation, caller.viewer)
         except Unavailable:
             return False
 

@@ -24,7 +24,7 @@ class ReplyTraceService:
     replies: ReplyTraceReader
     conversations: ConversationQueries
 
-    async def why(
+    async def get_turn(
         self, tenant_id: TenantId, conversation_id: ConversationId, bubble: UUID
     ) -> TurnRow:
         """Return the turn that wrote an AI message, with its journal.
@@ -35,4 +35,4 @@ class ReplyTraceService:
         reply = await self.replies.find(tenant_id, conversation_id, bubble)
         if reply is None:
             raise ReplyNotFound
-        return await self.conversations.why(tenant_id, reply)
+        return await self.conversations.get_turn(tenant_id, reply)

@@ -134,7 +134,7 @@ class ShopOpening:
 
     def _simulator(self, tenant: Tenant) -> Channel:
         channel_id = ChannelId(new_id())
-        secret = ChannelSecrets.of(tenant, self.keys).seal(
+        secret = ChannelSecrets.of(tenant, self.keys).encrypt(
             new_webhook_secret(), column=WEBHOOK_SECRET, channel_id=channel_id
         )
         return Channel.create(

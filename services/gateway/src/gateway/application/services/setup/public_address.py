@@ -47,9 +47,9 @@ class PublicAddressCheck:
         nonce = secrets.token_hex(16)
         try:
             async with asyncio.timeout(_TIMEOUT_SECONDS):
-                answer = await self.fetch(f"{self.base_url}{PROOF_PATH}?nonce={nonce}")
+                response = await self.fetch(f"{self.base_url}{PROOF_PATH}?nonce={nonce}")
         except TimeoutError:
-            answer = None
-        if answer is None:
+            response = None
+        if response is None:
             return AddressState.UNREACHABLE
-        return AddressState.WORKING if answer == self.proof(nonce) else AddressState.OTHER_SERVER
+        return AddressState.WORKING if response == self.proof(nonce) else AddressState.OTHER_SERVER

@@ -147,8 +147,8 @@ class WhatsAppSessions:
         async with self._waha(number) as waha:
             try:
                 await waha.logout()
-            except WahaRefused as refusal:
-                if refusal.data.get("status") != 404:  # a missing session has no phone to unlink
+            except WahaRefused as error:
+                if error.data.get("status") != 404:  # a missing session has no phone to unlink
                     raise
             return await waha.status()
 

@@ -181,10 +181,10 @@ class SimulatorService:
             raise
         return native_id
 
-    async def see(self, shop: SimulatedShop, address: str, deliver: Deliver) -> int:
+    async def mark_read(self, shop: SimulatedShop, address: str, deliver: Deliver) -> int:
         """Send read receipts for the shop's unread messages and return their number."""
         await self._name(shop, address)
-        unread = await self.phones.see(shop, address)
+        unread = await self.phones.mark_read(shop, address)
         for native_id in unread:
             event = waha_shapes.read_receipt_event(
                 shop=shop,

@@ -110,22 +110,22 @@ async def create_broadcast(view: CurrentView, form: Submitted) -> Response:
 @router.post("/preview")
 async def preview(view: CurrentView, form: Submitted) -> Response:
     """Count and render as the form is filled in. A mistake is shown in place and moves no focus."""
-    service, shown, refusal = view.broadcasts.service, None, None
+    service, shown, problem = view.broadcasts.service, None, None
     try:
         shown = await service.preview(view.tenant_id, form.draft(view.shop.currency))
     except Invalid as error:
-        refusal = error_message(error)
+        problem = error_message(error)
     except FieldError as error:
-        refusal = error.message
-    return view.fragment("console/broadcasts/preview.html", preview=shown, refusal=refusal)
+        problem = error.message
+    return view.fragment("console/broadcasts/preview.html", preview=shown, problem=problem)
 
 
 @router.post("/poster/upload")
 async def upload_poster(
-    view: CurrentView, poster_file: UploadFile, pictures: Service[ProductImageService]
+    view: CurrentView, poster_file: UploadFile, images: Service[ProductImageService]
 ) -> Response:
     with errors_on("poster_file", InvalidProductImage):
-        poster = await pictures.save(view.tenant_id, await poster_file.read())
+        poster = await images.save(view.tenant_id, await poster_file.read())
     return view.fragment("console/broadcasts/poster.html", poster=poster)
 
 
@@ -194,7 +194,7 @@ async def _editor(
         labels=[label for label, _uses in labels],
         products=await _products(view, draft),
         preview=await view.broadcasts.service.preview(tenant, draft),
-        refusal=None,
+        problem=None,
         texts=TEXTS,
         **await _templates(view, draft),
     )

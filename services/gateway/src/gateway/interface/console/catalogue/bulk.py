@@ -16,8 +16,8 @@ from gateway.domain.entities.api_key import Scope
 from gateway.interface.console.catalogue.fields import count_in, first_filled, money_in, text_in
 from gateway.interface.console.catalogue.price_changes import (
     NewPrice,
-    doubts_about,
     examples_of,
+    price_warnings,
     require_agreement,
     undo_of,
 )
@@ -101,7 +101,7 @@ async def save_bulk(
         raise FieldError("", _("Nothing would change. Tick a product and enter a price or stock."))
     if prices:
         view.require(Scope.PRODUCTS_WRITE)
-    sentences = doubts_about(prices)
+    sentences = price_warnings(prices)
     if first_filled(fields, "price", "stock"):
         count = _("Variants that would change: %(count)s.", count=len(changes))
         sentences = [count, *(sentences or examples_of(prices))]

@@ -27,7 +27,7 @@ from gateway.interface.console.catalogue.fields import (
 )
 from gateway.interface.console.catalogue.price_changes import (
     NewPrice,
-    doubts_about,
+    price_warnings,
     require_agreement,
     shortened,
     undo_of,
@@ -155,7 +155,7 @@ async def save_grid(
         for each in removed
         if each.track_stock and each.stock and (name := each.name or product.name)
     ]
-    await require_agreement(view, [*doubts_about(prices), *shortened(losses)])
+    await require_agreement(view, [*price_warnings(prices), *shortened(losses)])
     axes, photos = await grid.store_photos(view, len(product.images))
     edit = GridEdit(
         axes=axes,

@@ -7,7 +7,7 @@ from fastapi import Form, Response
 from pydantic import Field, Json, TypeAdapter
 
 from commerce_agent.application.services.variants import VariantChange, VariantService
-from commerce_agent.domain.services.price_doubts import PriceDoubt, doubt_price
+from commerce_agent.domain.services.price_doubts import PriceWarning, price_warning
 from commerce_agent.domain.value_objects.quantity_prices import QuantityPrice
 from gateway.crm.dependencies import Service
 from gateway.domain.entities.api_key import Scope
@@ -21,10 +21,10 @@ from shared.kernel.money import Money
 router = console_router("/console/products/undo-prices", Scope.PRODUCTS_WRITE)
 
 _LISTED: Final = 3
-_DOUBTS: Final = {
-    PriceDoubt.ZERO: N_("%(name)s would be free."),
-    PriceDoubt.TINY: N_("%(name)s would cost only %(price)s."),
-    PriceDoubt.LARGE_CHANGE: N_("%(name)s would go from %(old)s to %(price)s."),
+_TEXTS: Final = {
+    PriceWarning.ZERO: N_("%(name)s would be free."),
+    PriceWarning.TINY: N_("%(name)s would cost only %(price)s."),
+    PriceWarning.LARGE_CHANGE: N_("%(name)s would go from %(old)s to %(price)s."),
 }
 _Moves = list[tuple[Annotated[str, Field(pattern=r"^[!-~]+$")], int, int]]
 """The SKU, the old amount and the new amount."""
@@ -48,20 +48,20 @@ def quantity_prices_as_new(steps: Iterable[QuantityPrice]) -> list[NewPrice]:
     ]
 
 
-def doubts_about(prices: Iterable[NewPrice]) -> list[str]:
+def price_warnings(prices: Iterable[NewPrice]) -> list[str]:
     """Return sentences about the first few doubtful prices."""
-    doubtful = [(each, doubt) for each in prices if (doubt := doubt_price(each.price, each.old))]
-    return shortened([_sentence(each, _DOUBTS[doubt]) for each, doubt in doubtful])
+    doubtful = [(each, kind) for each in prices if (kind := price_warning(each.price, each.old))]
+    return shortened([_sentence(each, _TEXTS[kind]) for each, kind in doubtful])
 
 
-def doubts_about_cost(cost: Money | None) -> list[str]:
-    if cost is None or doubt_price(cost) is not PriceDoubt.TINY:
+def cost_warnings(cost: Money | None) -> list[str]:
+    if cost is None or price_warning(cost) is not PriceWarning.TINY:
         return []
     return [_("The cost price would be only %(price)s.", price=money(cost))]
 
 
 def examples_of(prices: Sequence[NewPrice]) -> list[str]:
-    return shortened([_sentence(each, _DOUBTS[PriceDoubt.LARGE_CHANGE]) for each in prices])
+    return shortened([_sentence(each, _TEXTS[PriceWarning.LARGE_CHANGE]) for each in prices])
 
 
 def shortened(sentences: Sequence[str]) -> list[str]:

@@ -35,8 +35,8 @@ from gateway.interface.console.catalogue.fields import (
 from gateway.interface.console.catalogue.grid import GridForm, new_variant
 from gateway.interface.console.catalogue.price_changes import (
     NewPrice,
-    doubts_about,
-    doubts_about_cost,
+    cost_warnings,
+    price_warnings,
     quantity_prices_as_new,
     require_agreement,
     undo_of,
@@ -124,11 +124,11 @@ async def products_page(
         category=category,
         show=show,
         may_export=view.caller.has_right(Right.EXPORT),
-        awaited=await _awaited(view),
+        awaited=await _most_requested(view),
     )
 
 
-async def _awaited(view: View) -> list[tuple[tuple[ProductId | None, str | None], int]]:
+async def _most_requested(view: View) -> list[tuple[tuple[ProductId | None, str | None], int]]:
     """List the sold-out products that most customers wait for, with their number."""
     which = FollowUpFilter(kind=FollowUpKind.BACK_IN_STOCK, is_open=True)
     queries = view.follow_ups.queries
@@ -164,7 +164,7 @@ async def create_product(view: CurrentView, form: Annotated[NewProductForm, Form
     terms = _product_terms(view, form, fields)
     prices = [NewPrice(each.name or form.name, each.price) for each in variants]
     prices += quantity_prices_as_new(variants[0].quantity_prices)
-    await require_agreement(view, doubts_about(prices) + doubts_about_cost(variants[0].cost))
+    await require_agreement(view, price_warnings(prices) + cost_warnings(variants[0].cost))
     images = await store_photos(view, form.photos)
     axes, more_images = await grid.store_photos(view, len(images))
     images = list(dict.fromkeys(images + more_images))
@@ -270,7 +270,7 @@ async def add_variant(view: CurrentView, product_id: ProductId) -> Response:
     draft = _draft(view, await view.request.form(), product.name)
     if not draft.name:
         raise FieldError("variant", _("Give each variant a name."))
-    await require_agreement(view, doubts_about([NewPrice(draft.name, draft.price)]))
+    await require_agreement(view, price_warnings([NewPrice(draft.name, draft.price)]))
     try:
         with errors_on("sku", BadProduct):
             await view.products.add_variant(view.tenant_id, product_id, draft)
@@ -304,7 +304,7 @@ async def save_variant(
     terms = _variant_terms(await view.request.form(), variant.price)
     changed = {name: value for name, value in terms.items() if value != getattr(variant, name)}
     steps = quantity_prices_as_new(changed.get("quantity_prices", ()))
-    await require_agreement(view, doubts_about(steps) + doubts_about_cost(changed.get("cost")))
+    await require_agreement(view, price_warnings(steps) + cost_warnings(changed.get("cost")))
     changes = [VariantChange(sku=variant.sku, name=form.name, active=form.active, **changed)]
     if form.for_all:
         others = [each for each in product.variants if each.id != variant_id]
@@ -327,7 +327,7 @@ async def set_price(
     prices = [
         NewPrice(f"{product.name} {variant.name}".strip(), amount, variant.price, variant.sku)
     ]
-    await require_agreement(view, doubts_about(prices))
+    await require_agreement(view, price_warnings(prices))
     with errors_on("price", BadProduct):
         await view.products.set_price(view.tenant_id, product_id, variant_id, amount)
     return done(_("Price saved"), undo=undo_of(prices))

@@ -118,7 +118,7 @@ async def rule_dialog(
         placeholders=_labels(kind),
         templates=await follow_ups.settings.template_names(view.tenant_id, kind),
         preview=_preview(await examples(view), kind, text, language),
-        refusal=None,
+        problem=None,
     )
 
 
@@ -129,10 +129,10 @@ async def preview(
     """Render the text as it is typed."""
     kind, values = FollowUpKind(name), await examples(view)
     try:
-        rendered, refusal = _preview(values, kind, with_names(text, _labels(kind)), language), None
+        rendered, problem = _preview(values, kind, with_names(text, _labels(kind)), language), None
     except Invalid as error:
-        rendered, refusal = "", error_message(error)
-    return view.fragment("console/settings/preview.html", preview=rendered, refusal=refusal)
+        rendered, problem = "", error_message(error)
+    return view.fragment("console/settings/preview.html", preview=rendered, problem=problem)
 
 
 @router.post("/{name}/{language}")

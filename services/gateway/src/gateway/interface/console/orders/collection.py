@@ -36,7 +36,7 @@ router = console_router("/console/orders/{order_id:uuid}", Scope.ORDERS_WRITE)
 files_router = console_router("/console/payments/proofs")
 
 
-_REFUSALS: Final = (
+_APPROVAL_ERRORS: Final = (
     AlreadyPaid,
     AmountTooHigh,
     AmountTooLow,
@@ -108,12 +108,12 @@ async def approve(
             paid_at=form.paid_at and form.paid_at.replace(tzinfo=view.zone),
             paid_into=form.paid_into or None,
         )
-    except _REFUSALS as error:
-        raise _way_out(error) from error
+    except _APPROVAL_ERRORS as error:
+        raise _approval_error(error) from error
     return done(_("The payment is recorded."), go_to=after_step(view))
 
 
-def _way_out(error: DomainError) -> FieldError:
+def _approval_error(error: DomainError) -> FieldError:
     """Explain a refused approval, and name the choice that books the money anyway."""
     keep = _("Tick “Keep it as the customer's money” to refund it or use it for another order.")
     match error:

@@ -123,8 +123,8 @@ async def latest_test_order(
     """Lead to the latest test order, or to their empty list."""
     tests = OrderFilter(only_tests=True)
     found = (await order_overviews.list(view.tenant_id, tests, limit=1)).data
-    place = f"/{found[0].order.id}?from=setup" if found else "?tests=true"
-    return Response(status_code=303, headers={"location": f"/console/orders{place}"})
+    suffix = f"/{found[0].order.id}?from=setup" if found else "?tests=true"
+    return Response(status_code=303, headers={"location": f"/console/orders{suffix}"})
 
 
 @router.get("/{order_id:uuid}")
@@ -140,8 +140,8 @@ async def order_page(view: CurrentView, order_id: OrderId) -> Response:
     linked |= {OrderId(UUID(key)) for each in timeline if (key := each.body.get("applied_to"))}
     others = await overviews.get_many(view.tenant_id, list(linked - {order_id}))
     settings = await view.payment_settings.get(view.tenant_id)
-    theirs = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
-    unpaid = (await overviews.list(view.tenant_id, theirs, limit=2)).data if is_payable else ()
+    filters = OrderFilter(statuses=[OrderStatus.CONFIRMED], customer_id=order.customer_id)
+    unpaid = (await overviews.list(view.tenant_id, filters, limit=2)).data if is_payable else ()
     returns = await view.return_queries.list(view.tenant_id, order_id=order_id, limit=MAX_PAGE_SIZE)
     own_returns = [e.order_return for e in returns.data if e.order_return.order_id == order_id]
     return await view.page(

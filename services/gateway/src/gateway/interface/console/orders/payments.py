@@ -77,7 +77,7 @@ async def payments_page(
         )
         owed = await view.receivables.list(tenant_id, limit=1)
         values = await _with_orders(view, page) | {"tickets": tickets, "owed": owed}
-    values["to_check"] = await view.payment_checks.to_check(tenant_id)
+    values["to_check"] = await view.payment_checks.count_to_check(tenant_id)
     may_refund = view.caller.has_right(Right.REFUND)
     return await view.page(f"console/payments/{tab}.html", tab=tab, may_refund=may_refund, **values)
 

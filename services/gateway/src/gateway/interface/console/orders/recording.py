@@ -167,23 +167,23 @@ async def _record(view: View, form: RecordForm, orders: Sequence[Order]) -> Resp
     if "waive" in answers and not form.reason:
         raise FieldError("reason", _("Give a reason."))
     missing = due - amount - fee
-    is_stray = form.as_unapplied or "unapplied" in answers
+    is_unapplied = form.as_unapplied or "unapplied" in answers
     options = ReceiptOptions(
         note=form.note,
         paid_at=form.moment(view, unless=utc_now()),
         paid_into=form.account,
-        fee=None if is_stray else Money(fee + max(missing, 0) * ("fee" in answers), currency),
+        fee=None if is_unapplied else Money(fee + max(missing, 0) * ("fee" in answers), currency),
         allow_partial=bool(answers & {"part", "waive"}),
         waive_rest=form.reason if "waive" in answers else "",
         allow_overpayment=form.allow_overpayment or "surplus" in answers,
-        as_unapplied=is_stray,
+        as_unapplied=is_unapplied,
         honour_voucher="honour" in answers,
         expected_receipts=form.receipts,
     )
     kept = Money(min(amount, max(due - fee, 0)) if "change" in answers else amount, currency)
     question = await _book(view, orders, form.method, kept, options)
     if question is None:
-        if is_stray:
+        if is_unapplied:
             return done(_("Recorded. Refund it, or use it for another order."))
         if missing > 0 and not answers & {"fee", "waive"}:
             rest = money(Money(missing, currency))

@@ -65,7 +65,7 @@ def _parse_rate(name: str, text: str, rates: CostRates) -> Decimal:
             )
     if len(values) > 1:
         fraction = f"{min(values):.4f}".replace(".", decimal_sign(currency))
-        readings = {"whole": max(values), "fraction": fraction}
-        message = _("Do you mean %(whole)s or %(fraction)s? Type it that way.", **readings)
+        candidates = {"whole": max(values), "fraction": fraction}
+        message = _("Do you mean %(whole)s or %(fraction)s? Type it that way.", **candidates)
         raise FieldError(name, message)
     return values.pop()

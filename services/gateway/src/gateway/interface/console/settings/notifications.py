@@ -136,7 +136,7 @@ async def notification_dialog(
         title=_(OCCASIONS[occasion]),
         placeholders=PLACEHOLDERS | OWN_PLACEHOLDERS.get(occasion, {}),
         preview=await _preview(view, template.text, language),
-        refusal=None,
+        problem=None,
     )
 
 
@@ -146,10 +146,10 @@ async def preview(
 ) -> Response:
     """Render the text as it is typed. A mistake is shown in its place and moves no focus."""
     try:
-        rendered, refusal = await _preview(view, with_names(text, LABELS), language), None
+        rendered, problem = await _preview(view, with_names(text, LABELS), language), None
     except Invalid as error:
-        rendered, refusal = "", error_message(error)
-    return view.fragment("console/settings/preview.html", preview=rendered, refusal=refusal)
+        rendered, problem = "", error_message(error)
+    return view.fragment("console/settings/preview.html", preview=rendered, problem=problem)
 
 
 @router.post("/{occasion}/{language}")

@@ -200,13 +200,13 @@ async def connect_model(view: CurrentView, form: Annotated[ModelForm, Form()]) -
             reasoning_effort=effort,
             **form.model_dump(exclude={"provider"}),
         )
-    return _tested(view, outcome)
+    return _respond(view, outcome)
 
 
 @router.post("/model/existing")
 async def choose_model(view: CurrentView, form: Annotated[ExistingModelForm, Form()]) -> Response:
     view.require(Scope.MODELS_WRITE)
-    return _tested(view, await view.setup.models.choose(view.tenant_id, form.name))
+    return _respond(view, await view.setup.models.choose(view.tenant_id, form.name))
 
 
 @router.post("/check")
@@ -282,7 +282,7 @@ async def _playground(view: View, address: str | None) -> dict[str, Any]:
     return {"address": address, "chat": chat}
 
 
-def _tested(view: View, outcome: ProbeOutcome) -> Response:
+def _respond(view: View, outcome: ProbeOutcome) -> Response:
     if outcome.ok:
         return step_done(view, _("The test passed. This model now answers your customers."))
     code = outcome.code or ""

@@ -116,8 +116,8 @@ async def register_with_pin(
     try:
         with errors_on("pin", BadPin):
             await view.cloud_setup.register(view.tenant_id, channel_id, form.pin)
-    except MetaRefused as refusal:
-        raise FieldError("pin", refusal.detail) from refusal
+    except MetaRefused as problem:
+        raise FieldError("pin", problem.detail) from problem
     return done()
 
 

@@ -90,10 +90,10 @@ async def ship(
 
 def report(view: View, outcomes: Sequence[StepOutcome], success: str) -> Response:
     """Confirm a step, or name in a dialog each order that did not take it."""
-    refused = [each for each in outcomes if each.error]
-    if not refused:
+    failed = [each for each in outcomes if each.error]
+    if not failed:
         return done(success)
-    response = view.fragment("console/shipments/refused.html", refused=refused, count=len(outcomes))
+    response = view.fragment("console/shipments/refused.html", refused=failed, count=len(outcomes))
     response.headers["x-done"] = ""  # the other orders have changed
     return response
 

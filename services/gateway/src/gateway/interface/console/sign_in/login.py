@@ -67,10 +67,10 @@ async def sign_in(request: Request) -> Response:
         PasswordNotSet,
     ) as error:
         if "ticket" in form and isinstance(error, WrongLoginCode | TooManyLogins):
-            response = _code_form(email, shop, form["ticket"], refusal=error_message(error))
+            response = _code_form(email, shop, form["ticket"], problem=error_message(error))
         else:
             response = await _login_form(
-                request, email=email, shop=shop, refusal=error_message(error)
+                request, email=email, shop=shop, problem=error_message(error)
             )
         response.status_code = 429 if isinstance(error, TooManyLogins) else 403
         return response
@@ -110,9 +110,9 @@ async def _check_credentials(request: Request, form: dict[str, str]) -> SignedIn
     return await login.sign_in(email, form.get("password", ""), tenant=shop or None, client=client)
 
 
-def _code_form(email: str, shop: str, ticket: str, *, refusal: str | None = None) -> Response:
+def _code_form(email: str, shop: str, ticket: str, *, problem: str | None = None) -> Response:
     response = page(
-        "console/two_factor/sign_in.html", email=email, shop=shop, ticket=ticket, refusal=refusal
+        "console/two_factor/sign_in.html", email=email, shop=shop, ticket=ticket, problem=problem
     )
     response.headers["cache-control"] = "no-store"
     return response
@@ -123,7 +123,7 @@ async def _login_form(
     *,
     email: str = "",
     shop: str = "",
-    refusal: str | None = None,
+    problem: str | None = None,
     password_changed: bool = False,
 ) -> Response:
     services = Services(request)
@@ -134,7 +134,7 @@ async def _login_form(
         open=may_sign_in(request),
         email=email,
         shop=shop,
-        refusal=refusal,
+        problem=problem,
         password_changed=password_changed,
         has_demo=has_demo and not await shops.has_shop(besides=DEMO_SLUGS),
     )

@@ -63,11 +63,11 @@ async def join(request: Request, token: str) -> Response:
     services, form = Services(request), await read_form(request)
     password = form.get("password", "")
     if password != form.get("repeated_password"):
-        return await _join_form(request, token, refusal=_("The two new passwords differ."))
+        return await _join_form(request, token, problem=_("The two new passwords differ."))
     try:
         holder = await services.password_links.redeem(token, password)
     except (BadPassword, LinkExpired) as error:
-        return await _join_form(request, token, refusal=error_message(error))
+        return await _join_form(request, token, problem=error_message(error))
     slug = holder.shop.slug
     try:
         signed_in = await services.login.sign_in(
@@ -86,12 +86,12 @@ def _forgot_form(request: Request, *, shop: str, sent: bool) -> Response:
     return page("console/forgot_password.html", shop=shop, sent=sent, sends_email=sends_email)
 
 
-async def _join_form(request: Request, token: str, *, refusal: str | None = None) -> Response:
+async def _join_form(request: Request, token: str, *, problem: str | None = None) -> Response:
     try:
         holder = await Services(request).password_links.holder(token)
     except LinkExpired:
         holder = None
-    response = page("console/join.html", holder=holder, open=may_sign_in(request), refusal=refusal)
-    response.status_code = 404 if holder is None else 422 if refusal else 200
+    response = page("console/join.html", holder=holder, open=may_sign_in(request), problem=problem)
+    response.status_code = 404 if holder is None else 422 if problem else 200
     response.headers["cache-control"] = "no-store"
     return response

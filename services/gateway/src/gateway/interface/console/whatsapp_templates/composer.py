@@ -86,7 +86,7 @@ async def preview_template(
 ) -> Response:
     choice = await _choice(request, template_id, order_id)
     preview = await chat_templates.preview(view.tenant_id, conversation_id, choice)
-    return view.fragment("console/settings/preview.html", preview=preview.text, refusal=None)
+    return view.fragment("console/settings/preview.html", preview=preview.text, problem=None)
 
 
 @router.post("/{conversation_id}/template")

@@ -129,10 +129,10 @@ async def preview_draft(
             category=TemplateCategory.UTILITY,
             content=form.content(),
         )
-        preview, refusal = draft.preview(await examples(view)), None
+        preview, problem = draft.preview(await examples(view)), None
     except Invalid as error:
-        preview, refusal = "", error_message(error) if form.text else None
-    return view.fragment("console/settings/preview.html", preview=preview, refusal=refusal)
+        preview, problem = "", error_message(error) if form.text else None
+    return view.fragment("console/settings/preview.html", preview=preview, problem=problem)
 
 
 @router.post("/numbers/{channel_id}")

@@ -170,8 +170,8 @@ async def get_customer_price_list(
     customer_id: CustomerId, tenant: CustomerReader, lists: Service[PriceListService]
 ) -> CustomerPriceList:
     """Get the price list of a customer."""
-    theirs = await lists.of_customer(tenant, customer_id)
-    return CustomerPriceList(price_list_id=theirs.id if theirs else None)
+    price_list = await lists.of_customer(tenant, customer_id)
+    return CustomerPriceList(price_list_id=price_list.id if price_list else None)
 
 
 @router.put("/customers/{customer_id}/price-list")

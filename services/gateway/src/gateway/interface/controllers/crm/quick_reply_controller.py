@@ -175,7 +175,7 @@ async def get_quick_reply_by_shortcut(
     shortcut: str, tenant: Reader, replies: Service[QuickReplyService]
 ) -> QuickReplyResponse:
     """Get an active quick reply by its shortcut. The leading slash is optional."""
-    return QuickReplyResponse.of(await replies.behind(tenant, shortcut))
+    return QuickReplyResponse.of(await replies.get_by_shortcut(tenant, shortcut))
 
 
 @router.get("/{reply_id}")

@@ -83,11 +83,11 @@ class ChatCompletions:
         return message, present(message=of_message or None, calls=of_calls or None)
 
     async def stream(self, body: Json) -> AsyncGenerator[AIMessageChunk, None]:
-        usage, finish_reason, is_refusal, has_begun = None, None, False, False
+        usage, finish_reason, is_refusal, has_started = None, None, False, False
         async with await self._completions.create(**sdk_arguments(body), stream=True) as events:
             async for event in events:
                 sent: Json = event.to_dict(warnings=False)
-                has_begun = True
+                has_started = True
                 usage = sent.get("usage") or usage  # some servers send running totals
                 for choice in (sent.get("choices") or ())[:1]:
                     delta = choice.get("delta") or {}
@@ -97,7 +97,7 @@ class ChatCompletions:
                     yield AIMessageChunk(
                         content=delta.get("content") or "", tool_call_chunks=call_chunks
                     )
-        if has_begun:
+        if has_started:
             metadata = {"finish_reason": "refusal" if is_refusal else finish_reason}
             yield AIMessageChunk(
                 content="", usage_metadata=_usage(usage), response_metadata=metadata

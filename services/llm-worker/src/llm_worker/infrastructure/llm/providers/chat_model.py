@@ -25,7 +25,7 @@ from llm_worker.infrastructure.llm.errors import (
     error_in_response,
 )
 from llm_worker.infrastructure.llm.provider_data import Replayed, carrying, encode, replay
-from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks, quirks_for_refusal
+from llm_worker.infrastructure.llm.providers.quirks import Quirk, Quirks, quirks_for_error
 from shared.kernel.errors import DomainError
 
 T = TypeVar("T")
@@ -183,7 +183,7 @@ class ProviderChatModel(BaseChatModel):
                 return result
 
     def _remedies(self, error: Exception) -> Iterator[Quirk]:
-        yield from quirks_for_refusal(error, self.config)
+        yield from quirks_for_error(error, self.config)
         kind = as_platform_error(error)
         is_unexplained = isinstance(kind, ModelRequestInvalid) and not isinstance(
             kind, ContextTooLong
@@ -196,7 +196,7 @@ class ProviderChatModel(BaseChatModel):
     ) -> tuple[Api, Json]:
         api, request = self.choose_api(quirks), replace(request, quirks=quirks)
         if request.must_call and not request.forces_tool:
-            messages = _asking_for_a_call(messages, request.tools)
+            messages = _with_tool_request(messages, request.tools)
         origin = None if Quirk.NO_REPLAY in quirks else self._origin(api)
         return api, api.write(replace(request, messages=replay(messages, origin)))
 
@@ -233,7 +233,7 @@ async def _open_stream(
     return await anext(chunks, None), chunks
 
 
-def _asking_for_a_call(messages: list[BaseMessage], tools: Sequence[Json]) -> list[BaseMessage]:
+def _with_tool_request(messages: list[BaseMessage], tools: Sequence[Json]) -> list[BaseMessage]:
     """Ask in words for the call that cannot be forced."""
     names = " or ".join(tool["function"]["name"] for tool in tools)
     asked = f"Answer by calling the tool {names}."

@@ -64,7 +64,7 @@ _CLAUDE_WITHOUT_FORCED_TOOL = re.compile(r"claude-[a-z]+-(5[.-][1-9](?!\d)|[6-9]
 _ABOUT_THE_MODEL = re.compile(r"\bmodel\b|model_|deployment")
 _UNKNOWN = r"unsupported|not supported|unknown|unrecognized|unexpected|not permitted"
 _REPLAYED = r"reasoning_content|reasoning_details|extra_content|\breasoning['\"`]"
-_NAMED_IN_REFUSAL: Mapping[Quirk, tuple[str, ...]] = {
+_NAMED_IN_ERROR: Mapping[Quirk, tuple[str, ...]] = {
     Quirk.NO_TEMPERATURE: ("temperature",),
     Quirk.NO_FORCED_TOOL: (r"tool[_ ]choice|forced tool",),
     Quirk.NO_JSON_SCHEMA: (r"response_format|json[_ ]schema|(text|output_config)\.format",),
@@ -107,7 +107,7 @@ def known_quirks(config: LLMConfig) -> Quirks:
     return frozenset(quirks)
 
 
-def quirks_for_refusal(error: Exception, config: LLMConfig) -> Iterator[Quirk]:
+def quirks_for_error(error: Exception, config: LLMConfig) -> Iterator[Quirk]:
     """Yield the quirks that might get past an SDK's error, the most likely first."""
     status = getattr(error, "status_code", None)
     if status not in (400, 404, 405, 422, 500, 501):
@@ -118,7 +118,7 @@ def quirks_for_refusal(error: Exception, config: LLMConfig) -> Iterator[Quirk]:
             yield Quirk.NO_RESPONSES_API
         if config.provider is ProviderType.OPENAI:
             yield Quirk.RESPONSES_API
-    for quirk, patterns in _NAMED_IN_REFUSAL.items():
+    for quirk, patterns in _NAMED_IN_ERROR.items():
         if quirk is Quirk.NO_RESPONSES_API and is_at_provider(config):
             continue
         if all(re.search(pattern, text) for pattern in patterns):

@@ -314,4 +314,4 @@ async def get_reply_trace(
     The trace shows what the AI read, its tool results, the model, the prompt and the token counts.
     Returns 404 `reply_not_found` if the message is not an AI reply.
     """
-    return await explanations.why(tenant, conversation_id, message_id)
+    return await explanations.get_turn(tenant, conversation_id, message_id)
