@@ -12,7 +12,7 @@ from commerce_agent.domain.services.reply_check.claims import ClaimKind, find_cl
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.mentions import full_name
-from commerce_agent.domain.services.reply_check.reading import ParsedText, Range, within
+from commerce_agent.domain.services.reply_check.parsing import ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.vocabulary import MONEY, words
 from commerce_agent.domain.value_objects.order_status import OrderStatus
 from commerce_agent.domain.value_objects.replies import (

@@ -40,7 +40,7 @@ from commerce_agent.domain.services.imports.cells import (
     read_text,
 )
 from commerce_agent.domain.services.imports.changes import ProductChange, snapshot
-from commerce_agent.domain.services.price_doubts import PriceWarning, price_warning
+from commerce_agent.domain.services.price_warnings import PriceWarning, price_warning
 from commerce_agent.domain.value_objects.axes import validate_axes
 from commerce_agent.domain.value_objects.ids import ProductId
 from commerce_agent.domain.value_objects.stock import MovementKind, StockCause

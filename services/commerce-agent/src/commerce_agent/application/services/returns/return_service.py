@@ -12,7 +12,7 @@ from commerce_agent.application.services.payments.refunds import (
     orders_concerned,
     refund_order,
 )
-from commerce_agent.application.services.returns.notices import (
+from commerce_agent.application.services.returns.notifications import (
     notify_customer,
     open_return_ticket,
     sync_ticket,

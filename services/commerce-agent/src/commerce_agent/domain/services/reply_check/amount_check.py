@@ -14,7 +14,7 @@ from commerce_agent.domain.services.reply_check.figures import (
 )
 from commerce_agent.domain.services.reply_check.haggling import CustomerAmounts
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
-from commerce_agent.domain.services.reply_check.reading import (
+from commerce_agent.domain.services.reply_check.parsing import (
     ParsedText,
     Range,
     products_of,

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from commerce_agent.domain.services.reply_check.amount_check import check_amounts
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem
 from commerce_agent.domain.services.reply_check.mentions import full_name
-from commerce_agent.domain.services.reply_check.reading import ParsedText
+from commerce_agent.domain.services.reply_check.parsing import ParsedText
 from commerce_agent.domain.services.reply_check.scan import MASK, Scan, Value, overlap, scan
 from commerce_agent.domain.services.reply_check.state_check import check_state
 from commerce_agent.domain.services.reply_check.stock_check import check_stock

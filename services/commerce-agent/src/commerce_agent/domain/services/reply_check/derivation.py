@@ -20,7 +20,7 @@ from commerce_agent.domain.services.reply_check.figures import (
     read_figures,
 )
 from commerce_agent.domain.services.reply_check.mentions import Products, full_name
-from commerce_agent.domain.services.reply_check.reading import (
+from commerce_agent.domain.services.reply_check.parsing import (
     ParsedText,
     Range,
     products_of,

@@ -5,7 +5,7 @@ from enum import StrEnum
 from functools import cached_property
 
 from commerce_agent.domain.services.reply_check.mentions import ProductIndex, Products
-from commerce_agent.domain.services.reply_check.reading import ParsedText, products_of
+from commerce_agent.domain.services.reply_check.parsing import ParsedText, products_of
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.text.money_format import format_money
 from commerce_agent.domain.value_objects.replies import FactKind, OrderFact, TurnFacts

@@ -7,7 +7,7 @@ from typing import Final
 from commerce_agent.domain.services.reply_check.check import check_reply
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
 from commerce_agent.domain.services.reply_check.mentions import axes, full_name
-from commerce_agent.domain.services.reply_check.reading import products_of
+from commerce_agent.domain.services.reply_check.parsing import products_of
 from commerce_agent.domain.services.reply_check.scan import scan
 from commerce_agent.domain.services.reply_check.vocabulary import words
 from commerce_agent.domain.services.text.money_format import format_money

@@ -9,7 +9,7 @@ from itertools import pairwise
 from commerce_agent.domain.services.reply_check.amounts import AmountMatch
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.mentions import Mention
-from commerce_agent.domain.services.reply_check.reading import ParsedText, Range, within
+from commerce_agent.domain.services.reply_check.parsing import ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.reply_check.vocabulary import (
     AMOUNT_MASK,

@@ -6,7 +6,7 @@ from functools import cached_property
 from commerce_agent.domain.services.reply_check.evidence import Evidence
 from commerce_agent.domain.services.reply_check.figures import ROLE_WORDS, Figure, Use
 from commerce_agent.domain.services.reply_check.mentions import full_name, is_model_number
-from commerce_agent.domain.services.reply_check.reading import Count, ParsedText, Range, within
+from commerce_agent.domain.services.reply_check.parsing import Count, ParsedText, Range, within
 from commerce_agent.domain.services.reply_check.vocabulary import NOT, UNIT, words
 
 _THOUSAND = 1000

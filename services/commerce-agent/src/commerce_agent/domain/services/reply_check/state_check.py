@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from commerce_agent.domain.services.reply_check.claims import ClaimKind, find_states
 from commerce_agent.domain.services.reply_check.clauses import Clause
 from commerce_agent.domain.services.reply_check.evidence import Evidence, Problem, Topic
-from commerce_agent.domain.services.reply_check.reading import ParsedText, within
+from commerce_agent.domain.services.reply_check.parsing import ParsedText, within
 from commerce_agent.domain.services.reply_check.scan import Span
 from commerce_agent.domain.services.reply_check.vocabulary import DEPOSIT, DONE, MONEY, words
 from commerce_agent.domain.value_objects.order_status import OrderStatus

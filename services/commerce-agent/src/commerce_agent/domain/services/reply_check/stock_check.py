@@ -15,7 +15,7 @@ from commerce_agent.domain.services.reply_check.mentions import (
     is_model_number,
     keys,
 )
-from commerce_agent.domain.services.reply_check.reading import (
+from commerce_agent.domain.services.reply_check.parsing import (
     STOCK_BEFORE,
     Count,
     ParsedText,
